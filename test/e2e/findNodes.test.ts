@@ -42,7 +42,7 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
       class Chair {
         constructor(name) { this.name = name; this.phase = 'asking'; }
         open() { for (const to of members) tube.post(to, { type: 'motion' }); }
-        take(letter) { diary.write(letter.type); this.phase = 'done'; }
+        take(letter) { diary.write(letter.type); this.phase = 'done'; this._isHeard = true; this.next = members[0]; }
       }
       class Member {
         constructor(id) { this.id = id; this.heard = new Counter(); }
@@ -144,7 +144,7 @@ it('a class that is named auto keeps its meaning, and its program runs once', as
   const { notices, runs, arrows } = await runAuto({
     'main.cjs': `class auto { honk(other) { other.hear(); } hear() { this.heard = true; } }\nnew auto().honk(new auto());`,
   });
-  expect([notices, runs, arrows]).toEqual([[], 1, ['auto #1 -> auto #2: hear']]);
+  expect([notices, runs, arrows]).toEqual([[], 1, ['auto (1st) -> auto (2nd): hear']]);
 });
 
 it('a node is named by the argument that differs, and a message by the field on which its receiver branches, but neither by data', async () => {
@@ -159,6 +159,15 @@ it('a node is named by the argument that differs, and a message by the field on 
   expect(arrowsOf(graph)).toEqual(['hold', 'free', 'request'].map((name) => `Seat 0 -> Seat 1: ${name}`));
   const invariant = { name: 'byNumber', holds: (nodes) => nodes['Seat #2']?.asked !== 1 };
   expect(checkInvariants({ ...loadTrace(trace).trace, invariants: [invariant] })).toMatchObject([{ result: 'violated' }]);
+});
+
+it('a node is named by the id of an object that it gets', async () => {
+  const source = `class Desk { constructor(id) { this.id = id; } }
+    function staff(desk) { return { ask(peer) { peer.take(); }, take() { desk.isBusy = true; } }; }
+    const [a, b] = [0, 1].map((id) => staff(new Desk(id)));
+    a.ask(b);`;
+  const { graph } = await recordSource(source, ['--instances', 'staff']);
+  expect(arrowsOf(graph)).toEqual(['staff 0 -> staff 1: take']);
 });
 
 it('a state that is an object in one instance is not called unknown in all', async () => {

@@ -29,8 +29,8 @@ it('each instance has the band of its own field, variable or replaced state', ()
   expect(Object.fromEntries(nodes.map(({ name }, node) => [name, bandOf(node).join()]))).toMatchObject({
     'Desk 7': 'Waiting,Serving',
     'Desk 8': 'Waiting,Serving',
-    'Door #1': 'closed,open',
-    'Door #2': 'closed',
+    'Door (1st)': 'closed,open',
+    'Door (2nd)': 'closed',
     hall: 'off,hall on',
     porch: 'off',
     'Bell 0': 'silent',

@@ -84,7 +84,7 @@ describe('calls between instances', () => {
   });
 
   it('a callback is a reply, and a name that the source does not spell is not recorded', () => {
-    expect(arrowsFrom(/east/)).toEqual(['east -> Store #2: read', 'Store #2 ~> east: read reply']);
+    expect(arrowsFrom(/east/)).toEqual(['east -> Store (2nd): read', 'Store (2nd) ~> east: read reply']);
     expect(readFileSync(trace, 'latin1')).not.toContain('hunter');
   });
 
@@ -142,7 +142,7 @@ it('messages that one function receives are named after their texts, as far as t
     for (const message of ['are you there?', 'hun'.concat('ter')]) a.tell(b, { message });
     a.tell(b, Buffer.from('{"type":"bye"}'));`;
   const { graph } = await recordSource(source, ['--instances', 'Teller']);
-  expect(arrowsOf(graph)).toEqual(['are you there', 'take', 'bye'].map((name) => `Teller #1 -> Teller #2: ${name}`));
+  expect(arrowsOf(graph)).toEqual(['are you there', 'take', 'bye'].map((name) => `Teller (1st) -> Teller (2nd): ${name}`));
 });
 
 it('a constant names a message unless another one has its number, and so do a word and a class of the program', async () => {
@@ -154,7 +154,7 @@ it('a constant names a message unless another one has its number, and so do a wo
     for (const message of [...numbered, { type: 3, size: Gossip.Join }, 'hello', new Greeting(), new Map()]) a.tell(b, message);`;
   const { graph } = await recordSource(source, ['--instances', 'Teller']);
   const names = ['Append', 'Append', 'type 2', 'type 2', 'type 2', 'type 3', 'hello', 'Greeting', 'take'];
-  expect(arrowsOf(graph).filter((arrow) => arrow.includes('#2'))).toEqual(names.map((name) => `Teller #1 -> Teller #2: ${name}`));
+  expect(arrowsOf(graph).filter((arrow) => arrow.includes('(2nd)'))).toEqual(names.map((name) => `Teller (1st) -> Teller (2nd): ${name}`));
 });
 
 it('the report says why nodes that are only data have no messages', async () => {
@@ -195,7 +195,7 @@ it('the messages and marks of a test runner are set aside', async () => {
     performance.mark('runner');
     test('tells', () => void new Cell().tell(new Cell()));`;
   const { graph } = await recordSource(source, ['--instances', 'Cell']);
-  expect([...arrowsOf(graph), ...marksOf(graph)]).toEqual(['Cell #1 -> Cell #2: tell', 'Cell #1: tell()']);
+  expect([...arrowsOf(graph), ...marksOf(graph)]).toEqual(['Cell (1st) -> Cell (2nd): tell', 'Cell (1st): tell()']);
 });
 
 it('neither a test with the name of the class nor a call without `new` is a node, and the call of a driver shows no nested value', async () => {
@@ -204,7 +204,7 @@ it('neither a test with the name of the class nor a call without `new` is a node
     Cell.prototype.tell = function (peer, plan) { this.told = true; peer?.tell(); };
     describe('Cell', () => { Cell().tell(Cell(), { unused: { term: 3 } }); });`;
   const { graph } = await recordSource(source, ['--instances', 'Cell', '--message-fields', 'term']);
-  expect([...arrowsOf(graph), ...marksOf(graph)]).toEqual(['Cell #1 -> Cell #2: tell', 'Cell #1: tell()']);
+  expect([...arrowsOf(graph), ...marksOf(graph)]).toEqual(['Cell (1st) -> Cell (2nd): tell', 'Cell (1st): tell()']);
   expect(graph.nodes).toHaveLength(3);
 });
 
@@ -355,7 +355,7 @@ describe('senders', () => {
   });
 
   it('a node sends to itself through its mailbox, but not by keeping an entry there', () => {
-    expect(arrowsOfClass('Mailbox')).toEqual(['Mailbox #1 -> Mailbox #1: ask', 'Mailbox #1 -> Mailbox #2: ask']);
+    expect(arrowsOfClass('Mailbox')).toEqual(['Mailbox (1st) -> Mailbox (1st): ask', 'Mailbox (1st) -> Mailbox (2nd): ask']);
   });
 });
 

@@ -10,7 +10,7 @@ import { printable } from '../terminal/printable.ts';
 import { indent, type TextStyle, wrap } from '../terminal/style.ts';
 
 export interface SuggestedRun extends NodeChoice {
-  /** The fields that have changed in the nodes, the role first. Empty if the run has had states. */
+  /** The public fields that have changed in the nodes, the role first. Empty if the run has had states. */
   readonly state: readonly string[];
   readonly runnersUp: readonly NodeChoice[];
   readonly command: string;
@@ -28,7 +28,7 @@ export function suggestRun(
 ): SuggestedRun | undefined {
   const isUnmatched = (name: string): boolean => gaps.some((gap) => gap.startsWith(`--instances ${name} matched nothing`));
   if (chosen === undefined || chosen.instances.some(isUnmatched)) return undefined;
-  const byRole = changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a)));
+  const byRole = changedFields.filter((name) => !name.startsWith('_')).toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a)));
   const state = stateFields === undefined ? byRole.slice(0, maxStates) : [];
   const own = given.slice(0, given.length - programWords);
   const kept = own.filter((word, at) => word.split('=')[0] !== '--instances' && own[at - 1] !== '--instances');

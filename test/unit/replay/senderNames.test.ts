@@ -56,6 +56,8 @@ it.each([
   ['@replicate(index + 1)', false, ''],
   ["@write(JSON.stringify(message) + '\\n')", false, ''],
   ['@send(peers[0], PORT, message)', false, ''],
+  ['@send(list.slice(start, LIMIT))', false, ''],
+  ['@send(Buffer.from(PING, ENCODING))', false, 'PING'],
   ['@forEach((peer) => send(peer, ping()))', false, ''],
 ])('in %j, the call at @ builds: %s, by %j', (text, builds, builder) => {
   expect(readCall(` ${text.replace('@', '')}`, text.indexOf('@') + 1, Infinity)).toMatchObject({ builds, builder });

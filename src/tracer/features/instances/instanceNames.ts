@@ -34,11 +34,14 @@ export class InstanceNames {
   readArguments(node: Instance, { parameters }: FunctionFacts, values: readonly unknown[]): void {
     const fields: Record<string, unknown> = createObject(null);
     for (let at = 0; at < values.length; at++) fields[parameters[at] ?? ''] = values[at];
-    node.key ??= this.#keyIn(fields, node);
-    // An object of a class, such as a network or a logger, has its own name.
-    const isOptions = (value: unknown): boolean =>
-      isData(value) && !isProxy(value) && classNameOf(value) === 'Object' && !this.#owners.ownerOf(value);
-    for (let at = 0; at < values.length; at++) if (isOptions(values[at])) node.key ??= this.#keyIn(values[at], node);
+    this.#readFields(fields, node);
+    for (let at = 0; at < values.length; at++) {
+      const value = values[at];
+      if (!isData(value) || isProxy(value) || this.#owners.ownerOf(value)) continue;
+      if (classNameOf(value) === 'Object') this.#readFields(value, node);
+      // An object of a class can be a shared network or logger, so its key is a label only if it differs between the instances.
+      else this.onFields?.(node, { [parameters[at] ?? '']: this.#keyIn(value, node) });
+    }
   }
 
   /** The name is unique within the thread. */
@@ -51,8 +54,13 @@ export class InstanceNames {
     return this.#uses[name] === 1 ? name : `${name} ${ordinalOf(this.#uses[name])}`;
   }
 
+  #readFields(fields: object, node: Instance): void {
+    if (node.key !== undefined) return;
+    this.onFields?.(node, fields);
+    node.key = this.#keyIn(fields, node);
+  }
+
   #keyIn(owner: unknown, node: Instance): Instance['key'] {
-    if (owner !== node.self?.deref()) this.onFields?.(node, owner);
     let [key, rank]: [Instance['key'], number] = [undefined, keyWords.length];
     someField(owner, (value, field) => {
       const name = `${field}`.toLowerCase().replaceAll('_', '');

@@ -10,7 +10,6 @@ import type { Feature } from '../../sources/feature.ts';
 import { someField } from '../instances/contents.ts';
 import { callStackOf } from '../instances/installInstances.ts';
 import { type Instance, unknownNode } from '../instances/instance.ts';
-import type { Owners } from '../instances/owners.ts';
 import type { Spelling } from '../messages/names/nameTexts.ts';
 import { namesOf } from '../messages/names/naming.ts';
 
@@ -20,7 +19,7 @@ export const changedFields: Feature = {
   start(tracer) {
     const stack = callStackOf(tracer);
     if (stack === undefined) return;
-    const fields = new ChangedFields(tracer.recorder, stack.parts.owners, namesOf(tracer)!.spelling);
+    const fields = new ChangedFields(tracer.recorder, namesOf(tracer)!.spelling);
     stack.onRun = (node) => fields.noteRun(node);
     return { afterActivity: () => fields.compareLast(), beforeEnd: () => fields.compareAll(), checkpoint: () => fields.repeat() };
   },
@@ -28,7 +27,6 @@ export const changedFields: Feature = {
 
 class ChangedFields {
   readonly #recorder: Recorder;
-  readonly #owners: Owners;
   readonly #spelling: Spelling;
   /** What each field had when its node first ran after its creation. */
   readonly #first = new SafeWeakMap<Instance, Record<string, unknown>>();
@@ -38,9 +36,8 @@ class ChangedFields {
   readonly #comparisons = new Budget(2000, 1e7);
   #last: Instance | undefined;
 
-  constructor(recorder: Recorder, owners: Owners, spelling: Spelling) {
+  constructor(recorder: Recorder, spelling: Spelling) {
     this.#recorder = recorder;
-    this.#owners = owners;
     this.#spelling = spelling;
   }
 
@@ -87,13 +84,13 @@ class ChangedFields {
     });
   }
 
-  /** Undefined for no value, and for one that `--node-state` would show as `?`, such as a timer. The result keeps no object alive. */
+  /** Undefined for no value, and for an object, unless its class is a role. */
   #stateOf(value: unknown, key: string): unknown {
     if (typeof value === 'string') return value.length <= maxNameLength ? value : undefined;
     if (typeof value === 'number') return `${value}`;
     if (typeof value === 'boolean' || typeof value === 'symbol') return value;
     if (!isObject(value) || isProxy(value)) return undefined;
     const name = isRoleName(key) ? classNameOf(value) : '';
-    return this.#owners.instanceOf(value) ?? (name === '' || name in globalThis ? undefined : name);
+    return name === '' || name in globalThis ? undefined : name;
   }
 }

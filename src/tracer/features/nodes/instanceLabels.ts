@@ -1,7 +1,9 @@
 // Labels the instances that have no field such as `id` with the argument or field that differs between them.
+// Without one, the label is an ordinal, because `#3` can be taken for the number that the program uses.
 //
 // An instance needs its name before its first peer exists, so the name keeps its number, and the reader shows the label.
 
+import { ordinalOf } from '../../../model/texts/copyNames.ts';
 import { maxNameLength } from '../../../model/trace/nodes.ts';
 import { createObject, SafeWeakMap } from '../../base/intrinsics.ts';
 import type { Feature } from '../../sources/feature.ts';
@@ -40,7 +42,7 @@ export const instanceLabels: Feature = {
       const fields = addFields(given.get(node) ?? createObject(null), node.self?.deref(), '.');
       const keys = keysOf(fields, classes[node.className]!.members.length + 1, names);
       addPeer(classes[node.className]!, node, keys, (each, key) => {
-        each.label = key === undefined ? '' : labelOf(each, key);
+        each.label = labelOf(each, key);
         tracer.recorder.observe('instanceLabel', 0, { node: each.name, label: each.label });
       });
     };
@@ -73,7 +75,7 @@ function keysOf(fields: Record<string, unknown>, ordinal: number, names: Instanc
   return keys;
 }
 
-function addPeer(peers: Peers, node: Instance, keys: Keys, label: (node: Instance, key: Keys[string] | undefined) => void): void {
+function addPeer(peers: Peers, node: Instance, keys: Keys, label: (node: Instance, key: Keys[string]) => void): void {
   const { members, distinct } = peers;
   if (members.length === 0) for (const field in keys) distinct[field] = createObject(null);
   members[members.length] = { node, keys };
@@ -86,10 +88,15 @@ function addPeer(peers: Peers, node: Instance, keys: Keys, label: (node: Instanc
       best ??= field;
     }
   }
-  if (members.length === 1 || (best === undefined && peers.shown === undefined)) return;
-  for (let at = best === peers.shown ? members.length - 1 : 0; at < members.length; at++)
-    label(members[at]!.node, best === undefined ? undefined : members[at]!.keys[best]);
+  if (members.length === 1) best = undefined;
+  if (members.length === 1 && numberOf(node) === 1) return;
+  for (let at = best === peers.shown && members.length > 2 ? members.length - 1 : 0; at < members.length; at++)
+    label(members[at]!.node, best === undefined ? ordinalOf(numberOf(members[at]!.node)) : members[at]!.keys[best]!);
   peers.shown = best;
+}
+
+function numberOf({ name }: Instance): number {
+  return +name.slice(name.lastIndexOf('#') + 1);
 }
 
 /** With its class, because another class can have the same value. */

@@ -48,15 +48,19 @@ export function readCall(source: string, at: number, maxArguments: number): Call
 /** Reads up to `count` expressions, to the end of their list, or to a function. */
 function scan(source: string, start: number, count: number, found: Found): void {
   let left = count;
+  // By depth: whether the bracket is that of a built-in, and whether its first argument is over. The others are bounds or options.
+  const [isOfBuiltIn, isOption]: [boolean[], boolean[]] = [[], []];
   for (let at = start, depth = 0; at < source.length && at < start + maxUnits && depth >= 0 && left > 0; at++) {
     const unit = source[at]!;
     if (source.startsWith('=>', at) || source.startsWith('function', at)) {
       found.callback = at;
       return;
     }
-    if (isLetter(unit)) at = readWord(source, at, depth, found) - 1;
+    if (isLetter(unit)) at = readWord(source, at, isOption[depth] ? 0 : depth, found) - 1;
     else if (unit === '"' || unit === "'" || unit === '`') at = readText(source, at, found);
-    else if (unit === '(' || unit === '[' || unit === '{') depth++;
+    else if (unit === '(' || unit === '[' || unit === '{')
+      [isOfBuiltIn[++depth], isOption[depth]] = [unit === '(' && isBuiltIn(wordBefore(source, at)), false];
+    else if (unit === ',' && isOfBuiltIn[depth]) isOption[depth] = true;
     else if (unit === ')' || unit === ']' || unit === '}') depth--;
     else if (depth === 0 && (unit === ',' || unit === ';' || (unit === '\n' && count === 1 && at > start + 1))) left--;
     const isIndex = at > 0 && (isWordUnit(source[at - 1]!) || source[at - 1] === ']');
@@ -83,11 +87,16 @@ function readWord(source: string, start: number, depth: number, found: Found): n
     // At the top level, it is more often a port than a type.
     if (depth > 0 && source[end] !== '.') add(found.constants);
   } else if (depth > 0 && isCapital(word[0]!) && source[start - 1] === '.' && source[end] !== '.') {
-    let from = start - 1;
-    while (from > 0 && isWordUnit(source[from - 1]!)) from--;
+    const from = start - 1 - wordBefore(source, start - 1).length;
     if (isCapital(source[from]!) && end - from <= 40) found.members[found.members.length] = source.slice(from, end);
   } else if (source[start - 1] !== '.' && source[end] !== '.' && source[end] !== '[') add(found.variables);
   return end;
+}
+
+function wordBefore(source: string, end: number): string {
+  let start = end;
+  while (start > 0 && isWordUnit(source[start - 1]!)) start--;
+  return source.slice(start, end);
 }
 
 /** Returns the offset of its last quote. A text without letters, such as a line break, is only a separator. */
