@@ -10,20 +10,12 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { overviewOf } from '../../src/viewmodel/overview.ts';
 import { nodes as versions } from '../support/nodes.ts';
 import { freshTrace } from '../support/recordRuleProgram.ts';
-import { expectGeneratedArrows, recordSource } from './support/instanceArrows.ts';
+import { arrowsOf, expectGeneratedArrows, recordSource } from './support/instanceArrows.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder, programs, run } from './support/runs.ts';
 
 const cwd = join(programs, 'instances');
-
-function arrowsOf({ messages, nodes, names, texts }) {
-  return Array.from({ length: messages.count }, (_, at) => {
-    const { text, isReply, aside } = names[messages.name[at]];
-    const [from, to] = [messages.from[at], messages.to[at]].map((node) => nodes[node]?.name ?? '?');
-    return aside ? [] : `${from} ${isReply ? '~>' : '->'} ${to}: ${text}${texts[messages.values[at]] ?? ''}`;
-  }).flat();
-}
 
 function marksOf({ points, nodes, texts }) {
   return [...points.kind].flatMap((kind, at) =>

@@ -93,7 +93,8 @@ function isThis(node: Node, { bindings }: Walk): boolean {
 }
 
 function traitsOfArgument(value: Node): number {
-  if (isLiteral(value)) return callTraits.isLiteral;
+  if (isLiteral(value) || (is(value, 'ArrayExpression') && !value.elements.some((each) => each?.type === 'SpreadElement')))
+    return callTraits.isLiteral;
   return is(value, 'MemberExpression') && is(rootOf(value), 'ThisExpression') ? callTraits.readsThis : 0;
 }
 
@@ -124,9 +125,16 @@ function probeVariable(path: IndexedPath<NodeOf<'VariableDeclarator'>>, walk: Wa
 function probeLoop(path: IndexedPath<NodeOf<'ForOfStatement'>>, walk: Walk): void {
   const { left, right, body } = path.node;
   if (!is(left, 'VariableDeclaration')) return;
-  const pass = sightings(left.declarations[0]!.id, walk, operandOf(right, path) ?? '[]');
+  const [{ id }, list] = [left.declarations[0]!, unwrap(right)];
+  const isPattern = !is(id, 'Identifier');
+  // In `queues[time] ?? []`, only the left side has entries.
+  const operand = operandOf(is(list, 'LogicalExpression') && list.operator !== '&&' ? list.left : list, path) ?? '[]';
+  const pass = sightings(id, walk, isPattern ? `${operand},true` : operand);
+  const end = { text: `${G}.n.v(\0,[]);`, sites: pass.sites };
+  // The passes are counted, and a jump can skip the probe after the loop.
+  if (isPattern) walk.statements.add('before', path, end);
   walk.statements.add('before', { node: body, parent: path }, pass);
-  walk.statements.add('after', path, { text: `${G}.n.v(\0,[]);`, sites: pass.sites });
+  walk.statements.add('after', path, end);
 }
 
 function sightings(pattern: Node, { edits }: Walk, list: string = ''): { readonly text: string; readonly sites: readonly number[] } {

@@ -19,6 +19,14 @@ export async function recordSource(source, options, node = process.execPath) {
   return { ...ended, graph: graphOf(loadTrace(ended.trace).trace) };
 }
 
+export function arrowsOf({ messages, nodes, names, texts }) {
+  return Array.from({ length: messages.count }, (_, at) => {
+    const { text, isReply, aside } = names[messages.name[at]];
+    const [from, to] = [messages.from[at], messages.to[at]].map((node) => nodes[node]?.name ?? '?');
+    return aside ? [] : `${from} ${isReply ? '~>' : '->'} ${to}: ${text}${texts[messages.values[at]] ?? ''}`;
+  }).flat();
+}
+
 /** Runs one in `share` of the generated clusters. */
 export async function expectGeneratedArrows(node, share) {
   const { stdout, graph } = await recordSource(generateClusters(seed, share), ['--instances', 'Peer,peer', '--message-fields', 'n'], node);

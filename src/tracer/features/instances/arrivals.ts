@@ -32,7 +32,11 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   const handled = caller.base?.handling;
   if (frame.has(isCallback) && outer?.isSetup === false && frame.facts.name === '' && handled?.from === to)
     record(frame, { ...arrival, name: name || replyName(handled) }, parts, true);
-  else if (frame.has(hasEffects | isAsync) || ((name !== '' || sender.way === 'queued') && !isCheck(frame, values)))
+  else if (
+    frame.has(hasEffects | isAsync) ||
+    isTold(frame, values) ||
+    ((name !== '' || sender.way === 'queued') && !isCheck(frame, values))
+  )
     record(frame, arrival, parts);
   else {
     frame.look = arrival;
@@ -63,6 +67,11 @@ export function noteEffect(frame: Frame | undefined, parts: InstanceParts): void
   record(at!, look, parts);
 }
 
+/** A look is made for its result. A call without arguments can be implicit, as that of `toString` is, so its use is not known. */
+function isTold({ caller }: Frame, values: readonly unknown[]): boolean {
+  return values.length > 0 && !caller!.usesResult;
+}
+
 /** Whether a driver asks a node about an object that it has already, as in `assert(node.has(entry))`. */
 function isCheck({ caller, owner }: Frame, values: readonly unknown[]): boolean {
   return caller!.node === undefined && caller!.usesResult && historyOf(values[0])?.isKnownTo(owner!) === true;
@@ -84,13 +93,15 @@ function arriveFromItself(frame: Frame, { sender, values, name }: Arrival, parts
 function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts: InstanceParts, isReply = false): void {
   const { caller, site, facts, owner: to = outside } = frame;
   noteEffect(caller, parts);
-  const { send, envelope } = caller!.transit;
+  const { send, envelope, given } = caller!.transit;
   if (send?.isKept) send.departure ??= departureOf(caller!, parts);
   const isDriven = sender.from === outside && (ownName === '' || sender.departure === undefined);
   const departure = isDriven ? unknownDeparture : (sender.departure ?? departureOf(caller!, parts)!);
   const name = ownName || facts.name || 'message';
   // An object without a known sender may be that of the driver too.
-  const drivenAt = sender.from === outside || (sender.from === unknownNode && caller!.node === undefined) ? caller!.callSite : undefined;
+  const mayBeDriven = sender.from === unknownNode && (caller!.node === undefined || given !== undefined);
+  const drivenAt = sender.from === outside || mayBeDriven ? caller!.callSite : undefined;
+  if (drivenAt !== undefined && caller!.node === undefined) parts.drivers[caller!.site] = true;
   parts.deliveries.record({ departure, to, way: isDriven ? 'driven' : sender.way, name, isReply, site, facts, values, drivenAt });
   if (envelope?.departure === departure) {
     envelope.receiver = frame;

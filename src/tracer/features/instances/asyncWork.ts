@@ -132,7 +132,7 @@ export class AsyncWork {
     const { top, parts } = this.#stack;
     const { transit } = top;
     if (site === 0) return transit.fromHandle ? { fromHandle: transit.fromHandle } : noTransit;
-    if (repeats || transit.scheduledAt === site) return { scheduledAt: site };
+    if (repeats || transit.scheduledAt === site) return { scheduledAt: site, given: repeats ? undefined : transit.given && [] };
     const { send, envelope, stream, given, fromHandle } = transit;
     return { departure: departureOf(top, parts), scheduledAt: site, send, envelope, stream, given, fromHandle };
   }

@@ -131,13 +131,21 @@ export class CallStack {
       frame.transit = outer.transit;
       frame.node = outer.node;
       frame.base = undefined;
-    } else if (frame.node !== undefined && outer?.node === undefined && frame.has(isCallback)) {
+    } else if (frame.node !== undefined && this.#isDriversCallback(frame, outer)) {
       const takesPart = arriveOutside(frame, values, this.parts);
       frame.transit = takesPart ? noTransit : { ...frame.transit, given: values };
       if (takesPart) frame.node = undefined;
     }
+    frame.isInDriversCallback = frame.transit.given !== undefined;
     this.parts.copies.enter(frame, frame.caller!.owner === undefined ? values : restoreArguments(frame, values));
     for (let at = 0; at < values.length; at++) see(frame, values[at], frame.site, this.parts);
+  }
+
+  /** A driver that goes on in such a callback gives further ones to the nodes, and may give them the function that has called them. */
+  #isDriversCallback(frame: Frame, outer: Frame | null): boolean {
+    const isCalledByNode = frame.caller!.owner !== undefined;
+    if (!frame.has(isCallback)) return isCalledByNode && this.parts.drivers[frame.site] === true;
+    return outer?.node === undefined || (isCalledByNode && outer.isInDriversCallback);
   }
 
   /** Otherwise, its own timer or promise runs the function, and knows better for whom. */

@@ -2,6 +2,7 @@
 
 import { functionTraits } from '../../../model/source/instanceProbes.ts';
 import { contains, includes, isBytes, isData, someValue } from './contents.ts';
+import { fingerprintOf } from './fingerprints.ts';
 import { actingNodeOf, type Envelope, type Frame, routeOf, type Sender } from './frame.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
@@ -51,8 +52,9 @@ function byMailbox(call: Call, parts: InstanceParts): Sender | undefined {
 }
 
 /** The only node that has passed this very object on. */
-function bySameObject({ caller, to, values }: Call, { copies }: InstanceParts): Sender | undefined {
-  const { fromHandle, envelope, scheduledAt } = caller.transit;
+function bySameObject(call: Call, parts: InstanceParts): Sender | undefined {
+  const { caller, to, values } = call;
+  const { fromHandle, envelope } = caller.transit;
   const acting = actingNodeOf(caller);
   // A package that calls the node may be the mailbox of an actor, whichever node has scheduled it.
   const isInside = acting === to || (caller.node === to && (caller.site !== 0 || fromHandle !== undefined));
@@ -60,9 +62,8 @@ function bySameObject({ caller, to, values }: Call, { copies }: InstanceParts): 
     const history = historyOf(values[at]);
     const departure = history?.departureTo(to, isInside);
     // A node may only have listed it, or shown it to a helper, while the driver still has it.
-    const isUserCode = caller.node === undefined && (caller.callSite !== 0 || scheduledAt !== undefined);
-    if (departure !== undefined && history!.drivenAt >= 0 && departure.from !== outside && isUserCode)
-      return history!.drivenAt === caller.callSite && !history!.isPosted && !copies.isKept(values) ? driver : unknownSender;
+    if (departure !== undefined && history!.drivenAt >= 0 && departure.from !== outside && isDriverCode(call, parts))
+      return history!.drivenAt === caller.callSite && !history!.isPosted && !parts.copies.isKept(values) ? driver : unknownSender;
     // A loop that one node has started can deliver the same object for another.
     const isOfLoop = caller.base === undefined && envelope?.value === values[at] && history?.isQueued;
     if (acting !== undefined && acting !== to && history?.isKnownTo(acting) && !isOfLoop) return undefined;
@@ -71,18 +72,26 @@ function bySameObject({ caller, to, values }: Call, { copies }: InstanceParts): 
   return undefined;
 }
 
-/** Code outside of the nodes, with values that can't be what a node has sent. */
+/** Code outside of the nodes. Its callback works for the node that calls it only with what it gets or builds. */
 function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
+  const isOnItsOwn = isNotGiven(call, parts);
+  if (isFromNoNode(call, isOnItsOwn, parts)) return driver;
+  const isBuilt = someValue(call.values, (value) => historyOf(value)?.isOfCallback);
+  return isOnItsOwn && !isBuilt && !parts.copies.usesLegacySenderRules() ? unknownSender : undefined;
+}
+
+/** Whether the values can't be what a node has sent. */
+function isFromNoNode(call: Call, isOnItsOwn: boolean, parts: InstanceParts): boolean {
   const { caller, to, values, name } = call;
-  const { envelope, given, fromHandle } = caller.transit;
-  const isAside = envelope?.isRemoved || (given !== undefined && !someIn(given, values));
+  const { envelope, fromHandle } = caller.transit;
+  const isAside = envelope?.isRemoved || isOnItsOwn;
   const hasNoNode = caller.node === undefined || (caller.node !== to && (caller.node === unknownNode || values.length === 0));
-  if (isAside ? passesOwnObject(call) : actingNodeOf(caller) !== undefined || fromHandle || !hasNoNode) return undefined;
+  if (isAside ? passesOwnObject(call) : actingNodeOf(caller) !== undefined || fromHandle || !hasNoNode) return false;
   // A call such as `resume()` releases what has waited in a stream.
-  if (caller.stream && caller.callSite !== 0 && (caller.passed ?? caller.passedText) === undefined && values.length > 0) return undefined;
+  if (caller.stream && caller.callSite !== 0 && (caller.passed ?? caller.passedText) === undefined && values.length > 0) return false;
   // The entry that was just taken from a mailbox may have been decoded and taken apart.
-  if (name !== '' && envelope?.isRemoved && !envelope.receiver && envelope.departure.from !== outside) return undefined;
-  return hasCopy(values, parts) && (isAside || name !== '' || parts.copies.isKept(values)) ? undefined : driver;
+  if (name !== '' && envelope?.isRemoved && !envelope.receiver && envelope.departure.from !== outside) return false;
+  return !(hasCopy(values, parts) && (isAside || name !== '' || parts.copies.isKept(values)));
 }
 
 /** A node calls itself through its own timer, socket or helper. That is no message, unless a transport has kept it for that node. */
@@ -97,7 +106,7 @@ function byOwnWork({ caller, to, values, name }: Call, parts: InstanceParts): Se
   if (acting !== to) return undefined;
   const isBuilt = includes(values, caller.literal ?? noSender) && !send?.hasDecoded;
   if (isBuilt && caller.has(functionTraits.isOfPackage)) return noSender;
-  const isOwn = isBuilt || historyOf(values[0])?.isKnownTo(to);
+  const isOwn = isBuilt || historyOf(firstObjectOf(values))?.isKnownTo(to);
   const isReleased = !isOwn && !parts.copies.isProven(caller, values) && (name !== '' || parts.copies.isKept(values));
   return isReleased ? unknownSender : senderOfContext(caller);
 }
@@ -116,6 +125,24 @@ function byContext(call: Call, parts: InstanceParts): Sender | undefined {
 function senderOfContext({ base, transit }: Frame): Sender {
   const departure = base === undefined ? transit.departure : base.scheduled;
   return departure === undefined ? { from: base!.owner!, way: 'call', departure } : { from: departure.from, way: 'scheduled', departure };
+}
+
+function isDriverCode(call: Call, parts: InstanceParts): boolean {
+  const { node, callSite, transit } = call.caller;
+  return (node === undefined || isNotGiven(call, parts)) && (callSite !== 0 || transit.scheduledAt !== undefined);
+}
+
+/** Whether a callback of the driver passes values that are neither its arguments, nor parts, wrappers or copies of them. */
+function isNotGiven({ caller, values }: Call, { owners }: InstanceParts): boolean {
+  const { given } = caller.transit;
+  if (given === undefined || someIn(given, values) || (includes(values, caller.literal ?? noSender) && someIn(values, given))) return false;
+  const fields = fingerprintOf(given, owners);
+  return !someValue(fingerprintOf(values, owners), (field) => includes(fields, field));
+}
+
+function firstObjectOf(values: readonly unknown[]): unknown {
+  for (let at = 0; at < values.length; at++) if (isData(values[at])) return values[at];
+  return undefined;
 }
 
 function passesOwnObject({ caller, to, values }: Call): boolean {

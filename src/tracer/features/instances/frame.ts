@@ -102,8 +102,8 @@ export class Frame {
   passedText: string | undefined;
   /** The array that its last call with a spread has passed. */
   spread: unknown;
-  /** By the site of a running loop: the id of its array, once a sender has depended on it. */
-  loops: Map<number, number> | undefined;
+  /** By the site of a running loop: the id of its array, once a sender has depended on it, and how many entries it has taken apart. */
+  loops: Map<number, { readonly mailbox: number; passes: number }> | undefined;
   /** The object before the last one. */
   passedBefore: object | undefined;
   /** An argument of that call that has not reached a function with probes yet. Only for a transport. */
@@ -124,6 +124,8 @@ export class Frame {
   handling: Request | undefined;
   /** Whether it has run for a call that creates its node. */
   isSetup = false;
+  /** Whether it has had `given` in its transit, which ends with the call. */
+  isInDriversCallback = false;
   /** Whether its end completes the creation of its node. */
   createsNode = false;
   /** `new.target` of a constructor whose `super` has not returned. */

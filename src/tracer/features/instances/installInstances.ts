@@ -12,7 +12,7 @@ import { AsyncWork } from './asyncWork.ts';
 import { CallStack } from './callStack.ts';
 import type { Frame } from './frame.ts';
 import { withHolding } from './holdMessages.ts';
-import { create, endPass, passAll, see, take } from './messageFlow.ts';
+import { create, endPass, entryOfLoop, passAll, see, take } from './messageFlow.ts';
 import { createParts } from './parts.ts';
 import { followChunks } from './streams.ts';
 
@@ -143,9 +143,11 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
 function createPassingProbes(stack: CallStack): object {
   const { parts } = stack;
   const call = stack.call.bind(stack);
-  const seeAll = (site: number, values: readonly unknown[], list?: Operand): void => {
+  const seeAll = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void => {
     endPass(stack.top, site, list === undefined);
-    for (let at = 0; at < values.length; at++) see(stack.top, values[at], site, parts, list);
+    const entry = isPattern ? entryOfLoop(stack.top, site, list!) : undefined;
+    if (entry !== undefined) see(stack.top, entry, site, parts, list);
+    else for (let at = 0; at < values.length; at++) see(stack.top, values[at], site, parts, list);
   };
   const noteSpread = (site: number, operand: Operand, traits: number, queue?: Operand): void => {
     stack.top.spread = evaluate(operand);
@@ -187,6 +189,7 @@ function createPassingProbes(stack: CallStack): object {
     p: (site: number, operand: Operand, isLast: boolean): void => guarded(part, peek, site, operand, isLast),
     S: (site: number, operand: Operand, traits: number = 0, queue?: Operand): void =>
       guarded(part, noteSpread, site, operand, traits, queue),
-    v: (site: number, values: readonly unknown[], list?: Operand): void => guarded(part, seeAll, site, values, list),
+    v: (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
+      guarded(part, seeAll, site, values, list, isPattern),
   };
 }

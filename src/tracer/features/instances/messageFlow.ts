@@ -1,6 +1,7 @@
 // Follows values into calls and mailboxes, and out of them again.
 
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
+import { dataProperty } from '../../base/properties.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { contains, isBytes, isData, someField } from './contents.ts';
 import { isOutdated } from './findSender.ts';
@@ -38,6 +39,7 @@ export function pass(frame: Frame, traits: number, value: unknown, queue: Operan
   if (traits & queues) history?.enqueue(queue && evaluate(queue), value, departure, isGiven);
   if (departure === undefined) return;
   history!.isOriginal ||= frame.owner !== undefined;
+  history!.isOfCallback ||= value === frame.literal && frame.isInDriversCallback && !parts.drivers[frame.site];
   if (traits & queues) passContents(value, departure, isGiven, 1, parts);
   else history!.add(departure, isGiven);
 }
@@ -204,6 +206,14 @@ function forget(frame: Frame, value: unknown): void {
 function mailboxOfLoop(frame: Frame, site: number, list: Operand): number {
   const mailbox = idOfMailbox(evaluate(list));
   frame.loops ??= new Map();
-  if (!frame.loops.has(site)) frame.loops.set(site, mailbox);
-  return frame.loops.get(site) === mailbox ? mailbox : unreadMailbox;
+  if (!frame.loops.has(site)) frame.loops.set(site, { mailbox, passes: 0 });
+  return frame.loops.get(site)!.mailbox === mailbox ? mailbox : unreadMailbox;
+}
+
+/** The queued entry that a pass of `for (const { to, message } of list)` has taken apart. No variable has it. */
+export function entryOfLoop(frame: Frame, site: number, list: Operand): unknown {
+  const isReadable = mailboxOfLoop(frame, site, list) !== unreadMailbox;
+  const at = frame.loops!.get(site)!.passes++;
+  const entry = isReadable ? dataProperty(evaluate(list), at) : undefined;
+  return historyOf(entry)?.wasQueued ? entry : undefined;
 }

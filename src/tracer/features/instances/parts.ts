@@ -18,6 +18,8 @@ export interface InstanceParts {
   readonly replies: Replies;
   /** How many frames on the stack have a `look`. */
   looks: number;
+  /** By its site: whether a function has called a node while it worked for none. */
+  readonly drivers: boolean[];
 }
 
 export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
@@ -25,5 +27,14 @@ export function createParts(recorder: Recorder, names: MessageNames, chosen: rea
   const nodeNames = new InstanceNames(names.spelling, owners);
   const callNames = new CallNames(names, owners);
   const deliveries = new Deliveries(recorder, owners, nodeNames, callNames);
-  return { owners, copies: new Copies(owners), looks: 0, nodeNames, callNames, deliveries, replies: new Replies(deliveries, callNames) };
+  return {
+    owners,
+    copies: new Copies(owners),
+    looks: 0,
+    drivers: [],
+    nodeNames,
+    callNames,
+    deliveries,
+    replies: new Replies(deliveries, callNames),
+  };
 }

@@ -43,6 +43,8 @@ class SendHistory {
   wasQueued = false;
   /** Whether the code of a node has passed it on, and not only a transport. */
   isOriginal = false;
+  /** Whether a callback has built it that a node runs, as an actor runs its behavior. */
+  isOfCallback = false;
   /** Whether a node has taken it out of a mailbox. Only such an object can arrive in that way at a node that has had it. */
   wasTaken = false;
   /** The call by which a driver has last given it to a node. 0 if code without probes may have it, and −1 if only nodes have. */

@@ -1,0 +1,66 @@
+// `--instances`: the senders of calls from a driver's callback, a node's helper and a loop with a pattern.
+
+import { beforeAll, expect, it } from 'vitest';
+import { arrowsOf, recordSource } from './support/instanceArrows.ts';
+
+const clusters = {
+  Joiner: `class Joiner { known = [];
+      constructor(id) { this.id = id; this.contact = { id }; }
+      join(contact, done) { remember(this, contact); setTimeout(() => { this.isJoined = true; done(null, true); }); } }
+    const remember = (cell, contact) => { cell.known.push(contact); };
+    for (const way of ['plain', 'told', 'named']) {
+      const cells = [0, 1, 2].map((id) => new Joiner(id));
+      const steps = [[0, 1], [0, 2], [1, 2], [2, 0], [1, 0]];
+      const plain = () => { const [a, b] = steps.shift() ?? []; cells[a]?.join(cells[b].contact, () => setTimeout(plain)); };
+      const told = () => { const [a, b] = steps.shift() ?? []; cells[a]?.join(cells[b].contact, (_error, _result) => told()); };
+      const named = () => { const [a, b] = steps.shift() ?? []; cells[a]?.join(cells[b].contact, named); };
+      ({ plain, told, named })[way]();
+    }`,
+  Syncer: `function protocol(send, add) { const has = []; return (note) => { has.push(note[0]); send([note[0]]); add(note[0], note[1]); }; }
+    class Syncer {
+      constructor(id) { this.id = id; this.handle = protocol((note) => { this.sent = note; }, (id, item) => { this.item = [id, item]; }); }
+      tell(peer) { peer.take(['k', { size: 1 }]); }
+      take(note) { this.last = note; this.handle(note); } }
+    const [a, b] = [new Syncer(1), new Syncer(2)];
+    for (const [from, to] of [[a, b], [b, a], [a, b]]) from.tell(to);`,
+  Flooder: `const queues = [];
+    let time = 0;
+    function send(to, message) { (queues[time + 1] ??= []).push({ to, message }); }
+    class Flooder {
+      constructor(id) { this.id = id; }
+      take(message) { if (!this.last) for (const cell of cells) if (cell !== this) send(cell, message); this.last = message; } }
+    const cells = [1, 2, 3].map((id) => new Flooder(id));
+    cells[0].take({ type: 'news' });
+    for (; time < 3; time++) for (const { to, message } of queues[time] ?? []) to.take(message);`,
+  Idler: `class Idler {
+      constructor(id) { this.id = id; }
+      tell(peer) { peer.hear(this); this.last = [peer.knows(this)]; peer.hear(this); this.text = String(peer); }
+      hear(_sender) {}
+      knows(_peer) { return false; }
+      toString() { return 'idler'; } }
+    new Idler(1).tell(new Idler(2));`,
+};
+
+let arrows = [];
+const arrowsOfClass = (name) => arrows.filter((arrow) => arrow.includes(name));
+beforeAll(async () => {
+  const blocks = Object.values(clusters).map((source) => `{ ${source} }`);
+  arrows = arrowsOf((await recordSource(blocks.join('\n'), ['--instances', Object.keys(clusters).join()])).graph);
+});
+
+it('a node does not send what the driver passes from a callback that it has given to that node', () => {
+  expect(arrowsOfClass('Joiner').filter((arrow) => !arrow.startsWith('?'))).toEqual([]);
+});
+
+it('neither an array that the helper of a node builds nor a part of its message arrives at that node', () => {
+  expect(arrowsOfClass('Syncer')).toEqual(['1 -> Syncer 2', '2 -> Syncer 1', '1 -> Syncer 2'].map((way) => `Syncer ${way}: k`));
+});
+
+it('an envelope that a loop takes apart tells the sender of a shared object', () => {
+  const pairs = ['12', '13', '21', '23', '31', '32'];
+  expect(arrowsOfClass('Flooder')).toEqual(pairs.map(([from, to]) => `Flooder ${from} -> Flooder ${to}: news`));
+});
+
+it('a call whose result nobody reads is a message, also if it changes nothing', () => {
+  expect(arrowsOfClass('Idler')).toEqual(Array(2).fill('Idler 1 -> Idler 2: hear'));
+});
