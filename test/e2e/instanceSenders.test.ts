@@ -15,7 +15,9 @@ const clusters = {
       const told = () => { const [a, b] = steps.shift() ?? []; cells[a]?.join(cells[b].contact, (_error, _result) => told()); };
       const named = () => { const [a, b] = steps.shift() ?? []; cells[a]?.join(cells[b].contact, named); };
       ({ plain, told, named })[way]();
-    }`,
+    }
+    const [a, b] = [new Joiner(7), new Joiner(8)];
+    a.join({ id: 9 }, (_error) => b.join({ port: 1 }, () => {}));`,
   Syncer: `function protocol(send, add) { const has = []; return (note) => { has.push(note[0]); send([note[0]]); add(note[0], note[1]); }; }
     class Syncer {
       constructor(id) { this.id = id; this.handle = protocol((note) => { this.sent = note; }, (id, item) => { this.item = [id, item]; }); }

@@ -72,7 +72,7 @@ function bySameObject(call: Call, parts: InstanceParts): Sender | undefined {
   return undefined;
 }
 
-/** Code outside of the nodes. Its callback works for the node that calls it only with what it gets or builds. */
+/** Code outside of the nodes. Its callback works for the node that calls it only with what it gets, or builds in answer. */
 function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   const isOnItsOwn = isNotGiven(call, parts);
   if (isFromNoNode(call, isOnItsOwn, parts)) return driver;

@@ -3,7 +3,7 @@
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
-import { contains, isBytes, isData, someField } from './contents.ts';
+import { contains, isBytes, isData, someField, someValue } from './contents.ts';
 import { isOutdated } from './findSender.ts';
 import { actingNodeOf, type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
 import { type Departure, outside, unknownDeparture } from './instance.ts';
@@ -39,9 +39,14 @@ export function pass(frame: Frame, traits: number, value: unknown, queue: Operan
   if (traits & queues) history?.enqueue(queue && evaluate(queue), value, departure, isGiven);
   if (departure === undefined) return;
   history!.isOriginal ||= frame.owner !== undefined;
-  history!.isOfCallback ||= value === frame.literal && frame.isInDriversCallback && !parts.drivers[frame.site];
+  history!.isOfCallback ||= value === frame.literal && isBehavior(frame, parts);
   if (traits & queues) passContents(value, departure, isGiven, 1, parts);
   else history!.add(departure, isGiven);
+}
+
+/** Whether a callback of the driver answers something that a node has given it. One that gets nothing only learns that it may go on. */
+function isBehavior({ transit: { given }, site }: Frame, { drivers }: InstanceParts): boolean {
+  return given !== undefined && !drivers[site] && someValue(given, (value) => value !== undefined && value !== null);
 }
 
 /** For `queue.push(...list)`. Each value is seen as in a loop. What a transport moves to a node keeps its sender. */
