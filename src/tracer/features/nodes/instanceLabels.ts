@@ -26,7 +26,7 @@ interface Peers {
 const maxNumber = 99;
 
 export const instanceLabels: Feature = {
-  name: 'instances',
+  name: 'the names of instances',
   level: 'full',
   start(tracer) {
     const stack = callStackOf(tracer);

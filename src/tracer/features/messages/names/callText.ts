@@ -49,7 +49,8 @@ export function readCall(source: string, at: number, maxArguments: number): Call
 function scan(source: string, start: number, count: number, found: Found): void {
   let left = count;
   // By depth: whether the bracket is that of a built-in, and whether its first argument is over. The others are bounds or options.
-  const [isOfBuiltIn, isOption]: [boolean[], boolean[]] = [[], []];
+  const isOfBuiltIn: boolean[] = [];
+  const isOption: boolean[] = [];
   for (let at = start, depth = 0; at < source.length && at < start + maxUnits && depth >= 0 && left > 0; at++) {
     const unit = source[at]!;
     if (source.startsWith('=>', at) || source.startsWith('function', at)) {
@@ -58,9 +59,10 @@ function scan(source: string, start: number, count: number, found: Found): void 
     }
     if (isLetter(unit)) at = readWord(source, at, isOption[depth] ? 0 : depth, found) - 1;
     else if (unit === '"' || unit === "'" || unit === '`') at = readText(source, at, found);
-    else if (unit === '(' || unit === '[' || unit === '{')
-      [isOfBuiltIn[++depth], isOption[depth]] = [unit === '(' && isBuiltIn(wordBefore(source, at)), false];
-    else if (unit === ',' && isOfBuiltIn[depth]) isOption[depth] = true;
+    else if (unit === '(' || unit === '[' || unit === '{') {
+      isOfBuiltIn[++depth] = unit === '(' && isBuiltIn(wordBefore(source, at));
+      isOption[depth] = false;
+    } else if (unit === ',' && isOfBuiltIn[depth]) isOption[depth] = true;
     else if (unit === ')' || unit === ']' || unit === '}') depth--;
     else if (depth === 0 && (unit === ',' || unit === ';' || (unit === '\n' && count === 1 && at > start + 1))) left--;
     const isIndex = at > 0 && (isWordUnit(source[at - 1]!) || source[at - 1] === ']');

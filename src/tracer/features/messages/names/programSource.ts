@@ -74,7 +74,8 @@ class Modules {
   index(length: number): void {
     for (const goal = this.#indexedLength + length; this.#indexedLength < goal && !this.isIndexed; ) {
       const module = this.all[this.#indexedCount]!;
-      const [source, start] = [this.#textOf(module), module.indexedUntil];
+      const source = this.#textOf(module);
+      const start = module.indexedUntil;
       module.indexedUntil = this.words.addPart(source, start, start + goal - this.#indexedLength);
       this.#indexedLength += module.indexedUntil - start;
       if (module.indexedUntil < source.length) continue;
