@@ -49,5 +49,6 @@ function pathComputes(trace: Trace, path: StepList): boolean {
     else computing.push({ thread, startNs, endNs });
   }
   const ranNs = computing.reduce((sum, { thread, startNs, endNs }) => sum + timeByState(trace, thread, startNs, endNs).running, 0);
-  return ranNs >= Math.max(minComputedNs, totalNs * minComputedShare);
+  // The end of a long path can be only milliseconds.
+  return ranNs >= Math.max(path.isLong ? 0 : minComputedNs, totalNs * minComputedShare);
 }

@@ -106,6 +106,7 @@ export class PathSearch {
       yield;
     }
     this.#closeBin();
+    this.steps.isLong = this.#cost >= quickBlocks;
   }
 
   #mayContinue(): boolean {

@@ -16,6 +16,8 @@ export type Label = Pick<PathStep, 'what' | 'name' | 'location'>;
 export class StepList implements Iterable<PathStep> {
   /** The number of the last steps that a search of `quickBlocks` finds too. */
   quickLength = 0;
+  /** Whether a quick search ends before the start of the path. */
+  isLong = false;
   readonly #trace: Trace;
   /** Index into {@link #labels}. */
   readonly #label = new PagedColumn(Int32Array);

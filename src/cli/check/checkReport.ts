@@ -13,7 +13,6 @@ import { checkInvariants, type InvariantResult } from '../../analysis/nodes/chec
 import { criticalPath } from '../../analysis/path/criticalPath.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
-import { quickBlocks } from '../../analysis/path/pathSearch.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
@@ -153,14 +152,13 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
 interface CheckOptions {
   /** Set if earlier excerpts were checked too. */
   readonly checkedFromNs?: number | undefined;
-  /** For the report of `run`, which prints no `whatIf`. Of an excerpt, whose path lacks its start anyway, only the last part is searched. */
-  readonly isBrief?: boolean;
+  /** False leaves `whatIf` empty. Each prediction simulates the whole run. */
+  readonly predicts?: boolean;
 }
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. */
-export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
-  const maxBlocks = isBrief && trace.header.excerpt !== null ? quickBlocks : undefined;
-  const steps = endsArbitrarily(trace) ? undefined : criticalPath(trace, { kind: 'run' }, maxBlocks);
+export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, predicts = true }: CheckOptions = {}): CheckReport {
+  const steps = endsArbitrarily(trace) ? undefined : criticalPath(trace);
   const path = steps === undefined ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
@@ -203,7 +201,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
       ...(detail && { detail }),
     })),
     ...(trace.header.imported && { imported: true }),
-    whatIf: isBrief ? [] : predictLongestWaits(trace, path),
+    whatIf: predicts ? predictLongestWaits(trace, path) : [],
     ...reportComputed(trace, steps),
     ...(memoryGrowth !== null && { memoryGrowth }),
     ...(invariants.length > 0 && { invariants }),

@@ -4,7 +4,7 @@ import { Budget } from '../base/budget.ts';
 import { definerOf } from '../base/properties.ts';
 import { refuse } from '../base/refusals.ts';
 import { retain } from './registry.ts';
-import { ByEvent, type Resource } from './resource.ts';
+import type { Resource } from './resource.ts';
 import { Share, Shares } from './stackBudget.ts';
 import { closed } from './states.ts';
 import { type Family, familyOf } from './streamStates.ts';
@@ -26,8 +26,6 @@ export class EmitterClass {
   readonly listened: Shares = new Shares('small');
   readonly emitted: Shares = new Shares('small');
   readonly missed: Shares = new Shares('large');
-  /** The events that were emitted without an object. */
-  readonly bareEvents: ByEvent<true> = new ByEvent();
 
   readonly #carriesData: boolean;
   readonly #newStreams: Resource[] = [];

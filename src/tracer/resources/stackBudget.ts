@@ -3,14 +3,11 @@
 // For example, a large share alone gets about 350 stacks at once, and then 14 a second. It gets fewer beside other busy shares.
 
 import { createObject } from '../base/intrinsics.ts';
-import type { Frame } from '../loading/stackCorrector.ts';
 
 const capacity = 12_000;
 /** All uses fade by this factor in each period, so a thread reads fewer than 480 stacks a second in the long run. */
 const fading = 0.998;
 const periodNs = 50e6;
-/** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
-const costOfRoutine = 4;
 type ShareSize = 'huge' | 'large' | 'small';
 const fractions: Record<ShareSize, number> = { huge: 1 / 4, large: 1 / 32, small: 1 / 256 };
 
@@ -18,20 +15,10 @@ const fractions: Record<ShareSize, number> = { huge: 1 / 4, large: 1 / 32, small
 export class Share {
   readonly fraction: number;
   used = 0;
-  readonly #isSmall: boolean;
   #period = 0;
-  #last: Frame | undefined;
 
   constructor(size: ShareSize = 'large') {
     this.fraction = fractions[size];
-    this.#isSmall = size === 'small';
-  }
-
-  /** `frame`: the innermost one in user code. A small share only adds detail, so it also saves on a line that repeats. */
-  costOf(frame: Frame | undefined): number {
-    const repeats = this.#isSmall && frame?.line === this.#last?.line && frame?.script === this.#last?.script;
-    this.#last = frame;
-    return frame === undefined || repeats ? costOfRoutine : 1;
   }
 
   usedIn(period: number): number {

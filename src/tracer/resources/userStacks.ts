@@ -14,6 +14,9 @@ export type UserFrames = readonly Frame[] | undefined;
 /** It stands for a refused stack where undefined means that none was asked for. */
 export const refusedFrames: readonly Frame[] = [];
 
+/** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
+const costWithoutUserCode = 4;
+
 export class UserStacks {
   readonly #recorder: Recorder;
   readonly #budget = new StackBudget();
@@ -33,7 +36,7 @@ export class UserStacks {
     if (currentEvent.stack) return this.places?.callers(count);
     if (!this.#budget.hasRoom(share, this.#recorder.clock.time)) return refuse('stacks');
     const frames = this.places?.callers(count);
-    this.#budget.use(share, share.costOf(frames?.[0]));
+    this.#budget.use(share, frames?.length === 0 ? costWithoutUserCode : 1);
     return frames;
   }
 

@@ -62,10 +62,11 @@ process.nextTick(() => {
   expect(header.ended.code).toBeLessThan(40);
 });
 
-it('a listener gets its line behind 200 whose event has passed no object, because those take no stacks', async () => {
-  const trace = await traceOfCrowd(`for (let event = 0; event < 40; event++) new EventEmitter().on('other' + event, () => {});
-for (let count = 0; count < 200; count++) new EventEmitter().on('tick', () => {}).emit('tick', count);
-new EventEmitter().on('made', () => {}).emit('made', (globalThis.kept = new PassThrough()));`);
+it('a listener gets its line behind those of 40 other events and 200 for the close of a stream, which take no stacks', async () => {
+  const trace = await traceOfCrowd(`const source = new PassThrough();
+for (let event = 0; event < 40; event++) source.on('other' + event, () => {});
+for (let count = 0; count < 200; count++) source.once('close', () => {}).removeAllListeners('close');
+source.on('made', () => {}).emit('made', (globalThis.kept = new PassThrough()));`);
   expect(recordedThingsOf(trace).flatMap(({ steps }) => steps)).toContainEqual(
     expect.objectContaining({ step: 'handOver', detail: 'made' }),
   );

@@ -118,6 +118,12 @@ describe('criticalPath', () => {
     expect(needsProfile(traceFromText(`${main}\nB: ${idle(301)} b1 ${idle(300)} b2 exit`, { ...normalExit, atNs: 604e6 }))).toBe(true);
   });
 
+  it('asks for CPU samples if the end of a long path computes, however short that end is', () => {
+    const trace = traceFromText(`A: a1 ${idle(600)} a2 exit`, { ...normalExit, atNs: 603e6 });
+    const path = Object.assign(criticalPath(trace, { kind: 'time', thread: 0, atNs: 100e6 }), { isLong: true });
+    expect([needsProfile(trace, path), needsProfile(trace, Object.assign(path, { isLong: false }))]).toEqual([true, false]);
+  });
+
   it('asks for no CPU samples if only a thread beside it computes', () => {
     const main = `A: spawn(B) init(t,Timeout) before(t) after(t) ${idle(1500)} before(t) after(t) exit`;
     expect(needsProfile(traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(1000)} b2 exit`, { ...normalExit, atNs: 1506e6 }))).toBe(false);

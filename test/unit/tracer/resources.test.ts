@@ -33,12 +33,3 @@ it('busy shares stay within the total, leave room for a rare one, and recover wi
   expect(busy.reduce((sum, { used }) => sum + used, 0)).toBeLessThan(12_000);
   expect([budget.hasRoom(busy[0], 0), budget.hasRoom(new Share('small'), 0), budget.hasRoom(busy[0], 1e9)]).toEqual([false, true, true]);
 });
-
-it('a small share pays more for a line that repeats, and a large one only for a stack without user code', () => {
-  const at = (line) => ({ script: 'app.js', line, column: 1, name: '' });
-  const costsOf = (share) => [at(1), at(1), at(2), undefined].map((frame) => share.costOf(frame));
-  expect([costsOf(new Share('small')), costsOf(new Share())]).toEqual([
-    [1, 4, 1, 4],
-    [1, 1, 1, 4],
-  ]);
-});

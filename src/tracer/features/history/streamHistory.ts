@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import type { ThingStep } from '../../../model/kinds/thingKinds.ts';
 import { Budget } from '../../base/budget.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
-import { dataProperty, isObject } from '../../base/properties.ts';
+import { dataProperty } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import type { EmitterClass } from '../../resources/emitterClass.ts';
 import type { Resource } from '../../resources/resource.ts';
@@ -57,11 +57,7 @@ export const streamHistory: Feature = {
       emitting(resource, emitter, event, args) {
         recordEvent(historyOf(resource), emitter, event, args[2]);
         const line = resource.listenerLines?.get(event);
-        if (line === undefined) return;
-        const { bareEvents } = classOf(emitter);
-        if (isObject(args[1]) || isObject(args[2]))
-          (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
-        else if (hasRoom(bareEvents, maxListenerLines, 'details')) bareEvents.set(event, true);
+        if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
       },
       listening(resource, emitter, event) {
         const type = classOf(emitter);
@@ -79,8 +75,8 @@ export const streamHistory: Feature = {
 };
 
 /** Whether the event may pass a stream to its listeners, whose line is then needed. Those of a stream's own life don't. */
-function canHandOver({ family, bareEvents }: EmitterClass, event: string): boolean {
-  if (event === 'data' || event === 'pipe' || event === 'unpipe' || bareEvents.get(event)) return false;
+function canHandOver({ family }: EmitterClass, event: string): boolean {
+  if (event === 'data' || event === 'pipe' || event === 'unpipe') return false;
   return family === undefined || stepsByEvent[event] === undefined;
 }
 

@@ -122,6 +122,8 @@ export class ProgramSource implements Spelling {
     const modules = isInPackage(name) ? this.#packages : this.#own;
     const module = this.#known.get(name) ?? this.#create(name, modules);
     if (module === undefined || module.source !== undefined || source === undefined) return;
+    // Nothing else keeps the bytes of an ES module, so those of large packages are read again if a text is searched.
+    if (typeof source !== 'string' && modules === this.#packages && modules.waitingLength + source.length > maxWaitingLength) return;
     modules.setSource(module, source);
     const excess = this.#own.waitingLength - maxWaitingLength;
     if (excess > 0) this.#unobserved(() => this.#own.index(excess + portionLength));
