@@ -2,7 +2,7 @@
 
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, beforeEach, expect, it } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { settingsOfHost } from '../../support/hostTests/bundleHostTests.ts';
@@ -33,6 +33,7 @@ useSharedWorkbench(async (shared) => {
   const settings = { 'security.workspace.trust.startupPrompt': 'never', 'security.workspace.trust.untrustedFiles': 'open' };
   workbench = await openWorkbench(file, { extension: installedFolderOf(shared.server), trust: true, language: 'pt-br', settings });
 });
+beforeEach(({ task, onTestFailed }) => onTestFailed(() => workbench.recordFailure(`second ${task.name}`)));
 afterAll(async () => {
   await workbench?.stop();
   for (const each of [folder, odd]) rmSync(each, { recursive: true, force: true });

@@ -61,6 +61,8 @@ it('axe-core finds nothing serious in the table, with the lanes and the context 
 
 it('axe-core finds nothing serious in the Messages view with a selection', async () => {
   await page.keyboard.press('t');
+  // The selection of the timeline arrives later, and turns to the tab Events.
+  await page.locator('.cut-table').waitFor();
   await page.getByRole('tab', { name: 'Messages' }).click();
   await page.locator('.message-names').waitFor();
   expect(await findViolations('.messages .panel')).toEqual([]);
