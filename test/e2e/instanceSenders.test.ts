@@ -34,6 +34,26 @@ const clusters = {
     const cells = [1, 2, 3].map((id) => new Flooder(id));
     cells[0].take({ type: 'news' });
     for (; time < 3; time++) for (const { to, message } of queues[time] ?? []) to.take(message);`,
+  Spreader: `const waiting = [];
+    function post(to, news) { if (waiting.push([to, news]) === 1) setImmediate(drain); }
+    function drain() { for (const [to, news] of waiting.splice(0)) to.take(news); }
+    class Spreader {
+      constructor(id) { this.id = id; }
+      take(news) { if (!this.last) for (const cell of cells) if (cell !== this) post(cell, news); this.last = news; } }
+    const cells = [1, 2, 3, 4].map((id) => new Spreader(id));
+    cells[0].take({ type: 'news' });`,
+  Starter: `class Starter {
+      constructor(id) { this.id = id; }
+      start(done) { this.isStarted = true; setTimeout(() => done()); } }
+    const [a, b, c] = [1, 2, 3].map((id) => new Starter(id));
+    function startB() { b.start(startC); }
+    function startC() { c.start(() => {}); }
+    a.start(startB);`,
+  Store: `class Store {
+      constructor(id) { this.id = id; }
+      find(key, done) { this.key = key; setTimeout(() => done(key.length)); } }
+    const [a, b] = [new Store(1), new Store(2)];
+    a.find('size', (size) => b.find(size, () => {}));`,
   Idler: `class Idler {
       constructor(id) { this.id = id; }
       tell(peer) { peer.hear(this); this.last = [peer.knows(this)]; peer.hear(this); this.text = String(peer); }
@@ -61,6 +81,22 @@ it('neither an array that the helper of a node builds nor a part of its message 
 it('an envelope that a loop takes apart tells the sender of a shared object', () => {
   const pairs = ['12', '13', '21', '23', '31', '32'];
   expect(arrowsOfClass('Flooder')).toEqual(pairs.map(([from, to]) => `Flooder ${from} -> Flooder ${to}: news`));
+});
+
+it('the node that has set the timer of a queue does not send what others have put there', () => {
+  const arrows = arrowsOfClass('Spreader');
+  expect(arrows.length).toBeGreaterThanOrEqual(10);
+  // Each node sends once to each other one.
+  const known = arrows.filter((arrow) => !arrow.startsWith('?'));
+  expect(known).toEqual([...new Set(known)]);
+});
+
+it('a function that the driver passes by its name is a callback too', () => {
+  expect(arrowsOfClass('Starter')).toEqual([]);
+});
+
+it('a number that a callback of the driver passes on has no known sender', () => {
+  expect(arrowsOfClass('Store')).toEqual(['? -> Store 2: find']);
 });
 
 it('a call whose result nobody reads is a message, also if it changes nothing', () => {

@@ -133,7 +133,7 @@ export class CallStack {
       frame.base = undefined;
     } else if (frame.node !== undefined && this.#isDriversCallback(frame, outer)) {
       const takesPart = arriveOutside(frame, values, this.parts);
-      frame.transit = takesPart ? noTransit : { ...frame.transit, given: values };
+      frame.transit = takesPart ? noTransit : { ...frame.transit, given: givenTo(frame, values) };
       if (takesPart) frame.node = undefined;
     }
     frame.isInDriversCallback = frame.transit.given !== undefined;
@@ -144,7 +144,8 @@ export class CallStack {
   /** A driver that goes on in such a callback gives further ones to the nodes, and may give them the function that has called them. */
   #isDriversCallback(frame: Frame, outer: Frame | null): boolean {
     const isCalledByNode = frame.caller!.owner !== undefined;
-    if (!frame.has(isCallback)) return isCalledByNode && this.parts.drivers[frame.site] === true;
+    const { drivers, callbacks } = this.parts;
+    if (!frame.has(isCallback)) return isCalledByNode && (drivers[frame.site] ?? callbacks[frame.facts.name]) === true;
     return outer?.node === undefined || (isCalledByNode && outer.isInDriversCallback);
   }
 
@@ -175,4 +176,10 @@ export class CallStack {
   #noteLook(reader: Instance, result: unknown): void {
     if (isData(result) && this.parts.owners.ownerOf(result) === undefined) this.parts.deliveries.noteReceipt(reader, [result]);
   }
+}
+
+/** A behavior that a node calls as its method answers a message even if it has no parameter for it. */
+function givenTo(frame: Frame, values: unknown[]): readonly unknown[] {
+  const { isOwnMethod, emits } = callTraits;
+  return (frame.caller!.callTraits & (isOwnMethod | emits)) === isOwnMethod ? restoreArguments(frame, values) : values;
 }

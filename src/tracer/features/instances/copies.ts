@@ -2,7 +2,7 @@
 
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { hasRoom } from '../../base/refusals.ts';
-import { includes, isData, isJsonText, someField, someValue } from './contents.ts';
+import { contains, includes, isData, isJsonText, someField, someValue } from './contents.ts';
 import { fingerprintOf } from './fingerprints.ts';
 import { actingNodeOf, type Frame, noTransit } from './frame.ts';
 import { type Instance, unknownNode } from './instance.ts';
@@ -23,6 +23,8 @@ export class Copies {
   #keeper: Instance | undefined;
   /** By the entry of a transport: the call by which it keeps copies, or `anySite`. */
   readonly #keptAt: number[] = [];
+  /** The same: whether it may keep the very objects, and not only texts or closures. */
+  readonly #keepsObjects: boolean[] = [];
 
   constructor(owners: Owners) {
     this.#owners = owners;
@@ -60,7 +62,7 @@ export class Copies {
     if (lent === undefined) return;
     frame.lent = undefined;
     if (values === undefined || (this.#isContent(lent) && !includes(values, lent) && !includes(values, frame.passedBefore ?? lent)))
-      this.#keep(frame, frame.callSite);
+      this.#keep(frame, frame.callSite, lent);
   }
 
   /** Whether the values that the frame passes on are those of its acting node. */
@@ -71,7 +73,8 @@ export class Copies {
     if (send === undefined) return !this.#isFromPackage(frame, values);
     // What a transport decodes without having got or encoded it, was put there by other code.
     if (send.isForeign || (send.hasDecoded && !send.hasContent)) return false;
-    if (this.#keeper === undefined || this.#keeper === send.from || this.#areOriginals(values, send.from)) return true;
+    if (this.#keeper === undefined || this.#keeper === send.from) return true;
+    if (this.#areOriginals(values, send.from) && !this.#mayBeKeptForOther(frame, values)) return true;
     send.fields ??= fingerprintOf(send.values, this.#owners);
     const [passed, fields, keptAt] = [send.fields, fingerprintOf(values, this.#owners), this.#keptAt[send.entry]];
     // The queue that gets the values is not where they come from.
@@ -94,9 +97,10 @@ export class Copies {
     return fields.length > 0 && !someValue(fields, (field) => !this.#kept.has(field));
   }
 
-  #keep({ transit: { send }, base }: Frame, site: number): void {
+  #keep({ transit: { send }, base }: Frame, site: number, lent?: unknown): void {
     if (send === undefined) return;
     const { from, entry, isKept } = send;
+    this.#keepsObjects[entry] ||= site === anySite || someValue(send.values, (value) => this.#isContent(value) && contains(lent, value));
     this.#keptAt[entry] = (this.#keptAt[entry] ?? site) === site ? site : anySite;
     if (isKept) return;
     send.isKept = true;
@@ -118,6 +122,13 @@ export class Copies {
       from !== undefined && historyOf(value)?.isOriginal === true && historyOf(value)!.isKnownTo(from);
     const isCopy = (value: unknown): boolean => this.#isContent(value) && !isOriginal(value) && !someField(value, isOriginal);
     return someValue(values, this.#isContent) && !someValue(values, isCopy);
+  }
+
+  /** An object that several nodes have passed on says no more than a copy when it leaves a transport that keeps objects. */
+  #mayBeKeptForOther({ transit: { send }, callTraits: traits }: Frame, values: readonly unknown[]): boolean {
+    if (!this.#keepsObjects[send!.entry] || traits & callTraits.queues) return false;
+    const isOfOther = (value: unknown): boolean => historyOf(value)?.isAlsoFromOther(send!.from) === true;
+    return someValue(values, (value) => (historyOf(value)?.isOriginal ? isOfOther(value) : someField(value, isOfOther)));
   }
 
   /** Whether a node has called code without probes, and that passes on another content. */

@@ -1,7 +1,7 @@
 // Decides who has sent the values with which other code calls a node. docs/reference/instances.md has the same list of rules.
 
 import { functionTraits } from '../../../model/source/instanceProbes.ts';
-import { contains, includes, isBytes, isData, someValue } from './contents.ts';
+import { contains, includes, isBytes, isData, isJsonText, someValue } from './contents.ts';
 import { fingerprintOf } from './fingerprints.ts';
 import { actingNodeOf, type Envelope, type Frame, routeOf, type Sender } from './frame.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
@@ -72,12 +72,13 @@ function bySameObject(call: Call, parts: InstanceParts): Sender | undefined {
   return undefined;
 }
 
-/** Code outside of the nodes. Its callback works for the node that calls it only with what it gets, or builds in answer. */
+/** Code outside of the nodes. Its callback works for the node that calls it only with a content that it gets, or builds in answer. */
 function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   const isOnItsOwn = isNotGiven(call, parts);
   if (isFromNoNode(call, isOnItsOwn, parts)) return driver;
   const isBuilt = someValue(call.values, (value) => historyOf(value)?.isOfCallback);
-  return isOnItsOwn && !isBuilt && !parts.copies.usesLegacySenderRules() ? unknownSender : undefined;
+  const isPlain = call.caller.transit.given !== undefined && call.to !== actingNodeOf(call.caller) && !someValue(call.values, isContent);
+  return (isOnItsOwn || isPlain) && !isBuilt && !parts.copies.usesLegacySenderRules() ? unknownSender : undefined;
 }
 
 /** Whether the values can't be what a node has sent. */
@@ -138,6 +139,10 @@ function isNotGiven({ caller, values }: Call, { owners }: InstanceParts): boolea
   if (given === undefined || someIn(given, values) || (includes(values, caller.literal ?? noSender) && someIn(values, given))) return false;
   const fields = fingerprintOf(given, owners);
   return !someValue(fingerprintOf(values, owners), (field) => includes(fields, field));
+}
+
+function isContent(value: unknown): boolean {
+  return isData(value) || isJsonText(value);
 }
 
 function firstObjectOf(values: readonly unknown[]): unknown {

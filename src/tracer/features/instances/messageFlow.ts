@@ -2,7 +2,7 @@
 
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
-import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { evaluate, type Operand, peek } from '../sharedState/operands.ts';
 import { contains, isBytes, isData, someField, someValue } from './contents.ts';
 import { isOutdated } from './findSender.ts';
 import { actingNodeOf, type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
@@ -29,6 +29,7 @@ export function pass(frame: Frame, traits: number, value: unknown, queue: Operan
     const departure = traits & queues && isGiven && (envelope?.isRemoved ? envelope.departure : departureOfCopy(frame, value, parts));
     if (departure) enqueueText(value, departure);
   }
+  if (typeof value === 'function') noteCallback(frame, value, parts);
   if (!isData(value) || parts.owners.instanceOf(value)) return;
   frame.passedBefore = frame.passed;
   frame.passed = value;
@@ -42,6 +43,12 @@ export function pass(frame: Frame, traits: number, value: unknown, queue: Operan
   history!.isOfCallback ||= value === frame.literal && isBehavior(frame, parts);
   if (traits & queues) passContents(value, departure, isGiven, 1, parts);
   else history!.add(departure, isGiven);
+}
+
+/** No probe sees which function runs, so one that the driver passes is known by its name. */
+function noteCallback({ node, transit }: Frame, callback: object, { callbacks }: InstanceParts): void {
+  const name = node === undefined || transit.given !== undefined ? peek(callback, 'name') : '';
+  if (typeof name === 'string' && name !== '') callbacks[name] = true;
 }
 
 /** Whether a callback of the driver answers something that a node has given it. One that gets nothing only learns that it may go on. */

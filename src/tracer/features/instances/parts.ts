@@ -1,5 +1,6 @@
 // Creates the parts that the code for `--instances` shares.
 
+import { createObject } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { MessageNames } from '../messages/names/messageNames.ts';
 import { CallNames } from './callNames.ts';
@@ -20,6 +21,8 @@ export interface InstanceParts {
   looks: number;
   /** By its site: whether a function has called a node while it worked for none. */
   readonly drivers: boolean[];
+  /** The names of the functions that a driver has passed as arguments. */
+  readonly callbacks: Record<string, true>;
 }
 
 export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
@@ -32,6 +35,7 @@ export function createParts(recorder: Recorder, names: MessageNames, chosen: rea
     copies: new Copies(owners),
     looks: 0,
     drivers: [],
+    callbacks: createObject(null),
     nodeNames,
     callNames,
     deliveries,

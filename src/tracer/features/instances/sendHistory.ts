@@ -75,6 +75,11 @@ class SendHistory {
     return this.#sends.length > 0 && !this.#isFull && !isFromElsewhere && !this.#find(({ departure }) => departure.from !== party);
   }
 
+  /** Whether another node than this one has passed it on. */
+  isAlsoFromOther(node: Instance): boolean {
+    return this.#isFull || this.#find(({ departure: { from } }) => from !== node && from !== outside) !== undefined;
+  }
+
   isKnownTo(node: Instance): boolean {
     return this.#isFull || this.#receiptOf(node) >= 0 || this.#find(({ departure }) => departure.from === node) !== undefined;
   }
