@@ -51,7 +51,7 @@ async function checkBehindCrowd(program, folder) {
   writeFileSync(join(folder, rule, 'crowd.ts'), `import { ${crowd} } from '../../crowds.ts';\nawait ${crowd}();`);
   // An import runs first wherever it stands, so the lines of the example stay the same.
   writeFileSync(join(folder, program), `${sourceOf(program)}import './crowd.ts';`);
-  const trace = await freshTrace(program, { folder, level: 'auto' });
+  const trace = await freshTrace(program, { folder });
   const findings = collectFindings(trace).filter((each) => each.rule === rule);
   const isKept = findings.some(
     ({ location }) =>
