@@ -49,6 +49,8 @@ it('activates the extension on demand, and keeps the Node.js of the workspace fr
 });
 
 it('opens a trace in the display language, and its source', async () => {
+  // A new window registers the custom editors in an idle callback. Before that, it opens a trace as text.
+  await workbench.page.evaluate(() => new Promise((resume) => requestIdleCallback(resume)));
   await workbench.open('given.ctrace');
   const timeline = await workbench.timeline('.labels .row:has-text("greet")');
   await timeline.getByRole('tab', { name: 'Tempo' }).click();
