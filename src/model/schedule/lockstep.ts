@@ -1,4 +1,4 @@
-// What the coordinator of a simulated cluster and its threads say to each other, as lines of JSON. Bytes are texts in Latin-1.
+// What the coordinator of a simulated cluster and its threads say to each other, as lines of JSON. Bytes are texts in Latin-1. Long because it declares every message.
 // Long because it is one protocol.
 
 import type { FieldsOf } from '../facts/observations.ts';
