@@ -86,7 +86,21 @@ it('chooses the nodes within a simulator, although that has more code', async ()
       const umpires = [new Umpire(), new Umpire()];
       umpires[0].call(new Court());`,
   });
-  expect(report.suggestedNodes.instances).toContain('Player');
+  expect(report.suggestedNodes.instances).toEqual(['Player', 'Umpire']);
+});
+
+it('chooses a coordinator with the participants that it asks and then tells, although the driver has written the content', async () => {
+  const { arrows } = await runAuto({
+    'main.cjs': `class Diary { write(line) { this.last = line; } }
+      class Guest { constructor(id) { this.id = id; this.diary = new Diary(); } async ask(plan) { this.diary.write('asked'); return true; } tell(plan) { this.plan = plan; } }
+      class Host {
+        constructor(name) { this.diary = new Diary(); }
+        async invite(guests, plan) { this.diary.write('inviting'); await Promise.all(guests.map((each) => each.ask(plan))); for (const each of guests) each.tell(plan); }
+      }
+      async function main() { await new Host('host').invite([new Guest(1), new Guest(2)], { place: 'garden' }); }
+      main();`,
+  });
+  expect(arrows).toEqual(expect.arrayContaining(['host -> Guest 1: ask', 'host -> Guest 2: tell']));
 });
 
 it('finds the nodes that talk through sockets', async () => {
@@ -115,8 +129,23 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/run has shown no instances .* use --instances NAME$/);
+  expect(notices[1]).toMatch(/run has shown no messages .* object literal .* use --instances NAME$/);
   expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('use --instances NAME')]]);
+});
+
+it('a plain run with several peers in one thread suggests auto', async () => {
+  const cwd = makeFolder();
+  writeFileSync(
+    join(cwd, 'main.cjs'),
+    `const net = require('node:net');
+    const call = (at) => net.connect(servers[at % 3].address().port, '127.0.0.1').end('GO');
+    let [listening, calls] = [0, 0];
+    const servers = [0, 1, 2].map((at) => net.createServer((socket) => socket.on('data', () => (++calls > 3 ? process.exit() : call(at + 1)))));
+    for (const server of servers) server.listen(0, '127.0.0.1', () => ++listening === 3 && call(0));`,
+  );
+  const { stderr } = await run(process.execPath, [commandLine, 'run', '--json', 'main.cjs'], { cwd });
+  const command = 'trace-concurrency run --instances auto --json main.cjs';
+  expect(JSON.parse(stderr).suggestedNodes).toMatchObject({ instances: ['auto'], state: [], include: [], command });
 });
 
 it('says that a first run without nodes has failed', async () => {

@@ -94,8 +94,9 @@ describe('calls between instances', () => {
   });
 
   it('the report names a class that has matched nothing', async () => {
-    expect((await runCliHere(cwd, 'info', trace)).stdout.match(/--instances \w+ matched nothing/g)).toEqual([
+    expect((await runCliHere(cwd, 'info', trace)).stdout.match(/--instances \w+ matched nothing|--instances\s+auto/g)).toEqual([
       '--instances Absent matched nothing',
+      expect.stringContaining('auto'),
     ]);
   });
 });

@@ -62,7 +62,7 @@ export function reportRun(
     ...header.gaps,
     ...result.stillRunning.map((pid) => `Process ${pid} was still running when the trace was written. Its later records are missing.`),
   ];
-  const suggestedNodes = options && result.found && suggestRun(result.found, header, process.argv.slice(3), options.positionals.length);
+  const suggestedNodes = options && suggestRun(trace, result.found, process.argv.slice(3), options.positionals.length);
   if (json) {
     const fields = {
       trace: result.trace,

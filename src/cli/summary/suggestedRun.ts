@@ -1,11 +1,13 @@
-// The command that repeats a run with the nodes that `--instances auto` has found, and with their role as a state.
+// The command that repeats a run with the nodes that `--instances auto` has found, or with `auto` if a thread has several peers.
 
+import { presumedPortsOf } from '../../analysis/nodes/presumedPorts.ts';
+import type { Ranking } from '../../host/survey/chooseNodes.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { isRoleName } from '../../model/source/factProbes.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import type { NodeChoice } from '../../model/trace/survey.ts';
-import type { TraceHeader } from '../../model/trace/trace.ts';
-import { type FoundNodes, optionsOf } from '../findNodes.ts';
+import { autoInstances, isAuto, type NodeChoice } from '../../model/trace/survey.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { optionsOf } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, type TextStyle, wrap } from '../terminal/style.ts';
 
@@ -18,14 +20,17 @@ export interface SuggestedRun extends NodeChoice {
 
 /** More values would not fit beside the line of a node. */
 const maxStates = 3;
+const search: NodeChoice = { instances: [autoInstances], include: [] };
 
 /** `given`: the arguments after `run`. The last `programWords` are the program's. Secrets are masked, because reports get into logs. */
 export function suggestRun(
-  { chosen, runnersUp }: Pick<FoundNodes, 'chosen' | 'runnersUp'>,
-  { changedFields = [], stateFields, gaps }: Pick<TraceHeader, 'changedFields' | 'stateFields' | 'gaps'>,
+  trace: Trace,
+  found: Ranking | undefined,
   given: readonly string[],
   programWords: number,
 ): SuggestedRun | undefined {
+  const { changedFields = [], stateFields, gaps } = trace.header;
+  const { chosen, runnersUp } = found ?? { chosen: presumedPortsOf(trace).ports.size > 0 ? search : undefined, runnersUp: [] };
   const isUnmatched = (name: string): boolean => gaps.some((gap) => gap.startsWith(`--instances ${name} matched nothing`));
   if (chosen === undefined || chosen.instances.some(isUnmatched)) return undefined;
   const byRole = changedFields.filter((name) => !name.startsWith('_')).toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a)));
@@ -40,6 +45,8 @@ export function suggestRun(
 export function suggestionLines(suggested: SuggestedRun | undefined, { width }: TextStyle): readonly string[] {
   if (suggested === undefined) return [];
   const purpose = suggested.state.length === 0 ? 'To record them in one run' : 'To record them in one run, with their states';
-  const text = `Each ${suggested.instances.join(' and each ')} is a node. ${purpose}:`;
+  const text = isAuto(suggested.instances)
+    ? 'Several peers share a thread, so their senders are only presumed. To record them, in two runs of the program:'
+    : `Each ${suggested.instances.join(' and each ')} is a node. ${purpose}:`;
   return [...wrap(text, width - indent.length), indent + printable(suggested.command)].map((line) => indent + line);
 }

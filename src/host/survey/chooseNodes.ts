@@ -1,13 +1,13 @@
 // Ranks the classes and factories of a survey by the criteria in docs/reference/instances.md.
 
 import type { Candidate, NodeChoice, Visit } from '../../model/trace/survey.ts';
-import { findGroups, type Group } from './groups.ts';
-import { hasCycle, isMost, type Message, nodeOf, nodesOf } from './traffic.ts';
+import { findGroups, type Group, hasServer } from './groups.ts';
+import { countRounds, hasCycle, isMost, type Message, nodeOf, nodesOf } from './traffic.ts';
 
 export interface Ranking {
   /** Undefined if the program has no cluster. */
   readonly chosen: NodeChoice | undefined;
-  /** The next best choices. Without a cluster, they have only calls such as any program makes. */
+  /** The next best choices. Without a cluster, they have only one round of calls, as any list of observers has. */
   readonly runnersUp: readonly NodeChoice[];
 }
 
@@ -15,21 +15,25 @@ interface Rated extends Group {
   readonly strength: number;
 }
 
-const strengths = { none: 0, ordinaryCalls: 1, oneWay: 2, mutual: 3 } as const;
+type Births = ReadonlyMap<Candidate | undefined, Visit>;
+
+/** The first three are the results of {@link countRounds}. */
+const strengths = { none: 0, oneRound: 1, twoRounds: 2, oneWay: 3, mutual: 4 } as const;
 const maxRunnersUp = 2;
 
 export function chooseNodes(visits: readonly Visit[]): Ranking {
   const groups = findGroups(visits).map((group) => ({ ...group, strength: strengthOf(group) }));
-  const clusters = groups.filter(({ strength }) => strength > strengths.ordinaryCalls);
+  const clusters = groups.filter(({ strength }) => strength > strengths.oneRound);
   const births = new Map(visits.filter(({ isBirth }) => isBirth).map((visit) => [visit.candidate, visit]));
-  const owned = clusters.map((part) => ({ part, owners: groups.filter((group) => isOwner(group, part, births)) }));
+  const owned = clusters.map((part) => ({ part, owners: groups.filter((group) => roleOf(group, part, births) === 'owner') }));
+  const simulators = groups.flatMap((group) => (clusters.some((part) => roleOf(group, part, births) === 'simulator') ? group.names : []));
   const promoted = owned.flatMap(({ part, owners }) => owners.map((owner) => ({ ...owner, strength: part.strength })));
   const isWhole = ({ names }: Group): boolean => !owned.some(({ part, owners }) => part.names === names && owners.length > 0);
   const ranked = [...clusters, ...promoted]
-    .filter((group) => !clusters.some((inner) => inner.strength === strengths.mutual && isContainer(group, inner)))
+    .filter(({ names }) => !names.some((name) => simulators.includes(name)))
     .sort((a, b) => Number(isWhole(b)) - Number(isWhole(a)) || compare(a, b));
   const [chosen, ...others] = new Map(ranked.map((group) => [group.names, choiceOf(group)])).values();
-  const ordinary = groups.filter(({ strength }) => strength === strengths.ordinaryCalls).sort(compare);
+  const ordinary = groups.filter(({ strength }) => strength === strengths.oneRound).sort(compare);
   return { chosen, runnersUp: (chosen === undefined ? ordinary.map(choiceOf) : others).slice(0, maxRunnersUp) };
 }
 
@@ -47,23 +51,34 @@ function compare(a: Rated, b: Rated): number {
 function strengthOf({ names, kind, messages, ports }: Group): number {
   const [isUsers, isAlone] = [kind.packageFolder === '', names.length === 1];
   const servers = new Set(ports.values()).size;
-  if (isUsers && servers > 1 && ports.size <= 2 * servers) return strengths.mutual;
+  const isServed = names.every((name) => hasServer(name, ports));
+  if (isUsers && isServed && servers > names.length && ports.size <= 2 * servers) return strengths.mutual;
   const isAsync = messages.some(({ isLater, visit }) => isLater || visit.isAsync);
-  const isCallback = ({ from, to }: Message): boolean => nodeOf(from.creator, names) === to;
-  const unrelated = messages.filter((each) => !isCallback(each) && nodeOf(each.to.creator, names) !== each.from);
+  const isCallback = ({ from, to }: Message): boolean => creatorOf(from, names) === to;
+  const unrelated = messages.filter((each) => !isCallback(each) && creatorOf(each.to, names) !== each.from);
   if (hasCycle(kind.isClass && isAsync ? messages : unrelated) && (isAsync || isAlone)) return strengths.mutual;
   if (!isUsers || kind.isStream) return strengths.none;
-  if (!isAlone) return kind.isClass && nodesOf(messages).length > names.length ? strengths.ordinaryCalls : strengths.none;
+  if (!isAlone) return kind.isClass ? countRounds(messages) : strengths.none;
   const isLetter = (each: Message): boolean => each.isLater && each.visit.hasContent && !isCallback(each);
   return (kind.isClass ? unrelated.length > 0 : isMost(messages, isLetter)) ? strengths.oneWay : strengths.none;
 }
 
-/** Whether the instances of one name have made all the nodes of `part`, and talk themselves or through these. */
-function isOwner({ names, kind, strength }: Rated, part: Rated, births: ReadonlyMap<Candidate | undefined, Visit>): boolean {
-  if (names.length > 1 || part.names.includes(kind.name) || standingOf(kind) < standingOf(part.kind)) return false;
+/** The nearest node in the chain of its creators. */
+function creatorOf({ creator }: Candidate, names: readonly string[]): Candidate | undefined {
+  return creator && (nodeOf(creator, names) ?? creatorOf(creator, names));
+}
+
+/**
+ * If the instances of one name have made all the nodes of `part`, only one of the two can be the cluster. The makers are its owners if
+ * they talk themselves or through these nodes, and otherwise they simulate it.
+ */
+function roleOf({ names, kind, strength }: Rated, part: Rated, births: Births): 'owner' | 'simulator' | undefined {
+  if (names.length > 1 || part.names.includes(kind.name)) return undefined;
   const makers = new Map(nodesOf(part.messages).map((node) => [node, findMaker(node, names, births.get(node))]));
-  if (makers.size === 0 || [...makers.values()].includes(undefined)) return false;
-  return strength >= part.strength || part.messages.some(({ from, to }) => makers.get(from) !== makers.get(to));
+  if (makers.size === 0 || [...makers.values()].includes(undefined)) return undefined;
+  if (strength >= part.strength || part.messages.some(({ from, to }) => makers.get(from) !== makers.get(to)))
+    return standingOf(kind) >= standingOf(part.kind) ? 'owner' : undefined;
+  return part.strength === strengths.mutual && part.kind.packageFolder === '' ? 'simulator' : undefined;
 }
 
 /** A class of the user stays the node, although a function or a package constructs it. */
@@ -76,14 +91,6 @@ function findMaker(candidate: Candidate, names: readonly string[], birth: Visit 
   let maker = nodeOf(candidate, names) ?? nodeOf(candidate.creator, names);
   for (let at = birth; maker === undefined && at !== undefined; at = at.isLater ? undefined : at.cause) maker = nodeOf(at.candidate, names);
   return maker;
-}
-
-/** Whether the only instance of one of its names has a whole cluster as its parts, as a simulator does. */
-function isContainer({ names, messages }: Group, inner: Group): boolean {
-  const nodes = nodesOf(messages);
-  const isWithin = (node: Candidate): boolean =>
-    isMost(inner.messages, ({ from, to }) => nodeOf(from, names) === node && nodeOf(to, names) === node);
-  return names.map((name) => nodes.filter((node) => node.name === name)).some((own) => own.length === 1 && isWithin(own[0]!));
 }
 
 /** A package is included if it has the class of a node, or a function at which a message arrives. */

@@ -3,7 +3,7 @@
 import { canChoose } from '../../model/contract/chosenFields.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Candidate, Visit } from '../../model/trace/survey.ts';
-import { findTraffic, isMost, type Message, nodeOf, nodesOf, type Traffic } from './traffic.ts';
+import { countRounds, findTraffic, isMost, type Message, nodeOf, nodesOf, type Traffic } from './traffic.ts';
 
 export interface Group extends Traffic {
   readonly names: readonly string[];
@@ -48,14 +48,19 @@ function findBusiest(visits: readonly Visit[]): readonly Candidate[] {
 }
 
 /** Whether the instances with this name are nodes beside the others, and no transport, part, driver or passive object. */
-function isParty(name: string, { names, messages }: Group): boolean {
+function isParty(name: string, { names, messages, ports }: Group): boolean {
+  if (names.every((each) => hasServer(each, ports))) return true;
   const sent = messages.filter(({ from, to }) => from.name === name && to.name !== name);
   const got = messages.filter(({ from, to }) => from.name !== name && to.name === name);
   const links = [...sent.map(({ from, to }) => [from, to] as const), ...got.map(({ from, to }) => [to, from] as const)];
-  if (links.length === 0 || isTransport(sent) || isPart(links, names, nodesOf(messages))) return false;
+  if (links.length === 0 || isTransport(sent, got, messages) || isPart(links, names, nodesOf(messages))) return false;
   if (messages.every(({ from, to }) => from.name === name || to.name === name)) return true;
   if (sent.length === 0) return isMost(got, ({ isLater, isOwn }) => isLater && isOwn);
   return got.length > 0;
+}
+
+export function hasServer(name: string, ports: Traffic['ports']): boolean {
+  return [...ports.keys()].some((node) => node.name === name);
 }
 
 /** Whether each instance serves one of several others, or was created by one of several. `links`: an instance and its partner. */
@@ -69,8 +74,11 @@ function isPart(links: readonly (readonly [Candidate, Candidate])[], names: read
   return isTied || [...partners.keys()].some(isMade);
 }
 
-/** Calls without content, such as those of a clock, count only if there are no others. */
-function isTransport(sent: readonly Message[]): boolean {
+/** Whether it passes on what others have written: with its calls, or else through a queue, if it only calls them as a clock does. */
+function isTransport(sent: readonly Message[], got: readonly Message[], all: readonly Message[]): boolean {
+  if (sent.length === 0 || countRounds(sent) > 1) return false;
   const withContent = sent.filter(({ visit }) => visit.hasContent);
-  return isMost(withContent.length > 0 ? withContent : sent, ({ isPassedOn }) => isPassedOn);
+  if (withContent.length > 0) return isMost(withContent, ({ isPassedOn }) => isPassedOn);
+  const queued = new Set(all.flatMap(({ call, visit }) => (call === undefined ? visit.origin : [])));
+  return isMost(sent, ({ isPassedOn }) => isPassedOn) || isMost(got, ({ call, visit }) => call !== undefined && queued.has(visit.origin));
 }

@@ -1,5 +1,6 @@
 // Finds the messages that a survey has seen, if the candidates with certain names are the nodes.
 
+import { entryOf } from '../../model/entryOf.ts';
 import type { Candidate, Visit } from '../../model/trace/survey.ts';
 
 export interface Message {
@@ -10,8 +11,10 @@ export interface Message {
   readonly isLater: boolean;
   /** Whether the sender is known to have written its content. */
   readonly isOwn: boolean;
-  /** Whether the sender has got its content from a candidate of another kind. */
+  /** Whether the sender has got its content from a candidate of another kind that is not its creator. */
   readonly isPassedOn: boolean;
+  /** The visit with which the sender has begun this work, and the site of its call. Undefined if it has only left the content somewhere. */
+  readonly call?: Pick<Path, 'entry' | 'callSite'>;
 }
 
 export interface Traffic {
@@ -28,9 +31,12 @@ interface Path {
   readonly node: Candidate | undefined;
   readonly isLater: boolean;
   readonly port: number;
+  /** The visit at which it has entered that node, and the site at which it has last left the node's own code. */
+  readonly entry: Visit | undefined;
+  readonly callSite: number;
 }
 
-const start: Path = { node: undefined, isLater: false, port: 0 };
+const start: Path = { node: undefined, isLater: false, port: 0, entry: undefined, callSite: 0 };
 
 /** `visits`: each comes after its cause and its origin. O(visits × depth of parts). */
 export function findTraffic(visits: readonly Visit[], names: readonly string[]): Traffic {
@@ -43,10 +49,17 @@ export function findTraffic(visits: readonly Visit[], names: readonly string[]):
     // A web framework can await before it calls the handler of a request.
     const isSameRequest = !visit.isLater || visit.packageFolder !== '';
     const [isLater, port] = [before.isLater || visit.isLater, visit.port || (isSameRequest ? before.port : 0)];
+    const call = { entry: before.entry, callSite: visit.cause?.candidate === before.node ? visit.callSite : before.callSite };
     const path =
       to === undefined
-        ? { node: author ?? before.node, isLater: isLater || (author ?? before.node) !== before.node, port }
-        : { node: to, isLater: visit.isLater || (before.node === to && before.isLater), port: 0 };
+        ? { ...call, node: author ?? before.node, isLater: isLater || (author ?? before.node) !== before.node, port }
+        : {
+            ...call,
+            ...(before.node !== to && { entry: visit }),
+            node: to,
+            isLater: visit.isLater || (before.node === to && before.isLater),
+            port: 0,
+          };
     if (path.node !== undefined || port !== 0) paths.set(visit, path);
     if (to === undefined || (visit.isBirth && to === visit.candidate)) continue;
     sites.add(visit.site);
@@ -57,6 +70,7 @@ export function findTraffic(visits: readonly Visit[], names: readonly string[]):
         from: before.node,
         to,
         visit,
+        call,
         isLater,
         isOwn: author === before.node,
         isPassedOn: isPassedOn(visit, before.node, names),
@@ -69,7 +83,7 @@ export function findTraffic(visits: readonly Visit[], names: readonly string[]):
 
 function isPassedOn({ origin, cause }: Visit, sender: Candidate, names: readonly string[]): boolean {
   const writer = nodeOf(origin?.candidate, names) ?? origin?.candidate;
-  return writer !== undefined && writer.name !== sender.name && origin!.candidate !== cause?.candidate;
+  return writer !== undefined && writer !== sender.creator && writer.name !== sender.name && origin!.candidate !== cause?.candidate;
 }
 
 export function nodeOf(candidate: Candidate | undefined, names: readonly string[]): Candidate | undefined {
@@ -97,6 +111,23 @@ export function hasCycle(messages: readonly Message[]): boolean {
     left = left.filter(({ from, to }) => receivers.has(from) && senders.has(to));
   }
   return left.length > 0;
+}
+
+/**
+ * 1 if a node makes the same call to several others in one piece of work, and 2 if it then makes a second call to those that have
+ * answered, as the coordinator of a commit does. Otherwise 0. O(messages × sites).
+ */
+export function countRounds(messages: readonly Message[]): number {
+  const works = new Map<Visit | undefined, Map<number, { receivers: Set<Candidate>; round: number }>>();
+  let most = 0;
+  for (const { call, to, visit } of messages) {
+    if (call === undefined) continue;
+    const calls = entryOf(works, call.entry, () => new Map());
+    const isSecond = visit.hasAnswered && [...calls.values()].some(({ receivers }) => receivers.size > 1 && receivers.has(to));
+    const { receivers, round } = entryOf(calls, call.callSite, () => ({ receivers: new Set<Candidate>(), round: isSecond ? 2 : 1 }));
+    if (receivers.add(to).size > 1) most = Math.max(most, round);
+  }
+  return most;
 }
 
 export function nodesOf(messages: readonly Message[]): readonly Candidate[] {

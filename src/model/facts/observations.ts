@@ -402,6 +402,8 @@ const rows = {
     hasContent: 'flag',
     port: 'number',
     packageFolder: 'text',
+    callSite: 'number',
+    hasAnswered: 'flag',
   },
   /** See `RecordedInstance.label`. The last one of an instance counts. */
   instanceLabel: { node: 'text', label: 'text' },

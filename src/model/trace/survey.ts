@@ -13,9 +13,9 @@ export interface Candidate {
   readonly isClass: boolean;
   readonly isStream: boolean;
   /** The candidate of which it is a part, unless it is a node itself. */
-  readonly owner: Candidate | undefined;
+  readonly owner: this | undefined;
   /** The candidate that was running when it was created. */
-  readonly creator: Candidate | undefined;
+  readonly creator: this | undefined;
   /** Empty for user code. */
   readonly packageFolder: string;
 }
@@ -25,8 +25,8 @@ export interface Visit {
   readonly candidate: Candidate | undefined;
   /** Of the function. */
   readonly site: number;
-  readonly cause: Visit | undefined;
-  readonly origin: Visit | undefined;
+  readonly cause: this | undefined;
+  readonly origin: this | undefined;
   readonly isBirth: boolean;
   /** Whether its cause had returned, as with a timer. */
   readonly isLater: boolean;
@@ -36,6 +36,10 @@ export interface Visit {
   /** Tells the servers of a thread apart, if it gets a connection or a datagram. Otherwise 0. */
   readonly port: number;
   readonly packageFolder: string;
+  /** The site of the last call in the code of its cause. */
+  readonly callSite: number;
+  /** Whether the candidate has returned a value from an earlier visit. */
+  readonly hasAnswered: boolean;
 }
 
 /** Values for `--instances` and `--include`. */

@@ -52,7 +52,7 @@ export function describeUnmatchedFields(
       .map((name) =>
         name === autoInstances
           ? describeNoNodes(adopted !== undefined)
-          : `--instances ${name} matched nothing: no class or function of this name ran in your code. For one of a package, add --include.`,
+          : `--instances ${name} matched nothing: no class or function of this name ran in your code. For one of a package, add --include. To search for the nodes, use --instances auto.`,
       ),
     ...(hosts.length > 0 &&
     hosts.every(({ node, messages }) => !node.inner.hasDeliveries && messages.length === 0 && node.mentioned.size === 0)
@@ -71,5 +71,5 @@ export function describeUnmatchedFields(
 function describeNoNodes(isAdopted: boolean): string {
   return isAdopted
     ? '--instances auto has to start the program twice, so it needs "trace-concurrency run". Name a class instead.'
-    : '--instances auto saw no class or factory whose instances exchange messages in its first run, which has no input. If you know one, use --instances NAME. Object literals need annotations.';
+    : "--instances auto saw no class or factory whose instances exchange messages in its first run, which has no input. If you know one, use --instances NAME. It can't see an object literal, unless a named function creates one for each node.";
 }

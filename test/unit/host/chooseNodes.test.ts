@@ -12,8 +12,9 @@ function make(name: string, fields: Partial<Candidate> = {}): Candidate {
 function chain(...steps: readonly (readonly [Candidate | undefined, Partial<Visit>?])[]): readonly Visit[] {
   const visits: Visit[] = [];
   const plain = { site: 1, origin: undefined, isBirth: false, isLater: false, isAsync: false, hasContent: true, port: 0 };
+  const call = { callSite: 0, hasAnswered: false };
   for (const [candidate, fields] of steps)
-    visits.push({ ...plain, candidate, cause: visits.at(-1), packageFolder: candidate?.packageFolder ?? '', ...fields });
+    visits.push({ ...plain, ...call, candidate, cause: visits.at(-1), packageFolder: candidate?.packageFolder ?? '', ...fields });
   return visits;
 }
 
@@ -39,8 +40,47 @@ it('the calls of a factory are actors if they write to each other, but not if th
   expect(chooseNodes(chain([second, later], [first, later])).chosen).toBeUndefined();
 });
 
-it('objects that others only use are no cluster with them', () => {
+/** One visit to the caller, which calls each of the others from each of the sites. */
+function rounds(caller: Candidate, others: readonly Candidate[], ...sites: readonly Partial<Visit>[]): readonly Visit[] {
+  const [cause] = chain([caller]);
+  return [cause, ...sites.flatMap((site) => others.flatMap((other) => chain([other, { cause, ...site }])))];
+}
+
+it('objects that others only use are no cluster with them, and are not offered as one', () => {
   const tools = [make('Tool'), make('Tool')];
   const visits = [make('Smith'), make('Smith')].flatMap((smith) => tools.flatMap((tool) => chain([smith, later], [tool])));
-  expect(chooseNodes(visits)).toEqual({ chosen: undefined, runnersUp: [{ instances: ['Smith', 'Tool'], include: [] }] });
+  expect(chooseNodes(visits)).toEqual({ chosen: undefined, runnersUp: [] });
+});
+
+it('calls to all instances of a class are only offered as a cluster, unless a second round follows their answers', () => {
+  const [chair, members] = [make('Chair'), [make('Member'), make('Member')]];
+  const choice = { instances: ['Chair', 'Member'], include: [] };
+  expect(chooseNodes(rounds(chair, members, { callSite: 1 }, { callSite: 2 }))).toEqual({ chosen: undefined, runnersUp: [choice] });
+  expect(chooseNodes(rounds(chair, members, { callSite: 1 }, { callSite: 2, hasAnswered: true })).chosen).toEqual(choice);
+});
+
+it('a clock that queues the messages of the nodes is no node', () => {
+  const [world, a, b] = [make('World'), make('Town'), make('Town')];
+  const visits = [
+    [a, b],
+    [b, a],
+  ].flatMap(([from, to]) => {
+    const [tick, step] = chain([world, later], [from, { hasContent: false }]);
+    const queued = chain([world, { cause: step, origin: step, site: 2 }]);
+    return [tick, step, ...queued, ...chain([to], [to, { origin: step }])];
+  });
+  expect(chooseNodes(visits).chosen?.instances).toEqual(['Town']);
+});
+
+it('classes with servers count together, but not with a class that they only use', () => {
+  const clock = make('Clock');
+  const towns = [1, 2].flatMap((port) => chain([make('Town'), { port }], [clock, { site: 2 }]));
+  expect(chooseNodes(towns).chosen?.instances).toEqual(['Town']);
+  expect(chooseNodes([...towns, ...chain([make('Capital'), { port: 3, site: 3 }])]).chosen?.instances).toEqual(['Capital', 'Town']);
+});
+
+it('a function that another has started through a third one is no peer of it', () => {
+  const main = make('main', { isClass: false });
+  const work = make('work', { isClass: false, creator: make('join', { isClass: false, creator: main }) });
+  expect(chooseNodes(chain([main], [work, later], [main, later])).chosen).toBeUndefined();
 });

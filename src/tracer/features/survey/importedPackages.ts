@@ -23,7 +23,8 @@ export function includeImportedPackages(given: readonly string[]): (site: number
     includeInUserCode([...given, ...added]);
   });
   topicOf('sitesAdded').listen('instances', (firstSite) => void files.push({ firstSite, folder }));
-  return (site) => files.findLast(({ firstSite }) => firstSite <= site)?.folder ?? '';
+  const known: string[] = [];
+  return (site) => (known[site] ??= files.findLast(({ firstSite }) => firstSite <= site)?.folder ?? '');
 }
 
 function findPackage(name: string, from: string): string | undefined {

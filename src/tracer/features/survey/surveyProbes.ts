@@ -15,8 +15,8 @@ type Attempt = (work: () => void) => void;
 
 export function withSurvey(probes: Probes, { contract, recorder }: Tracer): Probes {
   if (!contract.isSurvey) return probes;
-  const log = new VisitLog(recorder, includeImportedPackages(contract.includedPaths ?? []));
-  const stack = new SurveyStack(log);
+  const log = new VisitLog(recorder);
+  const stack = new SurveyStack(log, includeImportedPackages(contract.includedPaths ?? []));
   let isBusy = false;
   // The program can have replaced a built-in that the survey uses by a function with probes.
   const attempt: Attempt = (work) => {
@@ -88,8 +88,14 @@ function createPassingProbes(stack: SurveyStack, attempt: Attempt): object {
     return value;
   };
   return {
-    r: (_call: Call, result: unknown) => pass(result),
-    a: (_site: number, _traits: number, value?: unknown) => pass(value),
+    r(call: Call, result: unknown): unknown {
+      attempt(() => stack.answer(call, result));
+      return pass(result);
+    },
+    a(site: number, _traits: number, value?: unknown): unknown {
+      if (stack.top.candidate !== undefined) stack.top.callSite = site;
+      return pass(value);
+    },
     A: (_site: number, _traits: number, _queue: Operand, value: unknown) => pass(value),
     S: (_site: number, operand: Operand) => void pass(evaluate(operand)),
     m: (_site: number, value: unknown) => pass(value),

@@ -6,7 +6,7 @@ import { classNameOf, dataProperty } from '../../base/properties.ts';
 import { idOf } from '../../resources/registry.ts';
 import { isData, someField } from '../instances/contents.ts';
 import { peek, peekExactly } from '../sharedState/operands.ts';
-import { type Candidate, isPassedOn, scalarsIn, type Visit, type VisitLog } from './visits.ts';
+import { isPassedOn, isWord, type LiveCandidate, type LiveVisit, scalarsIn, type VisitLog } from './visits.ts';
 
 const { hasEffects, isAsync, isCallback, isChosen } = functionTraits;
 
@@ -15,18 +15,22 @@ export interface Call {
   readonly facts: FunctionFacts;
   /** Undefined while it is not on the stack. */
   caller: Call | undefined;
-  visit: Visit | undefined;
+  visit: LiveVisit | undefined;
   /** The candidate whose code it is. */
-  candidate?: Candidate | undefined;
+  candidate?: LiveCandidate | undefined;
   /** Whether it can be a candidate itself, and that candidate, once something that it has created runs. */
   mayBeFactory?: boolean;
-  factory?: Candidate;
+  factory?: LiveCandidate;
   /** The origin of the object that it has last taken from a queue. */
-  taken?: Visit | undefined;
+  taken?: LiveVisit | undefined;
   /** Its visit before it has taken anything. */
-  entered?: { readonly visit: Visit | undefined };
+  entered?: { readonly visit: LiveVisit | undefined };
   /** The prototype of the object that it constructs, until `super` has returned. */
   constructs?: unknown;
+  /** The site of the last call in the code of a candidate: its own, or one that has led to it. */
+  callSite?: number | undefined;
+  /** Whether the code of another candidate has led to it. */
+  isEntry?: boolean;
 }
 
 export class SurveyStack {
@@ -35,12 +39,14 @@ export class SurveyStack {
   /** By prototype: the variable that holds a class without a name. */
   readonly holders: WeakMap<object, string> = new WeakMap();
   readonly #log: VisitLog;
-  readonly #candidates = new WeakMap<object, Candidate>();
+  readonly #packageOf: (site: number) => string;
+  readonly #candidates = new WeakMap<object, LiveCandidate>();
   /** By object: the visit that has first passed it on; undefined for code outside of all candidates. */
-  readonly #origins = new WeakMap<object, Visit | undefined>();
+  readonly #origins = new WeakMap<object, LiveVisit | undefined>();
 
-  constructor(log: VisitLog) {
+  constructor(log: VisitLog, packageOf: (site: number) => string) {
     this.#log = log;
+    this.#packageOf = packageOf;
   }
 
   /** `outer`: the call that has created the function. `target`: `new.target`. */
@@ -50,11 +56,13 @@ export class SurveyStack {
     call.mayBeFactory = known === undefined && name !== '' && !(traits & isCallback);
     call.candidate =
       known ?? (outer?.caller === undefined ? outer && this.#asCreator(outer) : (outer.factory ?? outer.candidate)) ?? undefined;
-    if (traits & isChosen) this.#log.recordCandidate(create(name, false, call, undefined));
+    if (traits & isChosen) this.#log.recordCandidate(this.#create(name, call, undefined));
     // A simulator runs a callback without parameters as a timer does.
     const isThunk = outer?.caller === undefined && outer?.visit !== undefined && (traits & isCallback) !== 0 && values.length === 0;
     const isLater = isThunk || (caller === this.#root && outer !== null);
     if (isLater) call.visit = outer?.visit;
+    call.callSite = (isLater ? outer : caller)?.callSite;
+    call.isEntry = call.candidate !== call.visit?.candidate;
     call.taken = this.#originIn(values, call.candidate) ?? (isLater || caller.candidate !== undefined ? undefined : caller.taken);
     this.#visit(call, values, isLater, target !== undefined && known !== caller.candidate);
     if (call.mayBeFactory && traits & isAsync) {
@@ -74,6 +82,11 @@ export class SurveyStack {
   bind(self: unknown): void {
     this.top.constructs = undefined;
     if (isData(self) && this.top.candidate !== undefined) this.#candidates.set(self, this.top.candidate);
+  }
+
+  answer({ isEntry, candidate, visit }: Call, result: unknown): void {
+    if (isEntry && candidate && visit?.id && result !== undefined && this.#candidates.get(result as object) !== candidate)
+      candidate.hasAnswered = true;
   }
 
   /** The running code passes the value to a call, or returns it. */
@@ -99,7 +112,7 @@ export class SurveyStack {
   }
 
   #visit(call: Call, values: readonly unknown[], isLater: boolean, isBirth: boolean): void {
-    const { candidate, site, visit: cause, taken } = call;
+    const { candidate, site, visit: cause, taken, callSite = 0 } = call;
     const [isOwn, port] = [candidate === cause?.candidate, portOf(values, call.caller === this.#root)];
     const isNews = !isOwn || isLater || (taken !== undefined && taken !== cause && taken !== cause?.origin) || !candidate?.runs.has(site);
     if (port !== 0 || (candidate !== undefined && isNews)) {
@@ -109,12 +122,18 @@ export class SurveyStack {
       // An envelope or a copy stands for the message from which it was made.
       const isCopy = taken !== undefined && taken.candidate === cause?.candidate && isPassedOn(scalars, taken.scalars);
       const origin = isCopy ? sourceOf(taken) : (taken ?? (isOld ? sourceOf(cause) : undefined));
-      call.visit = { candidate, site, cause, origin, isBirth, isLater, isAsync: (call.facts.traits & isAsync) !== 0, port, scalars };
+      call.visit = {
+        ...{ candidate, site, callSite, cause, origin, isBirth, isLater, port, scalars },
+        isAsync: (call.facts.traits & isAsync) !== 0,
+        hasContent: scalars.some(isWord),
+        hasAnswered: candidate?.hasAnswered ?? false,
+        packageFolder: this.#packageOf(site),
+      };
     }
     if (call.visit !== undefined && call.facts.traits & (hasEffects | isAsync)) this.#log.noteEffect(call.visit);
   }
 
-  #findInstance(call: Call, self: unknown, target: object | undefined): Candidate | undefined {
+  #findInstance(call: Call, self: unknown, target: object | undefined): LiveCandidate | undefined {
     const [caller, object] = [call.caller!, isData(self) && !isProxy(self) ? self : undefined];
     const known = object && this.#candidates.get(object);
     const prototype: unknown = target === undefined ? object && getPrototypeOf(object) : peek(target, 'prototype');
@@ -123,8 +142,7 @@ export class SurveyStack {
     // An instance without a constructor is known by its first method. Any other `this` is an emitter or a timer.
     if (name === '' || (target === undefined && typeof peekExactly(object, call.facts.name) !== 'function')) return undefined;
     const isContinued = caller.constructs === prototype;
-    const candidate = isContinued ? caller.candidate! : create(name, true, call, target && this.#asCreator(caller));
-    candidate.isStream = typeof peekExactly(prototype, 'pipe') === 'function';
+    const candidate = isContinued ? caller.candidate! : this.#create(name, call, target && this.#asCreator(caller), prototype);
     if (object === undefined) call.constructs = prototype;
     else this.#candidates.set(object, candidate);
     return candidate;
@@ -136,13 +154,20 @@ export class SurveyStack {
   }
 
   /** The candidate to which the functions and objects belong that this call creates. */
-  #asCreator(call: Call): Candidate | undefined {
-    if (call.mayBeFactory) call.factory ??= create(call.facts.name, false, call, call.candidate);
+  #asCreator(call: Call): LiveCandidate | undefined {
+    if (call.mayBeFactory) call.factory ??= this.#create(call.facts.name, call, call.candidate);
     return call.factory ?? call.candidate;
   }
 
+  /** `prototype`: undefined for the call of a factory. */
+  #create(name: string, { site, visit }: Call, owner: LiveCandidate | undefined, prototype?: object): LiveCandidate {
+    const [isClass, isStream] = [prototype !== undefined, typeof peekExactly(prototype, 'pipe') === 'function'];
+    const packageFolder = this.#packageOf(site);
+    return { name, isClass, isStream, owner, creator: visit?.candidate, packageFolder, runs: new Map(), hasAnswered: false };
+  }
+
   /** A peer among the arguments is no message. */
-  #originIn(values: readonly unknown[], receiver: Candidate | undefined): Visit | undefined {
+  #originIn(values: readonly unknown[], receiver: LiveCandidate | undefined): LiveVisit | undefined {
     const isMessage = (value: unknown): value is object => isData(value) && this.#candidates.get(value)?.name !== (receiver?.name ?? '');
     return values
       .filter(isMessage)
@@ -152,12 +177,8 @@ export class SurveyStack {
 }
 
 /** The visit from which this one has got its content. */
-function sourceOf({ origin, cause }: Visit): Visit | undefined {
+function sourceOf({ origin, cause }: LiveVisit): LiveVisit | undefined {
   return origin ?? cause;
-}
-
-function create(name: string, isClass: boolean, { site, visit }: Call, owner: Candidate | undefined): Candidate {
-  return { name, isClass, site, owner, creator: visit?.candidate, isStream: false, runs: new Map() };
 }
 
 /** A number for the server that has accepted a connection or a request, or for the UDP socket whose listener runs. Otherwise 0. */

@@ -1,31 +1,19 @@
 // Records the candidates and the visits of a survey. `model/trace/survey.ts` defines both.
 
-import { maxVisits } from '../../../model/trace/survey.ts';
+import { type Candidate, maxVisits, type Visit } from '../../../model/trace/survey.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { decode, isData, someField } from '../instances/contents.ts';
 
-export interface Candidate {
-  readonly name: string;
-  readonly isClass: boolean;
-  isStream: boolean;
-  readonly site: number;
-  readonly owner: Candidate | undefined;
-  readonly creator: Candidate | undefined;
+export interface LiveCandidate extends Candidate {
   /** By the site of a function: how often it has run with an effect. */
   readonly runs: Map<number, number>;
+  hasAnswered: boolean;
   /** Set when it is recorded. */
   id?: number;
 }
 
-export interface Visit {
-  readonly candidate: Candidate | undefined;
-  readonly site: number;
-  readonly cause: Visit | undefined;
-  readonly origin: Visit | undefined;
-  readonly isBirth: boolean;
-  readonly isLater: boolean;
-  readonly isAsync: boolean;
-  readonly port: number;
+export interface LiveVisit extends Visit {
+  readonly candidate: LiveCandidate | undefined;
   /** The texts and numbers in its arguments. They are compared, and never recorded. */
   readonly scalars: readonly unknown[];
   id?: number;
@@ -37,13 +25,11 @@ const maxScalars = 32;
 
 export class VisitLog {
   readonly #recorder: Recorder;
-  readonly #packageOf: (site: number) => string;
   #candidates = 0;
   #visits = 0;
 
-  constructor(recorder: Recorder, packageOf: (site: number) => string) {
+  constructor(recorder: Recorder) {
     this.#recorder = recorder;
-    this.#packageOf = packageOf;
   }
 
   get isFull(): boolean {
@@ -51,30 +37,26 @@ export class VisitLog {
   }
 
   /** A visit is recorded once it has an effect, together with those that have led to it. */
-  noteEffect(visit: Visit): void {
+  noteEffect(visit: LiveVisit): void {
     if (visit.id !== undefined || visit.candidate === undefined) return;
     const runs = visit.candidate.runs.get(visit.site) ?? 0;
     visit.candidate.runs.set(visit.site, runs + 1);
     if (runs < maxRuns) this.#recordVisit(visit, 0);
   }
 
-  #recordVisit(visit: Visit | undefined, depth: number): number {
+  #recordVisit(visit: LiveVisit | undefined, depth: number): number {
     if (visit === undefined || visit.id !== undefined || depth > maxRuns) return visit?.id ?? 0;
-    const { site, isBirth, isLater, isAsync, port } = visit;
     const [cause, origin] = [this.#recordVisit(visit.cause, depth + 1), this.#recordVisit(visit.origin, depth + 1)];
-    const [candidate, hasContent] = [this.recordCandidate(visit.candidate), visit.scalars.some(isWord)];
-    const fields = { candidate, cause, origin, isBirth, isLater, isAsync, hasContent, port, packageFolder: this.#packageOf(site) };
-    this.#recorder.observe('visit', site, fields);
+    this.#recorder.observe('visit', visit.site, { ...visit, cause, origin, candidate: this.recordCandidate(visit.candidate) });
     this.#recorder.requestFlush();
     visit.id = ++this.#visits;
     return visit.id;
   }
 
-  recordCandidate(candidate: Candidate | undefined, depth = 0): number {
+  recordCandidate(candidate: LiveCandidate | undefined, depth = 0): number {
     if (candidate === undefined || candidate.id !== undefined || depth > maxRuns) return candidate?.id ?? 0;
-    const { name, isClass, isStream, site } = candidate;
     const [owner, creator] = [this.recordCandidate(candidate.owner, depth + 1), this.recordCandidate(candidate.creator, depth + 1)];
-    this.#recorder.observe('candidate', 0, { name, isClass, isStream, owner, creator, packageFolder: this.#packageOf(site) });
+    this.#recorder.observe('candidate', 0, { ...candidate, owner, creator });
     candidate.id = ++this.#candidates;
     return candidate.id;
   }
@@ -98,6 +80,6 @@ export function isPassedOn(scalars: readonly unknown[], got: readonly unknown[])
   return compared.length > 0 && compared.every((each) => got.includes(each));
 }
 
-function isWord(value: unknown): boolean {
+export function isWord(value: unknown): boolean {
   return typeof value === 'string' && !/\d/.test(value);
 }
