@@ -47,11 +47,11 @@ function describeRanking({ chosen, runnersUp }: Ranking, extent: Survey['extent'
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
   if (chosen === undefined)
     return (
-      `The first run ${extentTexts[extent]}has shown no messages between the instances of a class, or the calls of a named function. ` +
-      "It had no input, and can't see other nodes: create an object literal in a function such as createNode(id), and annotate nodes that are only data or that only read each other. " +
+      `The first run ${extentTexts[extent]}has found no cluster among the instances of classes and the calls of named functions. ` +
+      "It had no input, and can't see other nodes: create object literals in a function such as createNode(id), and annotate nodes that are only data or only read each other. " +
       (others === ''
         ? 'If you know the nodes, use --instances NAME'
-        : `If the nodes are an object and those that it calls in a loop, use ${others}`)
+        : `Some of them call each other as in any program. If they are the nodes, use ${others}`)
     );
   const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
   return `The first run has chosen ${chosen.instances.join(' and ')}.${included}${others && ` Runners-up: ${others}`}`;

@@ -92,12 +92,12 @@ it('chooses the nodes within a simulator, although that has more code', async ()
 it('chooses a coordinator with the participants that it asks and then tells, although the driver has written the content', async () => {
   const { arrows } = await runAuto({
     'main.cjs': `class Diary { write(line) { this.last = line; } }
-      class Guest { constructor(id) { this.id = id; this.diary = new Diary(); } async ask(plan) { this.diary.write('asked'); return true; } tell(plan) { this.plan = plan; } }
+      class Guest { diary = new Diary(); async ask(plan) { this.diary.write('asked'); return true; } tell(plan) { this.plan = plan; } }
       class Host {
         constructor(name) { this.diary = new Diary(); }
         async invite(guests, plan) { this.diary.write('inviting'); await Promise.all(guests.map((each) => each.ask(plan))); for (const each of guests) each.tell(plan); }
       }
-      async function main() { await new Host('host').invite([new Guest(1), new Guest(2)], { place: 'garden' }); }
+      async function main() { await new Host('host').invite([1, 2].map((id) => Object.assign(new Guest(), { id })), { place: 'garden' }); }
       main();`,
   });
   expect(arrows).toEqual(expect.arrayContaining(['host -> Guest 1: ask', 'host -> Guest 2: tell']));
@@ -129,7 +129,7 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/run has shown no messages .* object literal .* use --instances NAME$/);
+  expect(notices[1]).toMatch(/run has found no cluster among .* object literals .* use --instances NAME$/);
   expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('use --instances NAME')]]);
 });
 

@@ -7,7 +7,7 @@ import { countRounds, hasCycle, isMost, type Message, nodeOf, nodesOf } from './
 export interface Ranking {
   /** Undefined if the program has no cluster. */
   readonly chosen: NodeChoice | undefined;
-  /** The next best choices. Without a cluster, they have only one round of calls, as any list of observers has. */
+  /** The next best choices. Without a cluster, they have only calls that a list of observers or an object with its parts also has. */
   readonly runnersUp: readonly NodeChoice[];
 }
 
@@ -17,13 +17,12 @@ interface Rated extends Group {
 
 type Births = ReadonlyMap<Candidate | undefined, Visit>;
 
-/** The first three are the results of {@link countRounds}. */
-const strengths = { none: 0, oneRound: 1, twoRounds: 2, oneWay: 3, mutual: 4 } as const;
+const strengths = { none: 0, possible: 1, twoRounds: 2, oneWay: 3, mutual: 4 } as const;
 const maxRunnersUp = 2;
 
 export function chooseNodes(visits: readonly Visit[]): Ranking {
   const groups = findGroups(visits).map((group) => ({ ...group, strength: strengthOf(group) }));
-  const clusters = groups.filter(({ strength }) => strength > strengths.oneRound);
+  const clusters = groups.filter(({ strength }) => strength > strengths.possible);
   const births = new Map(visits.filter(({ isBirth }) => isBirth).map((visit) => [visit.candidate, visit]));
   const owned = clusters.map((part) => ({ part, owners: groups.filter((group) => roleOf(group, part, births) === 'owner') }));
   const simulators = groups.flatMap((group) => (clusters.some((part) => roleOf(group, part, births) === 'simulator') ? group.names : []));
@@ -33,7 +32,7 @@ export function chooseNodes(visits: readonly Visit[]): Ranking {
     .filter(({ names }) => !names.some((name) => simulators.includes(name)))
     .sort((a, b) => Number(isWhole(b)) - Number(isWhole(a)) || compare(a, b));
   const [chosen, ...others] = new Map(ranked.map((group) => [group.names, choiceOf(group)])).values();
-  const ordinary = groups.filter(({ strength }) => strength === strengths.oneRound).sort(compare);
+  const ordinary = groups.filter(({ strength }) => strength === strengths.possible).sort(compare);
   return { chosen, runnersUp: (chosen === undefined ? ordinary.map(choiceOf) : others).slice(0, maxRunnersUp) };
 }
 
@@ -56,11 +55,16 @@ function strengthOf({ names, kind, messages, ports }: Group): number {
   const isAsync = messages.some(({ isLater, visit }) => isLater || visit.isAsync);
   const isCallback = ({ from, to }: Message): boolean => creatorOf(from, names) === to;
   const unrelated = messages.filter((each) => !isCallback(each) && creatorOf(each.to, names) !== each.from);
-  if (hasCycle(kind.isClass && isAsync ? messages : unrelated) && (isAsync || isAlone)) return strengths.mutual;
-  if (!isUsers || kind.isStream) return strengths.none;
-  if (!isAlone) return kind.isClass ? countRounds(messages) : strengths.none;
   const isLetter = (each: Message): boolean => each.isLater && each.visit.hasContent && !isCallback(each);
-  return (kind.isClass ? unrelated.length > 0 : isMost(messages, isLetter)) ? strengths.oneWay : strengths.none;
+  if (isAlone) {
+    if (hasCycle(kind.isClass && isAsync ? messages : unrelated)) return strengths.mutual;
+    if (!isUsers || kind.isStream) return strengths.none;
+    return (kind.isClass ? unrelated.length > 0 : isMost(messages, isLetter)) ? strengths.oneWay : strengths.none;
+  }
+  if (isAsync && hasCycle(kind.isClass ? unrelated : unrelated.filter(isLetter))) return strengths.mutual;
+  if (countRounds(unrelated) > 1) return strengths.twoRounds;
+  const isPossible = kind.isClass ? countRounds(messages) > 0 || (isAsync && hasCycle(messages)) : countRounds(unrelated) > 0;
+  return isPossible ? strengths.possible : strengths.none;
 }
 
 /** The nearest node in the chain of its creators. */
@@ -70,7 +74,7 @@ function creatorOf({ creator }: Candidate, names: readonly string[]): Candidate 
 
 /**
  * If the instances of one name have made all the nodes of `part`, only one of the two can be the cluster. The makers are its owners if
- * they talk themselves or through these nodes, and otherwise they simulate it.
+ * they talk themselves or through these nodes, and a single one that does not is its simulator.
  */
 function roleOf({ names, kind, strength }: Rated, part: Rated, births: Births): 'owner' | 'simulator' | undefined {
   if (names.length > 1 || part.names.includes(kind.name)) return undefined;
@@ -78,7 +82,9 @@ function roleOf({ names, kind, strength }: Rated, part: Rated, births: Births): 
   if (makers.size === 0 || [...makers.values()].includes(undefined)) return undefined;
   if (strength >= part.strength || part.messages.some(({ from, to }) => makers.get(from) !== makers.get(to)))
     return standingOf(kind) >= standingOf(part.kind) ? 'owner' : undefined;
-  return part.strength === strengths.mutual && part.kind.packageFolder === '' ? 'simulator' : undefined;
+  return new Set(makers.values()).size === 1 && part.strength === strengths.mutual && part.kind.packageFolder === ''
+    ? 'simulator'
+    : undefined;
 }
 
 /** A class of the user stays the node, although a function or a package constructs it. */

@@ -59,6 +59,18 @@ it('calls to all instances of a class are only offered as a cluster, unless a se
   expect(chooseNodes(rounds(chair, members, { callSite: 1 }, { callSite: 2, hasAnswered: true })).chosen).toEqual(choice);
 });
 
+it('an object whose parts call it back later is only offered as a cluster with them', () => {
+  const table = make('Table');
+  const visits = [1, 2].flatMap(() => chain([table], [make('Cell', { creator: table })], [table, later]));
+  expect(chooseNodes(visits)).toEqual({ chosen: undefined, runnersUp: [{ instances: ['Cell', 'Table'], include: [] }] });
+});
+
+it('several factories are a cluster only if the messages of their circle have text', () => {
+  const [retry, limit] = ['retry', 'limit'].map((name) => make(name, { isClass: false }));
+  const circle = (hasContent: boolean) => chain([retry], [limit, { ...later, hasContent }], [retry, { ...later, hasContent }]);
+  expect([true, false].map((each) => chooseNodes(circle(each)).chosen?.instances)).toEqual([['limit', 'retry'], undefined]);
+});
+
 it('a clock that queues the messages of the nodes is no node', () => {
   const [world, a, b] = [make('World'), make('Town'), make('Town')];
   const visits = [

@@ -72,7 +72,9 @@ function createFrameProbes(stack: SurveyStack, attempt: Attempt): object {
     },
     N(_site: number, name: string, operand: Operand): void {
       const prototype = peek(evaluate(operand), 'prototype');
-      if (isData(prototype)) stack.holders.set(prototype, name);
+      if (!isData(prototype)) return;
+      stack.holders.set(prototype, name);
+      stack.lastMakers.set(prototype, stack.top.visit);
     },
   };
 }

@@ -38,6 +38,8 @@ export class SurveyStack {
   top: Call = this.#root;
   /** By prototype: the variable that holds a class without a name. */
   readonly holders: WeakMap<object, string> = new WeakMap();
+  /** By prototype: the visit that has last used `new` on it. It is presumed to have made an instance without a constructor. */
+  readonly lastMakers: WeakMap<object, LiveVisit | undefined> = new WeakMap();
   readonly #log: VisitLog;
   readonly #packageOf: (site: number) => string;
   readonly #candidates = new WeakMap<object, LiveCandidate>();
@@ -142,7 +144,14 @@ export class SurveyStack {
     // An instance without a constructor is known by its first method. Any other `this` is an emitter or a timer.
     if (name === '' || (target === undefined && typeof peekExactly(object, call.facts.name) !== 'function')) return undefined;
     const isContinued = caller.constructs === prototype;
-    const candidate = isContinued ? caller.candidate! : this.#create(name, call, target && this.#asCreator(caller), prototype);
+    const candidate = isContinued
+      ? caller.candidate!
+      : this.#create(
+          name,
+          target ? call : { site: call.site, visit: this.lastMakers.get(prototype) },
+          target && this.#asCreator(caller),
+          prototype,
+        );
     if (object === undefined) call.constructs = prototype;
     else this.#candidates.set(object, candidate);
     return candidate;
@@ -160,7 +169,12 @@ export class SurveyStack {
   }
 
   /** `prototype`: undefined for the call of a factory. */
-  #create(name: string, { site, visit }: Call, owner: LiveCandidate | undefined, prototype?: object): LiveCandidate {
+  #create(
+    name: string,
+    { site, visit }: Pick<Call, 'site' | 'visit'>,
+    owner: LiveCandidate | undefined,
+    prototype?: object,
+  ): LiveCandidate {
     const [isClass, isStream] = [prototype !== undefined, typeof peekExactly(prototype, 'pipe') === 'function'];
     const packageFolder = this.#packageOf(site);
     return { name, isClass, isStream, owner, creator: visit?.candidate, packageFolder, runs: new Map(), hasAnswered: false };
