@@ -85,8 +85,11 @@ it("a driver's queue is emptied step by step, and a replay takes the same course
   });
 });
 
-it('a schedule of version 3 has the same events, without the messages in a mailbox', async () => {
-  const json = readFileSync(join(import.meta.dirname, '../fixtures/mailbox-3.schedule.json'), 'utf8');
-  const file = parseScheduleFile(json, 'mailbox') as ClusterScheduleFile;
+it.each([
+  ['3 has the same events, without the messages in a mailbox', 'mailbox-3'],
+  ['6 has the same events for timers, copies, queues and mailboxes', 'mixed-6'],
+])('a schedule of version %s', async (_, name) => {
+  const json = readFileSync(join(import.meta.dirname, `../fixtures/${name}.schedule.json`), 'utf8');
+  const file = parseScheduleFile(json, name) as ClusterScheduleFile;
   expect(checksumsOf(await withSession(file.command, usual, (session) => session.run(file, file.rules)))).toEqual(file.checksums);
 });
