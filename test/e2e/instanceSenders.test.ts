@@ -54,6 +54,39 @@ const clusters = {
       find(key, done) { this.key = key; setTimeout(() => done(key.length)); } }
     const [a, b] = [new Store(1), new Store(2)];
     a.find('size', (size) => b.find(size, () => {}));`,
+  Answerer: `class Answerer { known = [];
+      constructor(id) { this.id = id; this.contact = { id }; }
+      promise() { return new Promise((resolve) => setTimeout(() => resolve(this.contact))); }
+      async later() { this.known.push(this.contact); await null; return this.contact; }
+      call(done) { this.isAsked = true; done(this.contact); }
+      list() { registry.set(this.id, this.contact); return { id: this.id }; }
+      join(contact) { this.last = contact; } }
+    const registry = new Map();
+    const ways = [
+      (a, b) => a.promise().then((contact) => b.join(contact)),
+      async (a, b) => { const contact = await a.later(); b.join(contact); },
+      (a, b) => a.call((contact) => b.join(contact)),
+      (a, b) => a.call((_contact) => b.join({ type: 'next' })),
+      (a, b) => { b.join(a.list()); b.join(a.contact); },
+    ];
+    ways.forEach((way, at) => way(new Answerer(2 * at), new Answerer(2 * at + 1)));`,
+  Notifier: `class Notifier extends EventEmitter {
+      constructor(id, onReady) { super(); Object.assign(this, { id, onReady }); }
+      start() { this.emit('ready'); this.onDone?.(); this.onReady?.(); this.hooks?.stopped(); } }
+    const [a, b] = [new Notifier(1, () => b.start()), new Notifier(2)];
+    function startB() { b.start(); }
+    Object.assign(a.on('ready', startB), { onDone: startB, hooks: { stopped: startB } }).start();`,
+  Linker: `class Linker extends EventEmitter {
+      constructor(id) { super(); this.id = id; }
+      tell() { this.emit('out', { type: 'vote' }); this.send({ type: 'beat' }); }
+      poll() { return [{ type: 'poll' }]; }
+      take(message) { this.last = message; } }
+    const [a, b] = [new Linker(1), new Linker(2)];
+    a.send = (message) => b.take(structuredClone(message));
+    a.on('out', (message) => b.take(message)).tell();
+    for (const message of a.poll()) b.take(message);`,
+  spawnActor: `function spawnActor(id, run) { const box = []; setTimeout(() => run()); return { id, post(text) { box.push(text); } }; }
+    const [, b] = [spawnActor(1, () => b.post('hello')), spawnActor(2, () => {})];`,
   Idler: `class Idler {
       constructor(id) { this.id = id; }
       tell(peer) { peer.hear(this); this.last = [peer.knows(this)]; peer.hear(this); this.text = String(peer); }
@@ -67,7 +100,14 @@ let arrows = [];
 const arrowsOfClass = (name) => arrows.filter((arrow) => arrow.includes(name));
 beforeAll(async () => {
   const blocks = Object.values(clusters).map((source) => `{ ${source} }`);
-  arrows = arrowsOf((await recordSource(blocks.join('\n'), ['--instances', Object.keys(clusters).join()])).graph);
+  arrows = arrowsOf(
+    (
+      await recordSource(["import { EventEmitter } from 'node:events';", ...blocks].join('\n'), [
+        '--instances',
+        Object.keys(clusters).join(),
+      ])
+    ).graph,
+  );
 });
 
 it('a node does not send what the driver passes from a callback that it has given to that node', () => {
@@ -97,6 +137,22 @@ it('a function that the driver passes by its name is a callback too', () => {
 
 it('a number that a callback of the driver passes on has no known sender', () => {
   expect(arrowsOfClass('Store')).toEqual(['? -> Store 2: find']);
+});
+
+it('a node does not send what it returns, resolves or passes to a callback', () => {
+  expect(arrowsOfClass('Answerer').filter((arrow) => !arrow.startsWith('?'))).toEqual([]);
+});
+
+it('a node does not send what its listener or an assigned function starts', () => {
+  expect(arrowsOfClass('Notifier')).toEqual([]);
+});
+
+it('a named message keeps its sender through a listener, an assigned function and a returned array', () => {
+  expect(arrowsOfClass('Linker')).toEqual(['vote', 'beat', 'poll'].map((name) => `Linker 1 -> Linker 2: ${name}`));
+});
+
+it('a function that the construction of a node has got sends for it', () => {
+  expect(arrowsOfClass('spawnActor')).toEqual(['spawnActor 1 -> spawnActor 2: post']);
 });
 
 it('a call whose result nobody reads is a message, also if it changes nothing', () => {

@@ -310,7 +310,7 @@ describe('senders', () => {
     expect(senders).toEqual({
       unchanged: ['ann', '?'],
       slow: ['ann', 'bob'],
-      separate: ['ann', 'bob'],
+      separate: ['?', '?'],
       lagging: ['?'],
       equal: ['?'],
       copying: ['?'],

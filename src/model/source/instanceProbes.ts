@@ -13,14 +13,11 @@ export const functionTraits = {
   isCallback: 32,
   /** It contains a function without parameters, which can continue its work later. */
   hasThunks: 64,
-  /** It passes none of its parameters on. */
-  keepsArguments: 128,
   /** It assigns to something outside of it. */
   assigns: 256,
   /** It assigns something other than a number or a flag to a field or an outer variable, so it can keep a message. */
   stores: 512,
-  /** It calls a function such as `JSON.stringify`, or one such as `JSON.parse`. */
-  encodes: 1024,
+  /** It calls a function such as `JSON.parse`. */
   decodes: 2048,
   /** It is in an included package. */
   isOfPackage: 4096,
@@ -38,20 +35,12 @@ export const callTraits = {
   queues: 4,
   /** It is a method of a field or a local variable, as in `this.log.push(entry)`, so the argument may stay with the caller. */
   keeps: 8,
-  /** It is a method of `this`. */
-  isOwnMethod: 16,
   /** The argument is an object literal that copies no other object. */
   isLiteral: 32,
   /** The argument is read from `this`. */
   readsThis: 64,
-  /** It passes values that no probe sees, as `forEach` does. */
-  spreads: 128,
-  /** It sets a timer or a tick. */
-  schedules: 256,
-  /** Its name says that it returns a copy, and so keeps none. */
-  copies: 512,
-  /** It is `emit`, which is presumed to keep nothing of an event without listeners. */
-  emits: 1024,
+  /** It sets a timer, returns a copy, or is `emit`, which keeps nothing of an event without listeners. */
+  keepsNothing: 128,
 } as const;
 
 export interface FunctionFacts {
@@ -63,6 +52,9 @@ export interface FunctionFacts {
   /** The name of a pattern is empty. It is {@link rebuiltParameter} if the probe gets only the fields that the pattern binds. */
   readonly parameters: readonly string[];
 }
+
+/** The callee of a call through an import or an outer variable, whose function can have any name. */
+export const anyName = '*';
 
 export const rebuiltParameter = '{}';
 

@@ -91,7 +91,7 @@ function operandsOf(path: FunctionPath, name: string, traits: number, probed: Re
   );
   const target = hasArguments && !node.async && (node.kind ?? 'constructor') === 'constructor' ? ',new.target' : '';
   const values = parameters.map(([, value]) => value).join();
-  return escapeNonAscii(`${facts},${outerFrameOf(path, probed)},${hasOwnThis(path) ? 'this' : 'null'},[${values}]${target}`);
+  return escapeNonAscii(`${facts},${outerFrameOf(path, probed)},${selfOf(path, target !== '', walk)},[${values}]${target}`);
 }
 
 /** The value of its first `switch`, or else one that it compares with several texts. */
@@ -115,6 +115,17 @@ function outerFrameOf({ node, owner }: FunctionPath, probed: ReadonlySet<Indexed
   for (let at = owner; at !== undefined; at = at.owner)
     if (probed.has(at) && node.start >= at.node.body!.start && node.end <= at.node.body!.end) return variableOf(at);
   return 'null';
+}
+
+/** A function that is no method, and does not use its `this`, is no code of the node that calls it as a listener or a field. */
+function selfOf(path: FunctionPath, canConstruct: boolean, { tree }: Walk): string {
+  if (!hasOwnThis(path)) return 'null';
+  const parent = outermost(path).parent!.node;
+  const holder = is(parent, 'AssignmentExpression') && is(parent.left, 'MemberExpression') ? parent.left.object : undefined;
+  const isMethod =
+    path.type.endsWith('Method') || parent.type.endsWith('Property') || (holder && /proto/i.test(lastSegment(holder)?.name ?? ''));
+  if (isMethod || inSubtree(tree.all('ThisExpression'), path).length > 0) return 'this';
+  return canConstruct ? 'new.target&&this' : 'void 0';
 }
 
 /** The `this` of a callback is whatever calls it, such as a peer that emits an event. A derived constructor has none at first. */

@@ -1,16 +1,15 @@
-// Finds out from its own statements whether a function changes anything, and whether it passes its arguments on.
+// Finds out from its own statements whether a function changes or keeps anything.
 
 import { callTraits, functionTraits } from '../../model/source/instanceProbes.ts';
 import { someChild } from '../children.ts';
 import { boundNames } from '../declarations.ts';
 import { calleeName } from '../names.ts';
-import { isArgument } from '../probePlaces.ts';
 import { scopeOf } from '../scopes.ts';
 import { is, isFunction, type Node, unwrap } from '../syntax.ts';
 import type { IndexedPath, TreeIndex } from '../treeIndex.ts';
 import { useOf } from './useOf.ts';
 
-const { hasEffects, assigns, hasThunks, keepsArguments, stores, encodes, decodes, builds } = functionTraits;
+const { hasEffects, assigns, hasThunks, stores, decodes, builds } = functionTraits;
 
 /** `a` for `a.b[c]`. */
 export function rootOf(expression: Node): Node {
@@ -22,9 +21,7 @@ export function rootOf(expression: Node): Node {
 /** By function: its bits of `functionTraits` that depend on its body. O(program × depth). */
 export function findBodyTraits(tree: TreeIndex): ReadonlyMap<Node, number> {
   const traits = new Map<Node, number>(
-    tree
-      .all('Function')
-      .map(({ node }) => [node, keepsArguments | (!node.body || is(node.body, 'BlockStatement') || isLiteral(node.body) ? builds : 0)]),
+    tree.all('Function').map(({ node }) => [node, !node.body || is(node.body, 'BlockStatement') || isLiteral(node.body) ? builds : 0]),
   );
   const add = ({ owner }: IndexedPath, bits: number): unknown => owner && traits.set(owner.node, traits.get(owner.node)! | bits);
   const isScratch = findScratchVariables(tree, (value) => is(value, 'ObjectExpression', 'ArrayExpression', 'NewExpression'));
@@ -39,7 +36,7 @@ export function findBodyTraits(tree: TreeIndex): ReadonlyMap<Node, number> {
     add(path, hasEffects | assigns | (mayStore ? stores : 0));
   }
   for (const path of tree.all('CallExpression', 'OptionalCallExpression')) {
-    if (makesCopy(path.node)) add(path, /(?:parse|deserialize)$/i.test(calleeName(path.node.callee)) ? decodes : encodes);
+    if (/(?:parse|deserialize)$/i.test(calleeName(path.node.callee))) add(path, decodes);
     // What a loop such as `forEach` changes is a trait of its callback.
     const isLoop = path.node.arguments.length === 1 && isFunction(path.node.arguments[0]!);
     if (useOf(path) === callTraits.isDropped && !isLoop && !isScratch(rootOf(path.node.callee), path)) add(path, hasEffects);
@@ -47,10 +44,6 @@ export function findBodyTraits(tree: TreeIndex): ReadonlyMap<Node, number> {
   for (const { node, owner } of tree.all('ReturnStatement'))
     if (owner && node.argument && !isLiteral(node.argument)) traits.set(owner.node, traits.get(owner.node)! & ~builds);
   for (const path of tree.all('Function')) if (path.node.params.length === 0) add(path, hasThunks);
-  for (const path of tree.all('Identifier')) {
-    const scope = mayPassOn(path) ? scopeOf(path.node.name, path)?.node : undefined;
-    if (scope !== undefined && isFunction(scope)) traits.set(scope, traits.get(scope)! & ~keepsArguments);
-  }
   return traits;
 }
 
@@ -93,16 +86,4 @@ function findScratchVariables(tree: TreeIndex, creates: (value: Node) => boolean
   const created = tree.all('VariableDeclarator').filter(({ node: { init } }) => init && creates(unwrap(init)));
   const keys = new Set(created.flatMap((path) => boundNames(path.node.id).map((name) => keyOf(name, path))));
   return (node, at) => is(node, 'Identifier') && keys.has(keyOf(node.name, at));
-}
-
-/** Whether the value, or a part of it, gets into a variable or into a call that does not print it. */
-function mayPassOn(path: IndexedPath): boolean {
-  for (let at = path; at.parent !== undefined && at.parent !== path.owner && !at.type.endsWith('Statement'); at = at.parent) {
-    const outer = at.parent.node;
-    if (is(outer, 'VariableDeclarator', 'ForOfStatement')) return true;
-    if (!is(outer, 'CallExpression', 'OptionalCallExpression', 'NewExpression')) continue;
-    const root = rootOf(outer.callee);
-    return !(isArgument(at) && is(root, 'Identifier') && root.name === 'console');
-  }
-  return false;
 }

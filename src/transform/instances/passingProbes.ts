@@ -1,13 +1,14 @@
 // Probes that tell where values go, with `--instances`: into a call, out of a queue, or into a variable.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
-import { callTraits } from '../../model/source/instanceProbes.ts';
+import { anyName, callTraits } from '../../model/source/instanceProbes.ts';
 import { isAuto } from '../../model/trace/survey.ts';
 import { boundNames } from '../declarations.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName, lastSegment } from '../names.ts';
 import { operandOf } from '../operands.ts';
 import { canWrap, outermost } from '../probePlaces.ts';
+import { scopeOf } from '../scopes.ts';
 import { type CallNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childrenOf, type IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapExpression } from '../walk.ts';
@@ -34,25 +35,30 @@ function isLeftAlone({ callee, arguments: [first] }: CallNode): boolean {
   return passesModule || root.type === 'Import' || (is(root, 'Identifier') && withoutDelivery.test(root.name));
 }
 
-/** `send(to, X)` → `send(a(site,traits,to), a(site,traits,X))`, and `ping()` → `c(a(site,traits),ping())`. The probes of `push` and `shift` also get their array. */
+/** `send(to, X)` → `send(a(site,traits,to), a(site,traits,X,"send"))`, and `ping()` → `c(a(site,traits,void 0,"ping"),ping())`. The probes of `push` and `shift` also get their array. */
 function probeCall(path: IndexedPath<CallNode>, walk: Walk): void {
   const { node } = path;
   if (node.callee.type === 'Super') return wrapExpression(node, `${G}.n.b(`, [], walk);
   if (isLeftAlone(node)) return;
   const method = lastSegment(node.callee)?.name;
   const site = walk.edits.site('call', calleeName(node.callee), node);
-  const traits = useOf(path) | holdTraitsOf(path, walk) | traitsOfCallee(path, walk) | traitsOfMethod(method ?? '', node);
+  const traits = useOf(path) | holdTraitsOf(path, walk) | traitsOfCallee(path, walk) | traitsOfMethod(method ?? '', path);
   const queue = operandOf(is(node.callee, 'MemberExpression') ? node.callee.object : undefined, path) ?? '[]';
   const [probe, target] = traits & callTraits.queues ? ['A', `${queue},`] : ['a', ''];
   const values = node.arguments.filter(({ type }) => type !== 'SpreadElement');
-  for (const value of values)
-    if (value === values.at(-1) || !(isFunction(value) || value.type.endsWith('Literal')))
-      wrapExpression(value, `${G}.n.${probe}(\0,${traits | traitsOfArgument(unwrap(value))},${target}`, [site], walk);
+  const callee = escapeNonAscii(`,"${calleeOf(path, walk)}")`);
+  for (const value of values) {
+    const isLast = value === values.at(-1);
+    if (!isLast && (isFunction(value) || value.type.endsWith('Literal'))) continue;
+    const open = { text: `${G}.n.${probe}(\0,${traits | traitsOfArgument(unwrap(value))},${target}`, sites: [site] };
+    walk.wrappers.set(value, [...(walk.wrappers.get(value) ?? []), { open, close: { text: isLast ? callee : ')', sites: [] } }]);
+  }
   for (const value of values) probeEntry(unwrap(value), site, walk);
   probeSpread(path, site, target && `${traits},${queue}`, walk);
   if (values.length > 0) return;
   const takes = method === 'shift' || method === 'pop';
-  if (canWrap(path)) wrapExpression(node, `${G}.n.${takes ? 't' : 'c'}(${G}.n.a(\0,${traits}),${takes ? `${queue},` : ''}`, [site], walk);
+  if (canWrap(path))
+    wrapExpression(node, `${G}.n.${takes ? 't' : 'c'}(${G}.n.a(\0,${traits},void 0${callee},${takes ? `${queue},` : ''}`, [site], walk);
   else if (takes) probeQueueEnd(path, method === 'pop', site, walk);
 }
 
@@ -69,19 +75,28 @@ function probeEntry(argument: Node, site: number, walk: Walk): void {
   if (is(entry, 'MemberExpression') && entry.computed) wrapExpression(entry, `${G}.n.i(\0,`, [site], walk);
 }
 
-function traitsOfMethod(method: string, call: CallNode): number {
+function traitsOfMethod(method: string, path: IndexedPath<CallNode>): number {
   if (method === 'push' || method === 'unshift') return callTraits.queues;
-  if (method === 'emit') return callTraits.emits;
-  if (makesCopy(call)) return callTraits.copies;
-  if (/^(?:setTimeout|setImmediate|nextTick|queueMicrotask)$/.test(method)) return callTraits.schedules;
-  return method === 'forEach' || method === 'map' ? callTraits.spreads : 0;
+  const returnsCopy = makesCopy(path.node) && useOf(path) !== callTraits.isDropped;
+  return returnsCopy || /^(?:emit|setTimeout|setImmediate|nextTick|queueMicrotask)$/.test(method) ? callTraits.keepsNothing : 0;
+}
+
+/** Empty unless the call says which function it means. A parameter, a local variable or a field of `this` can hold any callback. */
+function calleeOf(path: IndexedPath<CallNode>, walk: Walk): string {
+  const callee = unwrap(path.node.callee);
+  if (is(callee, 'Identifier')) return isLocal(callee.name, path) || isParameter(callee.name, path) ? '' : anyName;
+  return is(callee, 'MemberExpression', 'OptionalMemberExpression') && isThis(callee.object, walk) ? '' : (lastSegment(callee)?.name ?? '');
+}
+
+function isParameter(name: string, path: IndexedPath): boolean {
+  const scope = scopeOf(name, path)?.node;
+  return scope !== undefined && isFunction(scope) && scope.params.some((parameter) => boundNames(parameter).includes(name));
 }
 
 function traitsOfCallee(path: IndexedPath<CallNode>, walk: Walk): number {
   const callee = unwrap(path.node.callee);
   if (!is(callee, 'MemberExpression', 'OptionalMemberExpression')) return 0;
   const receiver = unwrap(callee.object);
-  if (is(receiver, 'ThisExpression')) return callTraits.isOwnMethod;
   const isField = is(receiver, 'MemberExpression') && isThis(receiver.object, walk);
   return isField || (is(receiver, 'Identifier') && isLocal(receiver.name, path)) ? callTraits.keeps : 0;
 }

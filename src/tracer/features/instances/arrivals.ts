@@ -1,16 +1,16 @@
 // Decides whether the call of a node's function is a message, and records it.
 
 import { functionTraits, rebuiltParameter } from '../../../model/source/instanceProbes.ts';
-import { contains, hasFieldsOf, someValue } from './contents.ts';
-import { findSender, noSender, someIn, unknownSender } from './findSender.ts';
-import { type Arrival, type Frame, noFacts, routeOf } from './frame.ts';
+import { contains, hasFieldsOf, holds, isData, someIn, someValue } from './contents.ts';
+import { findSender, noSender, unknownSender } from './findSender.ts';
+import { type Arrival, type Frame, routeOf } from './frame.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 import { replyName } from './replies.ts';
 import { historyOf } from './sendHistory.ts';
 
-const { hasEffects, isAsync, isCallback, isGenerator, keepsArguments } = functionTraits;
+const { hasEffects, isAsync, isCallback, isGenerator } = functionTraits;
 
 /** `frame` is code of a node, and its caller is not code of the same node. `outer`: the call that has created the function. */
 export function arrive(frame: Frame, outer: Frame | null, given: unknown[], parts: InstanceParts): void {
@@ -44,18 +44,6 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   }
 }
 
-/** A listener outside of the nodes takes part if a named message reaches it asynchronously, and ends there. */
-export function arriveOutside(frame: Frame, given: unknown[], parts: InstanceParts): boolean {
-  if (frame.base !== undefined || frame.transit.departure === undefined || !frame.has(keepsArguments) || !frame.has(hasEffects))
-    return false;
-  const values = restoreArguments(frame, given);
-  const name = parts.callNames.ofContent(noFacts, values);
-  const sender = name === '' ? noSender : findSender({ caller: frame.caller!, to: outside, callee: frame.facts.name, values, name }, parts);
-  if (sender === noSender || sender.from === outside) return false;
-  record(frame, { sender, values, name }, parts);
-  return true;
-}
-
 /** The running code has an effect, so the calls that have led to it were no mere looks. */
 export function noteEffect(frame: Frame | undefined, parts: InstanceParts): void {
   let at = frame;
@@ -79,30 +67,29 @@ function isCheck({ caller, owner }: Frame, values: readonly unknown[]): boolean 
 
 /** Only what a node has given to its transport comes back as a message. See analysis/nodes/shownDeliveries.ts for which are shown. */
 function arriveFromItself(frame: Frame, { sender, values, name }: Arrival, parts: InstanceParts): void {
-  const [{ caller, site, facts }, { from: to, way }, { envelope }] = [frame, sender, frame.caller!.transit];
+  const [{ caller, site, facts }, { from: to, way }, { envelope, send }] = [frame, sender, frame.caller!.transit];
   if (envelope !== undefined && envelope.departure === sender.departure && frame.has(hasEffects)) envelope.route ??= routeOf(caller!);
   const isOwn =
     way === 'queued'
       ? envelope?.isRemoved && !envelope.receiver && !someValue(values, (value) => value !== undefined && !contains(envelope.value, value))
-      : someValue(values, (value) => historyOf(value)?.isOnlyFrom(to));
+      : someValue(values, (value) => isData(value) && holds(send?.values, value, 0) && historyOf(value)?.isNewTo(to, 1) !== false);
   if (!isOwn || to === unknownNode || (name === '' && (facts.name === '' || !frame.has(hasEffects | isAsync)))) return;
   const departure = sender.departure ?? departureOf(caller!, parts)!;
   parts.deliveries.record({ departure, to, way, name: name || facts.name, isReply: false, site, facts, values });
 }
 
 function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts: InstanceParts, isReply = false): void {
-  const { caller, site, facts, owner: to = outside } = frame;
+  const { caller, site, facts, owner } = frame;
+  const to = owner!;
   noteEffect(caller, parts);
-  const { send, envelope, given } = caller!.transit;
+  const { send, envelope, role } = caller!.transit;
   if (send?.isKept) send.departure ??= departureOf(caller!, parts);
   const isDriven = sender.from === outside && (ownName === '' || sender.departure === undefined);
   const departure = isDriven ? unknownDeparture : (sender.departure ?? departureOf(caller!, parts)!);
   const name = ownName || facts.name || 'message';
   // An object without a known sender may be that of the driver too.
-  const mayBeDriven = sender.from === unknownNode && (caller!.node === undefined || given !== undefined);
-  const drivenAt = sender.from === outside || mayBeDriven ? caller!.callSite : undefined;
-  if (drivenAt !== undefined && caller!.node === undefined) parts.drivers[caller!.site] = true;
-  parts.deliveries.record({ departure, to, way: isDriven ? 'driven' : sender.way, name, isReply, site, facts, values, drivenAt });
+  const isShared = sender.from === outside || (sender.from === unknownNode && (caller!.node === undefined || role === 'callback'));
+  parts.deliveries.record({ departure, to, way: isDriven ? 'driven' : sender.way, name, isReply, site, facts, values, isShared });
   if (envelope?.departure === departure) {
     envelope.receiver = frame;
     envelope.route ??= routeOf(caller!);
@@ -113,12 +100,9 @@ function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts:
 
 /** An arrow function can't read an argument that it destructures or ignores, but the probe of the call has seen it. */
 export function restoreArguments({ facts: { parameters, traits }, caller }: Frame, values: unknown[]): readonly unknown[] {
-  const { passed, passedBefore } = caller!;
-  if (passed === undefined) return values;
-  for (let at = 0; at < values.length; at++) {
-    if (parameters[at] !== rebuiltParameter) continue;
-    if (hasFieldsOf(passed, values[at])) values[at] = passed;
-    else if (passedBefore && hasFieldsOf(passedBefore, values[at])) values[at] = passedBefore;
-  }
-  return parameters.length === 0 && traits & isCallback ? [passed] : values;
+  const { args } = caller!;
+  for (let at = 0; at < values.length; at++)
+    for (let each = 0; parameters[at] === rebuiltParameter && each < args.length; each++)
+      if (isData(args[each]) && hasFieldsOf(args[each] as object, values[at])) values[at] = args[each];
+  return parameters.length === 0 && traits & isCallback && isData(args[0]) ? [args[0]] : values;
 }

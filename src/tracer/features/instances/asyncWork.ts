@@ -1,6 +1,5 @@
 // Lets the timers, handles and promises that a node creates run as that node, and takes replies along with them.
 
-import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { noteEffect } from './arrivals.ts';
 import type { CallStack } from './callStack.ts';
@@ -11,6 +10,7 @@ import { createHiddenField } from './hiddenField.ts';
 import type { Instance } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import { type Reply, unknownValue } from './replies.ts';
+import { openHistory } from './sendHistory.ts';
 
 /** What a callback inherits from the code that has scheduled it. */
 interface Work {
@@ -64,23 +64,21 @@ export class AsyncWork {
     }
     const repeats = type === 'Timeout' && (resource as { readonly _repeat?: unknown })._repeat !== null;
     const transit = this.#transitFor(site, repeats);
-    // The arguments of a timer go to its callback.
-    if (transit.departure !== undefined && top.callTraits & callTraits.schedules) top.lent = undefined;
     const replies = repeats ? undefined : parts.replies.carried;
     works.set(resource, { node: top.node, transit, cause: replies && { replies }, outcome: undefined });
   }
 
   promiseCreated(promise: object, parent: object | undefined, site: number): void {
     if (parent === undefined) return;
-    const { top } = this.#stack;
-    const { node } = top;
-    // The callback of `then` runs with this transit.
-    if (typeof top.lent === 'function' && site !== 0) top.lent = undefined;
+    const { node } = this.#stack.top;
     works.set(promise, { node, transit: this.#transitFor(site, false), cause: outcomeOf(parent), outcome: undefined });
   }
 
   promiseSettled(promise: object): void {
-    const { replies } = this.#stack.parts;
+    const { top, parts } = this.#stack;
+    const { replies } = parts;
+    // A promise answers whoever has it, so only a node that awaits it gets its value as a message.
+    if (top.isLending && isData(top.args[0])) openHistory(top.args[0]).isShared = true;
     const outcome = outcomeOf(promise);
     const { requests, members } = outcome;
     outcome.isSettled = true;
@@ -132,9 +130,8 @@ export class AsyncWork {
     const { top, parts } = this.#stack;
     const { transit } = top;
     if (site === 0) return transit.fromHandle ? { fromHandle: transit.fromHandle } : noTransit;
-    if (repeats || transit.scheduledAt === site) return { scheduledAt: site, given: repeats ? undefined : transit.given && [] };
-    const { send, envelope, stream, given, fromHandle } = transit;
-    return { departure: departureOf(top, parts), scheduledAt: site, send, envelope, stream, given, fromHandle };
+    if (repeats || transit.scheduledAt === site) return { scheduledAt: site };
+    return { ...transit, departure: departureOf(top, parts), scheduledAt: site };
   }
 }
 

@@ -9,7 +9,8 @@ import { type MessageNames, places } from '../messages/names/messageNames.ts';
 import { isDigit, isLetter, isSeparator, KnownNames } from '../messages/names/nameTexts.ts';
 import { nameInData } from '../messages/names/packetNames.ts';
 import { nameInValue, offerValue } from '../messages/names/valueNames.ts';
-import { isBytes, isData, someField } from './contents.ts';
+import { isBytes, isData, isJsonText, someField } from './contents.ts';
+import { noFacts } from './frame.ts';
 import type { Owners } from './owners.ts';
 
 export class CallNames {
@@ -54,6 +55,16 @@ export class CallNames {
     }
     names.begin();
     return this.#constants[found] || found;
+  }
+
+  /** The name of an entry of a queue, or of the message in it. */
+  ofEntry(entry: unknown): string {
+    let name = this.ofContent(noFacts, [entry]);
+    const hasName = (part: unknown): boolean => {
+      name = isData(part) || isJsonText(part) ? this.ofContent(noFacts, [part]) : '';
+      return name !== '';
+    };
+    return name !== '' || someField(entry, hasName) ? name : '';
   }
 
   /** The text in the argument or field on which the receiver branches. Empty unless the source spells it. */

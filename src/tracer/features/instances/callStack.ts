@@ -1,17 +1,19 @@
 // Keeps the stack of the user's calls, so that it is known at each moment for which node the thread runs.
 
-import { callTraits, type FunctionFacts, functionTraits } from '../../../model/source/instanceProbes.ts';
+import { anyName, callTraits, type FunctionFacts, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { util } from '../../base/nodeUtil.ts';
-import type { Operand } from '../sharedState/operands.ts';
-import { arrive, arriveOutside, noteEffect, restoreArguments } from './arrivals.ts';
-import { completeConstruction, findOwner } from './construction.ts';
-import { isData } from './contents.ts';
-import { Frame, noFacts, noTransit, type Request } from './frame.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { arrive, noteEffect, restoreArguments } from './arrivals.ts';
+import { completeConstruction, findOwner, noteBehaviors } from './construction.ts';
+import { holds, isData } from './contents.ts';
+import { anySite, keep } from './copies.ts';
+import { actingNodeOf, Frame, noFacts, noTransit, type Request } from './frame.ts';
 import type { Instance } from './instance.ts';
-import { departureOf, pass, passResult, passUp, see } from './messageFlow.ts';
+import { canLend, departureOf, enqueue, leave, noteLiteral, passResult, passUp, see, settle } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
+import { openHistory } from './sendHistory.ts';
 
-const { hasEffects, assigns, isAsync, isCallback, hasThunks, builds } = functionTraits;
+const { hasEffects, assigns, isAsync, isCallback, hasThunks, builds, stores, decodes, isOfPackage, isConstructor } = functionTraits;
 const { isPromise } = util.types;
 
 export class CallStack {
@@ -34,7 +36,7 @@ export class CallStack {
   /** `outer`: the call that has created the function. `target`: `new.target`. */
   enter(frame: Frame, outer: Frame | null, self: unknown, values: unknown[], target: object | undefined): void {
     const owner = findOwner(frame, self, target, this.parts) ?? outer?.owner;
-    if (frame.caller!.lent !== undefined) this.parts.copies.settle(frame.caller!, restoreArguments(frame, values));
+    if (frame.caller!.isLending) settle(frame.caller!, this.parts, restoreArguments(frame, values));
     if (owner === undefined) this.#enterTransport(frame, outer, values);
     else this.#enterNode(frame, owner, outer, values);
   }
@@ -43,6 +45,7 @@ export class CallStack {
     // An `await` that throws has no probe for its resumption.
     const caller = frame.caller ?? this.top;
     const { owner, result, request } = frame;
+    settle(frame, this.parts);
     this.top = caller;
     if (frame.createsNode) completeConstruction(frame, this.parts);
     else if (request !== undefined && result !== undefined) this.#reply(frame, request, caller);
@@ -51,25 +54,32 @@ export class CallStack {
     if (caller.owner !== undefined && caller.owner !== owner && result !== undefined && !frame.has(isAsync)) {
       if (this.parts.replies.carried !== undefined && caller.usesResult) this.parts.replies.deliver(caller.owner, result, caller.callSite);
       if (owner !== undefined && frame.look !== undefined) this.#noteLook(caller.owner, result);
-    } else if (owner !== undefined && caller.owner === undefined && caller.base?.owner !== owner && caller.usesResult)
+    } else if (
+      owner !== undefined &&
+      caller.owner === undefined &&
+      caller.base?.owner !== owner &&
+      (caller.usesResult || frame.has(isAsync))
+    )
       passResult(frame, this.parts);
     frame.release();
   }
 
-  /** The value is an argument of the next call of the running function. */
-  call(site: number, traits: number, value: unknown, queue?: Operand): void {
-    const frame = this.top;
-    if (frame.callSite !== site) {
-      this.parts.copies.settle(frame);
-      frame.passed = frame.passedBefore = frame.passedText = undefined;
-    }
+  /** The value is an argument of the next call of the running function. The last one has a `callee`, and that of `push` a `queue`. */
+  call(site: number, traits: number, value: unknown, callee?: string, queue?: Operand): void {
+    const { top: frame, parts } = this;
+    settle(frame, parts);
     frame.callSite = site;
-    frame.stream = undefined;
     frame.callTraits = traits;
-    if (frame.owner !== undefined) this.parts.replies.carried = undefined;
-    if (traits & callTraits.queues && !(traits & callTraits.isDropped)) noteEffect(frame, this.parts);
-    pass(frame, traits, value, queue, this.parts);
-    this.parts.copies.lend(frame, traits, value);
+    frame.stream = frame.returned = undefined;
+    if (frame.owner !== undefined) parts.replies.carried = undefined;
+    if (traits & callTraits.isLiteral) noteLiteral(frame, value, parts);
+    if (traits & callTraits.readsThis && value !== frame.owner?.key) frame.scheduled = undefined;
+    // Other code can read a field of the node, and pass it on.
+    if (traits & callTraits.readsThis && queue === undefined && frame.owner && isData(value)) openHistory(value).isShared = true;
+    frame.noteArgument(value, callee);
+    if (queue !== undefined && !(traits & callTraits.isDropped)) noteEffect(frame, parts);
+    if (queue !== undefined) enqueue(frame, value, evaluate(queue), parts);
+    frame.isLending = callee !== undefined && canLend(frame);
   }
 
   suspend(frame: Frame): void {
@@ -77,7 +87,7 @@ export class CallStack {
     if (caller === undefined) return;
     this.top = caller;
     if (frame.createsNode) completeConstruction(frame, this.parts);
-    this.parts.copies.settle(frame);
+    settle(frame, this.parts);
     if (owner === undefined && base !== undefined) frame.transit = { ...frame.transit, departure: departureOf(frame, this.parts) };
     if (owner !== undefined) this.parts.replies.carried = undefined;
     frame.release();
@@ -107,7 +117,8 @@ export class CallStack {
     frame.handling = outer?.handling ?? (isOwnCall ? caller.handling : undefined);
     if (frame.createsNode) {
       this.parts.nodeNames.readArguments(owner, frame.facts, values);
-      this.parts.deliveries.noteReceipt(owner, values, caller.node === undefined ? 0 : undefined);
+      this.parts.deliveries.noteReceipt(owner, values, caller.node === undefined);
+      noteBehaviors(values, this.parts);
     } else if (isOwnCall) {
       if (frame.has(hasEffects)) {
         noteEffect(caller, this.parts);
@@ -125,40 +136,56 @@ export class CallStack {
   }
 
   #enterTransport(frame: Frame, outer: Frame | null, values: unknown[]): void {
+    const caller = frame.caller!;
     const isLater = outer !== null && outer.caller === undefined;
     if (isLater && values.length === 0 && outer.transit.departure !== undefined && this.#isRunByOtherCode(frame, outer)) {
       // A simulator, a queue or a fake timer runs the rest of the call that has created this function.
       frame.transit = outer.transit;
       frame.node = outer.node;
       frame.base = undefined;
-    } else if (frame.node !== undefined && this.#isDriversCallback(frame, outer)) {
-      const takesPart = arriveOutside(frame, values, this.parts);
-      frame.transit = takesPart ? noTransit : { ...frame.transit, given: givenTo(frame, values) };
-      if (takesPart) frame.node = undefined;
+    } else if (frame.node !== undefined && frame.transit.role !== 'callback' && !this.#isChosenByNode(frame, outer))
+      frame.transit = {
+        ...frame.transit,
+        role: this.parts.behaviors[frame.site] || this.parts.behaviors[caller.site] ? 'behavior' : 'callback',
+      };
+    frame.isInCallback = frame.transit.role === 'callback';
+    const from = actingNodeOf(frame);
+    if (from !== undefined && frame.transit.send?.from !== from) {
+      const send = {
+        from,
+        values: caller.owner ? caller.args : values,
+        entry: frame.site,
+        isToCallback: frame.isInCallback,
+        isKept: false,
+        hasDecoded: false,
+      };
+      frame.transit = frame.transit === noTransit ? { send } : { ...frame.transit, send };
     }
-    frame.isInDriversCallback = frame.transit.given !== undefined;
-    this.parts.copies.enter(frame, frame.caller!.owner === undefined ? values : restoreArguments(frame, values));
+    const { send } = frame.transit;
+    if (send !== undefined) send.hasDecoded ||= frame.has(decodes);
+    if (send !== undefined && frame.has(stores) && !frame.base?.isSetup) {
+      for (let at = 0; at < values.length; at++) if (holds(send.values, values[at], 0)) leave(frame, values[at], true, this.parts);
+      keep(send, anySite, this.parts);
+    }
     for (let at = 0; at < values.length; at++) see(frame, values[at], frame.site, this.parts);
   }
 
-  /** A driver that goes on in such a callback gives further ones to the nodes, and may give them the function that has called them. */
-  #isDriversCallback(frame: Frame, outer: Frame | null): boolean {
-    const isCalledByNode = frame.caller!.owner !== undefined;
-    const { drivers, callbacks } = this.parts;
-    if (!frame.has(isCallback)) return isCalledByNode && (drivers[frame.site] ?? callbacks[frame.facts.name]) === true;
-    return outer?.node === undefined || (isCalledByNode && outer.isInDriversCallback);
+  /** Whether the node's work has called the function by its name, or has created it. Any other one may be the driver's, and merely react. */
+  #isChosenByNode(frame: Frame, outer: Frame | null): boolean {
+    if (frame.has(isOfPackage | isConstructor) || (outer !== null && outer.node === frame.node && !outer.isInCallback)) return true;
+    const { callee } = frame.caller!;
+    return !frame.has(isCallback) && callee !== '' && (callee === anyName || callee === frame.facts.name);
   }
 
   /** Otherwise, its own timer or promise runs the function, and knows better for whom. */
   #isRunByOtherCode({ transit, caller }: Frame, outer: Frame): boolean {
     if (transit.scheduledAt === undefined) return true;
     const { send } = outer.transit;
-    return caller!.site !== 0 && send?.isKept === true && send !== transit.send && !this.parts.copies.usesLegacySenderRules();
+    return caller!.site !== 0 && send?.isKept === true && send !== transit.send;
   }
 
   #leaveTransport(frame: Frame, caller: Frame): void {
-    this.parts.copies.settle(frame);
-    if (frame.has(builds) && frame.transit.envelope === undefined) caller.literal = frame.result;
+    if (frame.has(builds) && frame.node !== undefined && frame.result !== undefined) noteLiteral(frame, frame.result, this.parts);
     if (frame.result !== undefined && !frame.has(isAsync)) passUp(frame, caller, this.parts);
     if (!frame.has(hasThunks) || frame.base?.isSetup === true) frame.transit = noTransit;
     else if (frame.base !== undefined) frame.transit = { ...frame.transit, departure: departureOf(frame, this.parts) };
@@ -176,10 +203,4 @@ export class CallStack {
   #noteLook(reader: Instance, result: unknown): void {
     if (isData(result) && this.parts.owners.ownerOf(result) === undefined) this.parts.deliveries.noteReceipt(reader, [result]);
   }
-}
-
-/** A behavior that a node calls as its method answers a message even if it has no parameter for it. */
-function givenTo(frame: Frame, values: unknown[]): readonly unknown[] {
-  const { isOwnMethod, emits } = callTraits;
-  return (frame.caller!.callTraits & (isOwnMethod | emits)) === isOwnMethod ? restoreArguments(frame, values) : values;
 }

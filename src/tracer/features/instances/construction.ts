@@ -1,11 +1,16 @@
 // Finds the node whose own code a call is, and creates one for a new instance or for a call of a chosen function.
 
+import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import { functionTraits } from '../../../model/source/instanceProbes.ts';
 import { getOwnPropertyDescriptor, getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { isData } from './contents.ts';
 import type { Frame } from './frame.ts';
 import type { Instance } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
+
+const entryProbe = `${runtimeGlobal}.n.e(`;
+// Captured at startup, because the tracer's own version hides the probes.
+const textOf: (value: unknown) => string = Function.prototype.call.bind(Function.prototype.toString);
 
 /** `target` is `new.target`. The result is undefined if only the code around the function can tell. */
 export function findOwner(frame: Frame, self: unknown, target: object | undefined, parts: InstanceParts): Instance | undefined {
@@ -40,6 +45,15 @@ export function completeConstruction({ owner, result, site }: Frame, { owners, d
   if ((owners.instanceOf(result) ?? owner) !== owner) return;
   if (isData(result)) owners.represent(result, owner!);
   deliveries.nameOf(owner!, site);
+}
+
+/** No probe sees which function runs, so one is known by the site in the text of its first probe. */
+export function noteBehaviors(values: readonly unknown[], { behaviors }: InstanceParts): void {
+  for (let at = 0; at < values.length; at++) {
+    const text = typeof values[at] === 'function' ? textOf(values[at]) : '';
+    const start = text.indexOf(entryProbe);
+    if (start >= 0) behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = true;
+  }
 }
 
 /** What a helper constructs during the construction of a node is a part of that node. */

@@ -20,13 +20,17 @@ export function isData(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
 
+export function isList(value: unknown): value is unknown[] {
+  return !isProxy(value) && isArray(value);
+}
+
 /** A subclass could have a getter for its length. */
 export function isBytes(value: unknown): value is Uint8Array {
   return isView(value) && getPrototypeOf(value) === bufferPrototype;
 }
 
 /** Whether `test` accepts one of the first elements or fields. */
-export function someField(owner: unknown, test: (value: unknown, key: string | number) => boolean, max: number = maxValues): boolean {
+export function someField(owner: unknown, test: (value: unknown, key: string | number) => unknown, max: number = maxValues): boolean {
   if (!isData(owner) || isProxy(owner) || isView(owner) || isNamespace(owner)) return false;
   const names = isArray(owner) ? undefined : keys(owner);
   const { length } = names ?? (owner as unknown[]);
@@ -54,6 +58,17 @@ export function hasFieldsOf(whole: object, part: unknown): boolean {
     const own: unknown = getOwnPropertyDescriptor(whole, key)?.value;
     return isData(value) ? !isData(own) : own !== value;
   });
+}
+
+/** Whether `whole` has this very part as a field, or deeper within. */
+export function holds(whole: readonly unknown[] | undefined, part: unknown, depth = 1): boolean {
+  return (
+    whole !== undefined && (includes(whole, part) || (depth > 0 && someValue(whole, (each) => someField(each, (field) => field === part))))
+  );
+}
+
+export function someIn(whole: unknown, values: readonly unknown[]): boolean {
+  return someValue(values, (value) => value !== undefined && contains(whole, value));
 }
 
 /** Whether `whole` is the part or a copy of it, or has one within two levels. */

@@ -2,148 +2,110 @@
 
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { hasRoom } from '../../base/refusals.ts';
-import { contains, includes, isData, isJsonText, someField, someValue } from './contents.ts';
-import { fingerprintOf } from './fingerprints.ts';
-import { actingNodeOf, type Frame, noTransit } from './frame.ts';
+import { decode, holds, includes, isData, isJsonText, someField, someValue } from './contents.ts';
+import { actingNodeOf, type Frame, type Send } from './frame.ts';
 import { type Instance, unknownNode } from './instance.ts';
-import type { Owners } from './owners.ts';
-import { historyOf } from './sendHistory.ts';
+import type { InstanceParts } from './parts.ts';
+import { historyOf, isOfOther } from './sendHistory.ts';
 
-const maxKeptFields = 500_000;
-const anySite = -1;
+const maxKept = 500_000;
+const maxDepth = 4;
+const { imul } = Math;
+const codeAt: (text: string, at: number) => number = Function.prototype.call.bind(String.prototype.charCodeAt);
+export const anySite = -1;
 
-export class Copies {
-  /** Whether the acting node counts as the sender without proof. */
-  usesLegacySenderRules: () => boolean = () => false;
-  readonly #owners: Owners;
-  /** By the hash of a field: who has left it in a transport, or `unknownNode` for several. A delivery leaves it, as it can be repeated. */
-  readonly #kept = new Map<number, Instance>();
-  #isFull = false;
-  /** The same for all fields together. */
-  #keeper: Instance | undefined;
-  /** By the entry of a transport: the call by which it keeps copies, or `anySite`. */
-  readonly #keptAt: number[] = [];
-  /** The same: whether it may keep the very objects, and not only texts or closures. */
-  readonly #keepsObjects: boolean[] = [];
+/** By the hash of a content: who has left it in a transport, or `unknownNode` for several. A delivery leaves it, as it can be repeated. */
+const keepers = new Map<number, Instance>();
+/** By the entry of a transport: the call by which it keeps messages, or `anySite`. */
+const keptAt: number[] = [];
 
-  constructor(owners: Owners) {
-    this.#owners = owners;
-  }
+export function isContent(value: unknown, { owners }: InstanceParts): boolean {
+  return isData(value) ? !owners.instanceOf(value) : isJsonText(value);
+}
 
-  /** A function outside of the nodes starts. */
-  enter(frame: Frame, values: readonly unknown[]): void {
-    const from = actingNodeOf(frame);
-    if (from === undefined) return;
-    if (frame.transit.send?.from !== from) {
-      const { passed } = frame.caller!;
-      const hasPassed = passed !== undefined && includes(values, passed);
-      const isForeign = !hasPassed && this.#isFromPackage(frame.caller!, values);
-      const hasContent = hasPassed || someValue(values, this.#isContent);
-      const send = { from, values, entry: frame.site, isKept: false, isForeign, hasContent, hasDecoded: false };
-      frame.transit = frame.transit === noTransit ? { send } : { ...frame.transit, send };
-    }
-    frame.transit.send!.hasContent ||= frame.has(functionTraits.encodes);
-    frame.transit.send!.hasDecoded ||= frame.has(functionTraits.decodes);
-    if (frame.has(functionTraits.stores)) this.#keep(frame, anySite);
-  }
+/** Whether the values that the frame passes on are those of its acting node. */
+export function isProven(frame: Frame, values: readonly unknown[], parts: InstanceParts): boolean {
+  const [from, { send, role }, stream] = [actingNodeOf(frame), frame.transit, frame.stream ?? frame.transit.stream];
+  if (from === undefined || (role === 'behavior' && frame.args.length === 0)) return false;
+  const original = findContent(values, parts, (value) => holds(send?.values ?? frame.args, value));
+  if (role === 'callback' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;
+  if (original === undefined && someValue(values, (value) => isOfOther(value, from))) return false;
+  if (stream !== undefined) return stream === 'own' || original !== undefined;
+  // A package that the node calls can pass on what it has kept.
+  if (send === undefined)
+    return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
+  const isQueued = (frame.callTraits & callTraits.queues) !== 0;
+  if (original !== undefined && (isQueued || !historyOf(original)?.isGiven || historyOf(original)!.departure!.from === from)) return true;
+  // A helper collects what it builds for its node, and the handler that an actor of a package calls builds that actor's messages.
+  const isForNode = isQueued && frame.callTraits & callTraits.keeps ? frame.base : frame.base?.has(functionTraits.isOfPackage);
+  if (parts.usesLegacySenderRules() || (isForNode && isBuilt(send, values))) return true;
+  const copy = keepers.size === 0 ? undefined : findCopy(values, send, parts);
+  // The queue that gets the values is not where they come from.
+  const mayKeep = frame.transit.envelope || (keptAt[send.entry] !== undefined && !(isQueued && keptAt[send.entry] === frame.callSite));
+  if (mayKeep) return copy !== undefined && hasRoom(keepers, maxKept, 'details') && (keepers.get(hashOf(copy, parts)) ?? from) === from;
+  return copy !== undefined || !((send.hasDecoded && send.values.length === 0) || isKept(values, parts));
+}
 
-  /** The value is an argument of a transport's next call, which may keep it. A text that gets a result is presumed to be a key. */
-  lend(frame: Frame, traits: number, value: unknown): void {
-    const { emits, copies, isDropped, spreads, schedules, queues } = callTraits;
-    if (frame.transit.send === undefined || traits & emits || (traits & copies && !(traits & isDropped))) return;
-    // A closure can hold the message.
-    const mayHold = typeof value === 'string' || (typeof value === 'function' && !(traits & (spreads | schedules)));
-    if ((mayHold && frame.lent === undefined && traits & (isDropped | queues)) || this.#isContent(value)) frame.lent = value;
-  }
+export function isBuilt(send: Send | undefined, values: readonly unknown[]): boolean {
+  return send?.built !== undefined && !send.hasDecoded && includes(values, send.built);
+}
 
-  /** The frame's call is over, or has reached a function with these arguments. What has not arrived there is out of sight. */
-  settle(frame: Frame, values?: readonly unknown[]): void {
-    const { lent } = frame;
-    if (lent === undefined) return;
-    frame.lent = undefined;
-    if (values === undefined || (this.#isContent(lent) && !includes(values, lent) && !includes(values, frame.passedBefore ?? lent)))
-      this.#keep(frame, frame.callSite, lent);
-  }
+/** Whether a node has left one of the values in a transport, or an equal one. */
+export function isKept(values: readonly unknown[], parts: InstanceParts): boolean {
+  return keepers.size > 0 && findContent(values, parts, (value) => keepers.has(hashOf(value, parts))) !== undefined;
+}
 
-  /** Whether the values that the frame passes on are those of its acting node. */
-  isProven(frame: Frame, values: readonly unknown[]): boolean {
-    const { send } = frame.transit;
-    if ((frame.stream ?? frame.transit.stream) === 'shared') return this.#areOriginals(values, actingNodeOf(frame));
-    if (this.usesLegacySenderRules() || (send?.proven !== undefined && includes(values, send.proven))) return true;
-    if (send === undefined) return !this.#isFromPackage(frame, values);
-    // What a transport decodes without having got or encoded it, was put there by other code.
-    if (send.isForeign || (send.hasDecoded && !send.hasContent)) return false;
-    if (this.#keeper === undefined || this.#keeper === send.from) return true;
-    if (this.#areOriginals(values, send.from) && !this.#mayBeKeptForOther(frame, values)) return true;
-    send.fields ??= fingerprintOf(send.values, this.#owners);
-    const [passed, fields, keptAt] = [send.fields, fingerprintOf(values, this.#owners), this.#keptAt[send.entry]];
-    // The queue that gets the values is not where they come from.
-    const keepsNothing = keptAt === undefined || (keptAt === frame.callSite && (frame.callTraits & callTraits.queues) !== 0);
-    let [shared, isUnique, isOfOther] = [0, false, false];
-    for (let at = 0; at < fields.length; at++) {
-      const keeper = this.#kept.get(fields[at]!) ?? (this.#isFull && !keepsNothing ? unknownNode : undefined);
-      if (includes(passed, fields[at])) {
-        shared++;
-        isUnique ||= keeper === undefined || keeper === send.from;
-      } else isOfOther ||= keeper !== undefined;
-    }
-    if (keepsNothing && shared > 0 && (shared >= passed.length || !someValue(values, this.#isContent))) return true;
-    return !isOfOther && (isUnique || (keepsNothing && (send.values.length > 0 || fields.length === 0)));
-  }
+/** The transport may have kept a copy of what the node has passed, by the call at this site. */
+export function keep(send: Send, site: number, parts: InstanceParts): void {
+  const { from, entry, isKept: isKnown } = send;
+  keptAt[entry] = (keptAt[entry] ?? site) === site ? site : anySite;
+  send.isKept = true;
+  for (let at = 0, hashes = isKnown ? [] : hashesOf(send, parts); at < hashes.length && hasRoom(keepers, maxKept, 'details'); at++)
+    keepers.set(hashes[at]!, (keepers.get(hashes[at]!) ?? from) === from ? from : unknownNode);
+}
 
-  /** Whether nodes have left all fields of the values in a transport. */
-  isKept(values: readonly unknown[]): boolean {
-    const fields = this.#keeper === undefined ? [] : fingerprintOf(values, this.#owners);
-    return fields.length > 0 && !someValue(fields, (field) => !this.#kept.has(field));
-  }
+/** A callback must pass on what it has got. If the node has called it itself, that can be any news, so it must be a named message. */
+function isForwarded(content: unknown, send: Send, { callNames }: InstanceParts): boolean {
+  return content !== undefined && (!send.isToCallback || callNames.ofEntry(decode(content)) !== '');
+}
 
-  #keep({ transit: { send }, base }: Frame, site: number, lent?: unknown): void {
-    if (send === undefined) return;
-    const { from, entry, isKept } = send;
-    this.#keepsObjects[entry] ||= site === anySite || someValue(send.values, (value) => this.#isContent(value) && contains(lent, value));
-    this.#keptAt[entry] = (this.#keptAt[entry] ?? site) === site ? site : anySite;
-    if (isKept) return;
-    send.isKept = true;
-    send.fields ??= fingerprintOf(send.values, this.#owners);
-    // A constructor registers its node with the transport.
-    if (send.fields.length > 0 && !base?.isSetup) this.#keeper = (this.#keeper ?? from) === from ? from : unknownNode;
-    for (let at = 0; at < send.fields.length; at++) {
-      const keeper = this.#kept.get(send.fields[at]!);
-      if (keeper === undefined && !hasRoom(this.#kept, maxKeptFields, 'details')) this.#isFull = true;
-      else this.#kept.set(send.fields[at]!, (keeper ?? from) === from ? from : unknownNode);
-    }
-  }
+/** The first content among the values, or else among their fields, that `test` accepts. */
+function findContent(values: readonly unknown[], parts: InstanceParts, test: (content: unknown) => boolean): unknown {
+  let found: unknown;
+  const accepts = (value: unknown): boolean => {
+    found = isContent(value, parts) && test(value) ? value : undefined;
+    return found !== undefined;
+  };
+  return someValue(values, accepts) || someValue(values, (value) => isContent(value, parts) && someField(decode(value), accepts))
+    ? found
+    : undefined;
+}
 
-  readonly #isContent = (value: unknown): boolean => (isData(value) ? !this.#owners.instanceOf(value) : isJsonText(value));
+function findCopy(values: readonly unknown[], send: Send, parts: InstanceParts): unknown {
+  return findContent(values, parts, (value) => includes(hashesOf(send, parts), hashOf(value, parts)));
+}
 
-  /** Whether each content is the very object that the node has passed, or a wrapper around that. */
-  #areOriginals(values: readonly unknown[], from: Instance | undefined): boolean {
-    const isOriginal = (value: unknown): boolean =>
-      from !== undefined && historyOf(value)?.isOriginal === true && historyOf(value)!.isKnownTo(from);
-    const isCopy = (value: unknown): boolean => this.#isContent(value) && !isOriginal(value) && !someField(value, isOriginal);
-    return someValue(values, this.#isContent) && !someValue(values, isCopy);
-  }
+/** Those of the contents that the node has passed, and of their fields. */
+function hashesOf(send: Send, parts: InstanceParts): readonly number[] {
+  const hashes: number[] = [];
+  if (send.hashes === undefined) findContent(send.values, parts, (value) => hashes.push(hashOf(value, parts)) < 0);
+  send.hashes ??= hashes;
+  return send.hashes;
+}
 
-  /** An object that several nodes have passed on says no more than a copy when it leaves a transport that keeps objects. */
-  #mayBeKeptForOther({ transit: { send }, callTraits: traits }: Frame, values: readonly unknown[]): boolean {
-    if (!this.#keepsObjects[send!.entry] || traits & callTraits.queues) return false;
-    const isOfOther = (value: unknown): boolean => historyOf(value)?.isAlsoFromOther(send!.from) === true;
-    return someValue(values, (value) => (historyOf(value)?.isOriginal ? isOfOther(value) : someField(value, isOfOther)));
-  }
+/** It survives copies and JSON, and keeps none of the program's values alive. */
+function hashOf(encoded: unknown, parts: InstanceParts, depth = 0): number {
+  const value = decode(encoded);
+  let hash = 0;
+  const add = (part: unknown, key: string | number): void => {
+    if (part !== undefined && typeof part !== 'function') hash = (hash + hashOfText(`${key}`, hashOf(part, parts, depth + 1))) & 0x3fffffff;
+  };
+  if (depth < maxDepth && isContent(value, parts)) someField(value, add);
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? hashOfText(`${value}`, 1) : hash;
+}
 
-  /** Whether a node has called code without probes, and that passes on another content. */
-  #isFromPackage({ owner, stream, passed, passedText, spread, callTraits: traits }: Frame, values: readonly unknown[]): boolean {
-    if (owner === undefined || stream !== undefined || traits & callTraits.spreads) return false;
-    const isPassed = (value: unknown): boolean =>
-      this.#isContent(value) &&
-      (value === passed ||
-        value === passedText ||
-        historyOf(value)?.isKnownTo(owner) ||
-        (passed !== undefined && someField(value, (part) => part === passed)) ||
-        someField(spread ?? passed, (part) => part === value));
-    return (
-      !someValue(values, isPassed) &&
-      someValue(values, (value) => this.#isContent(value) && fingerprintOf([value], this.#owners).length > 0)
-    );
-  }
+function hashOfText(text: string, seed: number): number {
+  let state = seed ^ text.length;
+  for (let at = 0; at < text.length && at < 256; at++) state = imul(state ^ (state >>> 15), 0x1000193) + codeAt(text, at);
+  return imul(state ^ (state >>> 15), 0x1000193) & 0x3fffffff;
 }

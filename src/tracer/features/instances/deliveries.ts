@@ -26,8 +26,8 @@ export interface Delivery {
   readonly site: number;
   readonly facts: FunctionFacts;
   readonly values: readonly unknown[];
-  /** The call of a driver that has passed the values. */
-  readonly drivenAt?: number | undefined;
+  /** Whether the driver may have passed the values. */
+  readonly isShared?: boolean;
 }
 
 export class Deliveries {
@@ -83,7 +83,7 @@ export class Deliveries {
     departure.from.advance();
     // What a node sends to itself is no news to it, and no fault of a network can hit it.
     const isToItself = departure.from === to;
-    if (!isToItself) this.noteReceipt(to, values, delivery.drivenAt);
+    if (!isToItself) this.noteReceipt(to, values, delivery.isShared);
     if (to === unknownNode) return;
     // The objects that a driver passes are settings and plans, and their fields are not what happens.
     const shown = way === 'driven' ? values.map((value) => (isData(value) ? undefined : value)) : values;
@@ -106,9 +106,9 @@ export class Deliveries {
   }
 
   /** The parts of what a node has got are no further messages to it. */
-  noteReceipt(node: Instance, values: readonly unknown[], drivenAt?: number): void {
+  noteReceipt(node: Instance, values: readonly unknown[], isShared = false): void {
     this.#room = maxContents;
-    for (let at = 0; at < values.length; at++) this.#noteContent(node, values[at], 0, drivenAt);
+    for (let at = 0; at < values.length; at++) this.#noteContent(node, values[at], 0, isShared);
   }
 
   /** Records a text that can replace a name that all messages share, and returns the name to record. */
@@ -122,14 +122,14 @@ export class Deliveries {
     return name;
   }
 
-  #noteContent(node: Instance, value: unknown, depth: number, drivenAt: number | undefined): boolean {
+  #noteContent(node: Instance, value: unknown, depth: number, isShared: boolean): boolean {
     const owners = this.#owners;
     if (!isData(value) || owners.instanceOf(value)) return false;
     if (depth < 2) owners.share(value, node);
     const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
-    history.drivenAt = drivenAt ?? history.drivenAt;
-    return --this.#room <= 0 || (depth < maxDepth && someField(value, (part) => this.#noteContent(node, part, depth + 1, drivenAt)));
+    history.isShared ||= isShared;
+    return --this.#room <= 0 || (depth < maxDepth && someField(value, (part) => this.#noteContent(node, part, depth + 1, isShared)));
   }
 
   #idOf(node: Instance): number {

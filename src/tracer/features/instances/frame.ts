@@ -11,8 +11,8 @@ export interface Envelope {
   readonly isRemoved: boolean;
   /** The loop or the variable that has looked at it. It lasts until the end of that pass, or the next value. */
   readonly seenAt?: number;
-  /** Whether a loop has found it in the very array into which that node has put it. */
-  readonly isInPlace?: boolean;
+  /** Whether it was in the very array into which that node has put it. */
+  readonly isInPlace: boolean;
   /** The call to which it was last delivered. */
   receiver?: Frame;
   /** The calls that have first delivered or queued it. See {@link routeOf}. */
@@ -23,24 +23,21 @@ export interface Envelope {
 type StreamUse = 'own' | 'shared';
 
 /** What a node has handed to code outside of the nodes in one call. */
-interface SendCall {
+export interface Send {
   readonly from: Instance;
   readonly values: readonly unknown[];
-  /** Their fingerprint, once it is needed. */
-  fields?: readonly number[];
+  /** Those of their contents, once they are needed. */
+  hashes?: readonly number[];
   /** The function that the node has called, which stands for the transport. */
   readonly entry: number;
+  readonly isToCallback: boolean;
   /** Whether the transport may have kept a copy. */
   isKept: boolean;
   /** Is set at the first delivery of a transport that keeps copies, after which the node may have further events. */
   departure?: Departure | undefined;
-  /** Whether the arguments come from a package that the node has called. */
-  readonly isForeign: boolean;
-  /** Whether the node has passed a content, or the transport has encoded one since. */
-  hasContent: boolean;
   hasDecoded: boolean;
-  /** The latest value that is known to be the node's: what its handler has built, or what its own stream emits. */
-  proven?: unknown;
+  /** The latest object that the node's helper has built. */
+  built?: unknown;
 }
 
 /** What the code of a transport knows about the message that it carries. Its calls and callbacks inherit it. */
@@ -50,10 +47,10 @@ export interface Transit {
   /** The line that has scheduled the callback. */
   readonly scheduledAt?: number;
   readonly envelope?: Envelope | undefined;
-  readonly send?: SendCall | undefined;
+  readonly send?: Send | undefined;
   readonly stream?: StreamUse | undefined;
-  /** The arguments of a callback of the driver. It works for the calling node only where it passes them on. */
-  readonly given?: readonly unknown[] | undefined;
+  /** The node has reached this code through a function that it does not call by name: a `behavior` if its construction has got that. */
+  readonly role?: 'callback' | 'behavior' | undefined;
   /** Is set if a handle has started the callback, whose messages have records of their own. It learns which node gets them. */
   readonly fromHandle?: ((reader: Instance) => void) | undefined;
 }
@@ -81,6 +78,7 @@ export interface Request {
   readonly site: number;
 }
 
+const noValues: readonly unknown[] = [];
 export const noFacts: FunctionFacts = { traits: 0, name: '', parameters: [] };
 
 export class Frame {
@@ -95,23 +93,19 @@ export class Frame {
   /** The innermost frame on the stack that has an owner. */
   base: Frame | undefined;
   transit: Transit = noTransit;
-  /** Its latest call: the site, the `callTraits`, and the last object and text among the arguments. */
+  /** Its latest call: the site, the `callTraits`, the name by which it calls, and the arguments, the last one first. */
   callSite = 0;
   callTraits = 0;
-  passed: object | undefined;
-  passedText: string | undefined;
-  /** The array that its last call with a spread has passed. */
-  spread: unknown;
-  /** By the site of a running loop: the id of its array, once a sender has depended on it, and how many entries it has taken apart. */
-  loops: Map<number, { readonly mailbox: number; passes: number }> | undefined;
-  /** The object before the last one. */
-  passedBefore: object | undefined;
-  /** An argument of that call that has not reached a function with probes yet. Only for a transport. */
-  lent: unknown;
+  callee = '';
+  args: readonly unknown[] = noValues;
+  /** The arguments of calls whose last one is yet to be evaluated. */
+  pending: { readonly site: number; readonly value: unknown; readonly before: Frame['pending'] } | undefined;
+  /** Whether that call has yet to reach a function with probes, and so may keep its arguments. */
+  isLending = false;
+  /** By the site of a running loop: its array, and how many entries it has taken apart. */
+  loops: Map<number, { readonly array: unknown; passes: number }> | undefined;
   /** Is set once that call has reached a stream. */
   stream: StreamUse | undefined;
-  /** The latest object that it has built. */
-  literal: unknown;
   /** What its latest call has taken out of a mailbox and returned. It does not take that again. */
   returned: unknown;
   /** For a node's own callback that has done nothing yet but pass older values on: when it was scheduled. */
@@ -124,8 +118,8 @@ export class Frame {
   handling: Request | undefined;
   /** Whether it has run for a call that creates its node. */
   isSetup = false;
-  /** Whether it has had `given` in its transit, which ends with the call. */
-  isInDriversCallback = false;
+  /** Whether it has had the role `callback` in its transit, which ends with the call. */
+  isInCallback = false;
   /** Whether its end completes the creation of its node. */
   createsNode = false;
   /** `new.target` of a constructor whose `super` has not returned. */
@@ -147,6 +141,16 @@ export class Frame {
     return (this.facts.traits & traits) !== 0;
   }
 
+  /** The last argument of a call comes with the name of the callee. Other calls can run between the arguments. */
+  noteArgument(value: unknown, callee: string | undefined): void {
+    this.callee = callee ?? '';
+    if (callee === undefined) this.pending = { site: this.callSite, value, before: this.pending };
+    const args: unknown[] = callee === undefined || value === undefined ? [] : [value];
+    for (; callee !== undefined && this.pending?.site === this.callSite; this.pending = this.pending.before)
+      args[args.length] = this.pending.value;
+    this.args = args;
+  }
+
   /** Whether anything reads the result of its latest call. The event loop does not. */
   get usesResult(): boolean {
     let frame: Frame | undefined = this;
@@ -156,12 +160,13 @@ export class Frame {
 
   /** The closures of a call keep its frame, which must not keep the program's values. */
   release(): void {
-    this.caller = this.base = this.look = this.result = this.constructs = this.scheduled = this.spread = this.lent = undefined;
+    this.caller = this.base = this.look = this.result = this.constructs = this.scheduled = undefined;
     this.forgetCall();
   }
 
   forgetCall(): void {
-    this.passed = this.passedBefore = this.passedText = this.stream = this.literal = this.returned = undefined;
+    this.args = noValues;
+    this.pending = this.stream = this.returned = undefined;
   }
 }
 

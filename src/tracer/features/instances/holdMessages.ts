@@ -43,8 +43,7 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
   const { offers } = holder;
   const queues = new Queues(offers, link);
   deliveries.simulation = holder;
-  // A schedule of version 3 numbers its messages by presumed senders.
-  stack.parts.copies.usesLegacySenderRules = () => link.offerMessage !== undefined && link.offerEntry === undefined;
+  stack.parts.usesLegacySenderRules = () => link.offerMessage !== undefined && link.offerEntry === undefined;
   link.findInstance = () => {
     const { node } = stack.top;
     return node && (() => deliveries.nameOf(node));

@@ -5,12 +5,12 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { CallStack } from './callStack.ts';
 import type { Reader } from './canHold.ts';
-import { isData, someField } from './contents.ts';
+import { isData } from './contents.ts';
 import type { Delivery } from './deliveries.ts';
 import { noFacts } from './frame.ts';
 import { Addressees, type Candidates, findCandidates } from './holdAddressees.ts';
 import { type Departure, type Instance, outside, unknownNode } from './instance.ts';
-import { historyOf, idOfMailbox } from './sendHistory.ts';
+import { historyOf } from './sendHistory.ts';
 
 export interface Read {
   readonly queue: unknown[];
@@ -63,8 +63,8 @@ export class Offers {
     if (known !== undefined || read.reader === undefined || !isData(entry)) return known;
     const { owner } = this.#stack.top;
     const history = historyOf(entry);
-    const presumed = history?.departureTo(owner, owner !== undefined);
-    const departure = presumed && (history!.sentTo(idOfMailbox(read.queue)) ?? (history!.isShared ? undefined : presumed));
+    const isNews = owner === undefined || (history?.isPosted && !history.isKnownTo(owner));
+    const departure = isNews ? (history?.entryIn(read.queue)?.departure ?? history?.soleDeparture) : undefined;
     if (departure === undefined || departure.from === unknownNode || departure.from === outside) return undefined;
     if (read.reader === 'poller' && (!read.allowsEmpty || !this.silent.has(entry) || this.called.has(owner!))) return undefined;
     const to = owner ?? this.#predict(entry, read, departure.from);
@@ -104,7 +104,8 @@ export class Offers {
   }
 
   #offer(entry: object, { queue, site, allowsEmpty, reader }: Read, departure: Departure, to: Instance): Offer {
-    const [recorder, { top, parts }, name, isAwaited] = [this.#recorder, this.#stack, this.#nameOf(entry), !allowsEmpty];
+    const [recorder, { top, parts }, isAwaited] = [this.#recorder, this.#stack, !allowsEmpty];
+    const name = parts.callNames.ofEntry(entry) || 'message';
     const ends = { from: parts.deliveries.nameOf(departure.from), to: parts.deliveries.nameOf(to) };
     const message = { ...ends, name, isOrdered: true, isAwaited, sentMs: departure.timeNs / 1e6 };
     const { nth, isHeld } = this.#link.offerEntry!(message, (isLost) => {
@@ -122,15 +123,5 @@ export class Offers {
     recorder.observe('delivery', site, { ...names, departure: departure.id, way: 'queued', isReply: false, values });
     recorder.requestFlush();
     return offer;
-  }
-
-  #nameOf(entry: object): string {
-    let name = '';
-    const hasName = (value: unknown): boolean => {
-      const canHaveName = isData(value) || (typeof value === 'string' && value[0] === '{');
-      name = canHaveName ? this.#stack.parts.callNames.ofContent(noFacts, [value]) : '';
-      return name !== '';
-    };
-    return hasName(entry) || someField(entry, hasName) ? name : 'message';
   }
 }

@@ -10,9 +10,10 @@ import type { Probes } from '../probes/probes.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { AsyncWork } from './asyncWork.ts';
 import { CallStack } from './callStack.ts';
+import { someField } from './contents.ts';
 import type { Frame } from './frame.ts';
 import { withHolding } from './holdMessages.ts';
-import { create, endPass, entryOfLoop, passAll, see, take } from './messageFlow.ts';
+import { enqueue, noteLiteral, see, seeAll, take } from './messageFlow.ts';
 import { createParts } from './parts.ts';
 import { followChunks } from './streams.ts';
 
@@ -143,17 +144,18 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
 function createPassingProbes(stack: CallStack): object {
   const { parts } = stack;
   const call = stack.call.bind(stack);
-  const seeAll = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void => {
-    endPass(stack.top, site, list === undefined);
-    const entry = isPattern ? entryOfLoop(stack.top, site, list!) : undefined;
-    if (entry !== undefined) see(stack.top, entry, site, parts, list);
-    else for (let at = 0; at < values.length; at++) see(stack.top, values[at], site, parts, list);
-  };
+  const seeValues = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
+    seeAll(stack.top, site, values, parts, list, isPattern);
+  // Each value of `queue.push(...list)` is seen as in a loop.
   const noteSpread = (site: number, operand: Operand, traits: number, queue?: Operand): void => {
-    stack.top.spread = evaluate(operand);
+    const [{ top }, list] = [stack, evaluate(operand)];
+    call(site, traits, list);
     if (queue === undefined) return;
-    call(site, traits, undefined);
-    passAll(stack.top, traits, operand, queue, parts);
+    someField(list, (value) => {
+      see(top, value, site, parts, list);
+      enqueue(top, value, evaluate(queue), parts);
+    });
+    seeValues(site, []);
   };
   const peek = (site: number, operand: Operand, isLast: boolean): void => {
     const queue = evaluate(operand);
@@ -161,12 +163,12 @@ function createPassingProbes(stack: CallStack): object {
     if (typeof length === 'number') take(stack.top, dataProperty(queue, isLast ? length - 1 : 0), site, operand, parts);
   };
   return {
-    a(site: number, traits: number, value?: unknown): unknown {
-      guarded(part, call, site, traits, value);
+    a(site: number, traits: number, value?: unknown, callee?: string): unknown {
+      guarded(part, call, site, traits, value, callee);
       return value;
     },
-    A(site: number, traits: number, queue: Operand, value: unknown): unknown {
-      guarded(part, call, site, traits, value, queue);
+    A(site: number, traits: number, queue: Operand, value: unknown, callee?: string): unknown {
+      guarded(part, call, site, traits, value, callee, queue);
       return value;
     },
     c: (_: undefined, result: unknown): unknown => result,
@@ -175,11 +177,11 @@ function createPassingProbes(stack: CallStack): object {
       return value;
     },
     i(site: number, entry: unknown): unknown {
-      if (stack.top.owner === undefined) guarded(part, seeAll, site, [entry]);
+      if (stack.top.owner === undefined) guarded(part, seeValues, site, [entry]);
       return entry;
     },
     m(_site: number, value: unknown): unknown {
-      guarded(part, create, stack.top, value, parts);
+      guarded(part, noteLiteral, stack.top, value, parts);
       return value;
     },
     k(_site: number, key: string, name: string, value: unknown): unknown {
@@ -190,6 +192,6 @@ function createPassingProbes(stack: CallStack): object {
     S: (site: number, operand: Operand, traits: number = 0, queue?: Operand): void =>
       guarded(part, noteSpread, site, operand, traits, queue),
     v: (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
-      guarded(part, seeAll, site, values, list, isPattern),
+      guarded(part, seeValues, site, values, list, isPattern),
   };
 }

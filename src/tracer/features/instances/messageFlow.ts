@@ -1,16 +1,17 @@
-// Follows values into calls and mailboxes, and out of them again.
+// Follows values into mailboxes and transports, and out of them again.
 
-import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
+import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
-import { evaluate, type Operand, peek } from '../sharedState/operands.ts';
-import { contains, isBytes, isData, someField, someValue } from './contents.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { contains, holds, isBytes, isData, isList, someField, someValue } from './contents.ts';
+import { isContent, isProven, keep } from './copies.ts';
 import { isOutdated } from './findSender.ts';
-import { actingNodeOf, type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
+import { type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
 import { type Departure, outside, unknownDeparture } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
-import { enqueueText, historyOf, idOfMailbox, openHistory, takeText, unreadMailbox } from './sendHistory.ts';
+import { historyOf, historyOfText, isOfOther, openHistory } from './sendHistory.ts';
 
-const { queues, keeps, isOwnMethod, isLiteral, readsThis } = callTraits;
+const { queues, keeps, isDropped, keepsNothing } = callTraits;
 
 /** The moment for what the running code passes on; undefined if it works for no node, or for one that is not certain. */
 export function departureOf({ base, transit }: Frame, { deliveries }: InstanceParts): Departure | undefined {
@@ -18,214 +19,172 @@ export function departureOf({ base, transit }: Frame, { deliveries }: InstancePa
   return base.scheduled ?? transit.send?.departure ?? deliveries.depart(base.owner!, base.callSite);
 }
 
-/** The value is an argument of the frame's next call. `queue`: the array that gets it. */
-export function pass(frame: Frame, traits: number, value: unknown, queue: Operand | undefined, parts: InstanceParts): void {
-  const isGiven = !(traits & keeps && frame.owner);
-  frame.returned = undefined;
-  if (traits & readsThis && value !== frame.owner?.key) frame.scheduled = undefined;
-  if (typeof value === 'string') {
-    frame.passedText = value;
-    const { envelope } = frame.transit;
-    const departure = traits & queues && isGiven && (envelope?.isRemoved ? envelope.departure : departureOfCopy(frame, value, parts));
-    if (departure) enqueueText(value, departure);
-  }
-  if (typeof value === 'function') noteCallback(frame, value, parts);
-  if (!isData(value) || parts.owners.instanceOf(value)) return;
-  frame.passedBefore = frame.passed;
-  frame.passed = value;
-  if (traits & isLiteral) noteLiteral(frame, value);
-  if (traits & isOwnMethod && !(traits & queues) && frame.owner) return;
-  const departure = frame.owner === undefined ? departureInTransport(frame, value, traits, parts) : departureOf(frame, parts);
-  const history = departure === undefined ? historyOf(value) : openHistory(value);
-  if (traits & queues) history?.enqueue(queue && evaluate(queue), value, departure, isGiven);
-  if (departure === undefined) return;
-  history!.isOriginal ||= frame.owner !== undefined;
-  history!.isOfCallback ||= value === frame.literal && isBehavior(frame, parts);
-  if (traits & queues) passContents(value, departure, isGiven, 1, parts);
-  else history!.add(departure, isGiven);
+/** The code has built an object. That of a driver must not look like the copy of a message. */
+export function noteLiteral(frame: Frame, value: unknown, { deliveries }: InstanceParts): void {
+  const { send, envelope, fromHandle } = frame.transit;
+  // What a callback builds departs now, and not when that was scheduled.
+  frame.scheduled = undefined;
+  if (send !== undefined && !envelope && !someField(value, (part) => isOfOther(part, send.from))) send.built = value;
+  if (frame.node !== undefined || fromHandle || envelope?.isRemoved || !isData(value)) return;
+  if (someField(value, (part) => historyOf(part)?.departure !== undefined)) return;
+  Object.assign(openHistory(value), { written: deliveries.depart(outside, frame.callSite), isShared: true });
 }
 
-/** No probe sees which function runs, so one that the driver passes is known by its name. */
-function noteCallback({ node, transit }: Frame, callback: object, { callbacks }: InstanceParts): void {
-  const name = node === undefined || transit.given !== undefined ? peek(callback, 'name') : '';
-  if (typeof name === 'string' && name !== '') callbacks[name] = true;
+/** The frame is about to push the value into the array. */
+export function enqueue(frame: Frame, value: unknown, array: unknown, parts: InstanceParts): void {
+  const isGiven = !(frame.callTraits & keeps && frame.owner);
+  if (isData(value) ? parts.owners.instanceOf(value) : typeof value !== 'string' || !isGiven) return;
+  const departure = findDeparture(frame, value, parts) ?? (frame.transit.send && unknownDeparture);
+  const history = typeof value === 'string' ? historyOfText(value) : departure ? openHistory(value as object) : historyOf(value);
+  const isWritten = history?.departure === undefined && history?.written !== undefined;
+  history?.enqueue(array, value, departure ?? (isWritten ? history.written! : unknownDeparture), departure ? isGiven : history.isPosted);
+  if (departure !== undefined) leaveFields(value, departure, isGiven, parts);
 }
 
-/** Whether a callback of the driver answers something that a node has given it. One that gets nothing only learns that it may go on. */
-function isBehavior({ transit: { given }, site }: Frame, { drivers }: InstanceParts): boolean {
-  return given !== undefined && !drivers[site] && someValue(given, (value) => value !== undefined && value !== null);
+/** The frame's call is over, or has reached a function with these values. What has not arrived there is left in code without probes. */
+export function settle(frame: Frame, parts: InstanceParts, values?: readonly unknown[]): void {
+  if (!frame.isLending) return;
+  frame.isLending = false;
+  const { args, callTraits: traits, owner, transit } = frame;
+  const isLeft = (value: unknown): boolean => isContent(value, parts) && !holds(values, value);
+  // A text that gets a result is presumed to be a key.
+  const isKept = (value: unknown): boolean =>
+    isLeft(value) || (values === undefined && traits & isDropped && typeof value === 'string') === true;
+  if (!(traits & queues))
+    for (let at = 0; at < args.length; at++) if (isLeft(args[at])) leave(frame, args[at], !(traits & keeps && owner), parts);
+  if (transit.send !== undefined && (traits & queues || someValue(args, isKept))) keep(transit.send, frame.callSite, parts);
 }
 
-/** For `queue.push(...list)`. Each value is seen as in a loop. What a transport moves to a node keeps its sender. */
-export function passAll(frame: Frame, traits: number, list: Operand, queue: Operand, parts: InstanceParts): void {
-  if (parts.copies.usesLegacySenderRules()) return;
-  const isToNode = frame.owner === undefined && parts.owners.ownerOf(evaluate(queue.slice(0, -1))) !== undefined;
-  someField(frame.spread, (value) => {
-    if (!isData(value)) return false;
-    const moved = isToNode ? historyOf(value)?.sentTo(idOfMailbox(frame.spread)) : undefined;
-    see(frame, value, frame.callSite, parts, list);
-    if (moved === undefined) pass(frame, traits, value, queue, parts);
-    else openHistory(value).enqueue(evaluate(queue), value, moved, true);
-    return false;
-  });
-  endPass(frame, frame.callSite, true);
+/** Whether the frame's call can keep its arguments for a node. A constructor only registers its node. */
+export function canLend({ callTraits: traits, owner, base, transit }: Frame): boolean {
+  return !(traits & keepsNothing) && !base?.isSetup && (owner === undefined ? transit.send !== undefined : !(traits & queues));
 }
 
-/** A variable gets a new object. That of a driver must not look like the copy of a message. */
-export function create(frame: Frame, value: unknown, parts: InstanceParts): void {
-  noteLiteral(frame, value);
-  if (frame.node === undefined) pass(frame, isLiteral, value, undefined, parts);
+/** The value stays where no probe follows it. */
+export function leave(frame: Frame, value: unknown, isGiven: boolean, parts: InstanceParts): void {
+  const departure = isData(value) && isContent(value, parts) && findDeparture(frame, value, parts);
+  if (!departure) return;
+  openHistory(value).leave(departure, isGiven, false);
+  const { send } = frame.transit;
+  someField(value, (part) => void (isData(part) && holds(send?.values, part, 0) && openHistory(part).leave(departure, isGiven, false)));
 }
 
-/** A node returns a value to other code, which may deliver it or its parts. */
+/** A node returns a value to other code. An array is its outbox, and so is what it has taken from one. Anything else only answers. */
 export function passResult({ owner, site, result }: Frame, parts: InstanceParts): void {
-  if (isData(result) && !parts.owners.instanceOf(result)) passContents([result], parts.deliveries.depart(owner!, site), false, 3, parts);
+  const history = historyOf(result);
+  if (history?.wasRemoved === false) history.isShared = true;
+  if (!isList(result)) return;
+  someField(result, (entry) => {
+    if (!isData(entry) || parts.owners.ownerOf(entry) || historyOf(entry) !== undefined) return;
+    const departure = parts.deliveries.depart(owner!, site);
+    openHistory(entry).enqueue(result, entry, departure, false);
+    leaveFields(entry, departure, false, parts);
+  });
 }
 
 /** The value was removed from an array. */
 export function take(frame: Frame, value: unknown, site: number, queue: Operand, parts: InstanceParts): void {
   if (value === frame.returned) return;
   const { owner } = frame;
-  const history = historyOf(value);
-  const isToItself = owner !== undefined && !frame.isSetup && history?.isPosted && history.isOnlyFrom(owner) && !history.isShared;
-  const departure = typeof value === 'string' ? takeText(value, owner) : history?.take(idOfMailbox(evaluate(queue)), owner);
-  if (departure === undefined) noteFound(frame, value, queue, parts);
-  if (departure === undefined) return forget(frame, value);
-  open(frame, value, departure, site, parts);
-  if (isToItself && departure.from === owner) recordTaken(frame, value, departure, site, parts);
+  const history = typeof value === 'string' ? historyOfText(value) : historyOf(value);
+  const entry = history?.entryIn(evaluate(queue)) ?? history?.entryIn(undefined);
+  if (entry !== undefined) entry.isRemoved = true;
+  if (history !== undefined) history.wasRemoved = true;
+  const isNews = isData(value) && history?.wasQueued && (owner === undefined || (history.isPosted && !history.isKnownTo(owner)));
+  const departure = entry?.departure ?? (isNews ? history.soleDeparture : undefined);
+  if (departure === undefined) noteFound(frame, value);
+  if (owner === undefined) setEnvelope(frame, departure && { value, departure, isRemoved: true, isInPlace: entry !== undefined }, value);
+  else if (departure !== undefined && (departure.from !== owner || (entry?.isGiven && !frame.isSetup && history!.isNewTo(owner, 1))))
+    recordTaken(frame, value, departure, site, parts);
+  if (departure !== undefined) parts.replies.carried = undefined;
 }
 
 /** A function of a transport returns what it has taken, as `dequeue` does. */
 export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, parts: InstanceParts): void {
   if (!envelope?.isRemoved || envelope.receiver || envelope === caller.transit.envelope) return;
-  const history = historyOf(envelope.value);
-  if (caller.owner !== undefined && history?.wasTaken === false && history.isKnownTo(caller.owner)) return;
   if (result !== envelope.value && !(isData(result) && contains(envelope.value, result, 1))) return;
-  open(caller, result, envelope.departure, caller.callSite, parts);
+  const { owner } = caller;
   caller.returned = result;
+  if (owner === undefined) setEnvelope(caller, { ...envelope, value: result });
+  else if (envelope.departure.from !== owner && (envelope.isInPlace || !historyOf(envelope.value)?.isKnownTo(owner)))
+    recordTaken(caller, result, envelope.departure, caller.callSite, parts);
 }
 
-/** A variable or a parameter has got a value. `list`: what its loop goes through. `isAwaited`: it comes from a promise. */
-export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, list?: Operand, isAwaited = false): void {
-  const { owner } = frame;
-  const history = historyOf(value);
-  const news = owner && history?.departureTo(owner, !isAwaited || history.isKnownTo(owner));
-  if (history === undefined || (owner && (news === undefined || news.from === outside))) return noteFound(frame, value, list, parts);
-  const needsMailbox = list !== undefined && history.needsMailbox;
-  const mailbox = needsMailbox ? mailboxOfLoop(frame, site, list) : unreadMailbox;
-  const sent = mailbox === unreadMailbox ? undefined : history.sentTo(mailbox);
-  if (news !== undefined) return open(frame, value, sent ?? (history.isShared && !isAwaited ? unknownDeparture : news), site, parts);
-  if (needsMailbox) forget(frame, value);
-  const { envelope } = frame.transit;
-  if (sent !== undefined) return setEnvelope(frame, { value, departure: sent, isRemoved: false, seenAt: site, isInPlace: true });
-  const isOpen = envelope?.value === value ? envelope?.isRemoved || envelope?.isInPlace : envelope?.isRemoved && !envelope.receiver;
-  const departure = !history.wasQueued || isOpen || frame.base?.passed === value ? undefined : history.departureTo(undefined, false);
-  if (departure !== undefined) setEnvelope(frame, { value, departure, isRemoved: false, seenAt: site });
+/** A variable or a parameter has got a value. `array`: what its loop goes through. `isAwaited`: it comes from a promise. */
+export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, array?: unknown, isAwaited = false): void {
+  const [{ owner, transit }, history] = [frame, historyOf(value)];
+  const isOnItsWay = owner === undefined ? history?.wasQueued : history?.isPosted || (isAwaited && history?.departure);
+  if (history === undefined || !isOnItsWay) return array === undefined ? undefined : noteFound(frame, value);
+  const entry = array === undefined ? undefined : history.entryIn(array);
+  const departure = entry?.departure ?? (isAwaited && owner ? history.departure : history.soleDeparture);
+  if (owner !== undefined) {
+    const isNews = entry === undefined ? !history.isKnownTo(owner) : entry.isGiven && history.isNewTo(owner, entry.id);
+    if (isNews && departure!.from !== owner && departure!.from !== outside) recordTaken(frame, value, departure!, site, parts);
+    else if (array !== undefined) noteFound(frame, value);
+  } else if (entry !== undefined) setEnvelope(frame, { value, departure: departure!, isRemoved: false, isInPlace: true, seenAt: site });
+  else if (departure === undefined || departure === unknownDeparture) setEnvelope(frame, undefined, array && value);
+  else if (!isOpen(transit.envelope, value) && !holds(transit.send?.values, value))
+    setEnvelope(frame, { value, departure, isRemoved: false, isInPlace: false, seenAt: site });
 }
 
-/** The entry that a pass of this loop has found says nothing about later calls. */
-export function endPass(frame: Frame, site: number, isLast: boolean): void {
-  if (isLast) frame.loops?.delete(site);
+/** A pass of a loop starts, or a variable is declared. `isPattern`: the loop takes its entries apart, so no variable has them. */
+export function seeAll(
+  frame: Frame,
+  site: number,
+  values: readonly unknown[],
+  parts: InstanceParts,
+  list?: Operand,
+  isPattern?: boolean,
+): void {
+  // The entry that the previous pass has found says nothing about later calls.
   if (frame.transit.envelope?.seenAt === site) setEnvelope(frame, undefined);
+  if (list === undefined) frame.loops?.delete(site);
+  else if (!frame.loops?.has(site)) frame.loops = (frame.loops ?? new Map()).set(site, { array: evaluate(list), passes: 0 });
+  const loop = frame.loops?.get(site);
+  const entry = isPattern ? dataProperty(loop!.array, loop!.passes++) : undefined;
+  if (historyOf(entry)?.wasQueued) see(frame, entry, site, parts, loop!.array);
+  else for (let at = 0; at < values.length; at++) see(frame, values[at], site, parts, loop && (loop.array ?? null));
 }
 
-/** A node has found something in an array that is no message. If no push has put it there, it may be in those of other nodes too. */
-function noteFound({ owner }: Frame, value: unknown, array: Operand | undefined, { owners }: InstanceParts): void {
-  if (owner === undefined || array === undefined || !isData(value)) return;
-  const history = historyOf(value);
-  if (history === undefined && owners.ownerOf(array[0]) && !owners.instanceOf(value)) openHistory(value).drivenAt = 0;
-  else if (history !== undefined && history.drivenAt >= 0 && !history.isKnownTo(owner)) history.noteReceipt(owner, 0);
-}
-
-function open(frame: Frame, value: unknown, departure: Departure, site: number, parts: InstanceParts): void {
-  parts.replies.carried = undefined;
-  if (frame.owner === undefined) return setEnvelope(frame, { value, departure, isRemoved: true });
-  if (departure.from === frame.owner) return;
-  if (isData(value)) openHistory(value).wasTaken = true;
-  frame.scheduled = undefined;
-  recordTaken(frame, value, departure, site, parts);
-}
-
-function recordTaken(frame: Frame, value: unknown, departure: Departure, site: number, { deliveries, callNames }: InstanceParts): void {
-  const [to, values] = [frame.owner!, [value]];
-  let name = callNames.ofContent(noFacts, values);
-  if (name === '')
-    someField(value, (part) => {
-      name = isData(part) ? callNames.ofContent(noFacts, [part]) : '';
-      return name !== '';
-    });
-  // A stream calls a function with its next chunk as soon as that node has finished the one before.
-  const fallback = (isBytes(value) && site === frame.site && frame.facts.name) || 'message';
-  deliveries.record({ departure, to, way: 'taken', name: name || fallback, isReply: false, site, facts: noFacts, values });
-}
-
-/** A transport passes on only what its node has had. Anything else has another sender. */
-function departureInTransport(frame: Frame, value: object, traits: number, parts: InstanceParts): Departure | undefined {
-  const { envelope, fromHandle, send } = frame.transit;
-  const history = historyOf(value);
-  const acting = actingNodeOf(frame);
+/** A transport passes on what it has taken, or what its node has passed to it. */
+function findDeparture(frame: Frame, value: unknown, parts: InstanceParts): Departure | undefined {
+  const { envelope } = frame.transit;
+  if (frame.owner !== undefined) return departureOf(frame, parts);
   if (envelope?.isRemoved || (envelope?.isInPlace && envelope.value === value)) {
-    if (!(traits & queues) || !contains(value, envelope.value)) return undefined;
+    if (typeof value !== 'string' && !contains(value, envelope.value)) return undefined;
     envelope.route ??= routeOf(frame);
     return isOutdated(envelope, frame, [envelope.value]) ? unknownDeparture : envelope.departure;
   }
-  if (acting === undefined) {
-    const isNew = history === undefined && traits & isLiteral && frame.node === undefined && !fromHandle;
-    return isNew && !someField(value, (part) => historyOf(part)?.isOnlyFrom(outside) === false)
-      ? parts.deliveries.depart(outside, frame.callSite)
-      : undefined;
-  }
-  if (history !== undefined) return history.isKnownTo(acting) && envelope?.value !== value ? departureOf(frame, parts) : undefined;
-  // A helper collects what it builds for its node, and the handler that an actor of a package calls builds that actor's messages.
-  const isForNode = traits & queues && traits & keeps ? frame.base !== undefined : frame.base?.has(functionTraits.isOfPackage);
-  const isOfOther = (part: unknown): boolean => !parts.owners.ownerOf(part) && historyOf(part)?.isKnownTo(acting) === false;
-  if (isForNode && value === frame.literal && !envelope && send?.hasDecoded === false && !someField(value, isOfOther)) send.proven = value;
-  if (traits & queues) return departureOfCopy(frame, value, parts);
-  return envelope === undefined && parts.copies.isProven(frame, [value]) ? departureOf(frame, parts) : undefined;
+  return isProven(frame, [value], parts) ? departureOf(frame, parts) : undefined;
 }
 
-function departureOfCopy(frame: Frame, copy: unknown, parts: InstanceParts): Departure | undefined {
-  return frame.owner !== undefined || parts.copies.isProven(frame, [copy]) ? departureOf(frame, parts) : unknownDeparture;
+/** The message in an envelope keeps its sender if the envelope is taken apart without a probe. */
+function leaveFields(envelope: unknown, departure: Departure, isGiven: boolean, { owners }: InstanceParts): void {
+  someField(envelope, (part) => void (isData(part) && !owners.instanceOf(part) && openHistory(part).leave(departure, isGiven, true)));
 }
 
-/** What a node returns keeps an earlier departure of that node, such as the line that has put it into an outbox. */
-function passContents(whole: object, departure: Departure, isGiven: boolean, depth: number, parts: InstanceParts): void {
-  someField(whole, (part) => {
-    if (!isData(part) || parts.owners.instanceOf(part)) return false;
-    const history = openHistory(part);
-    if (isGiven || history.departureTo(undefined, false)?.from !== departure.from) history.add(departure, isGiven);
-    if (depth > 1) passContents(part, departure, isGiven, depth - 1, parts);
-    return false;
-  });
+/** No push has put into an array what a node has found there, so it may be in the arrays of other nodes too. */
+function noteFound({ owner }: Frame, value: unknown): void {
+  if (owner === undefined || !isData(value)) return;
+  const history = historyOf(value) ?? Object.assign(openHistory(value), { isShared: true });
+  if (history.isShared && !history.isKnownTo(owner)) history.noteReceipt(owner, 0);
 }
 
-/** What a callback builds departs now, and not when that was scheduled. */
-function noteLiteral(frame: Frame, value: unknown): void {
-  frame.literal = value;
-  frame.scheduled = undefined;
+function recordTaken(frame: Frame, value: unknown, departure: Departure, site: number, parts: InstanceParts): void {
+  const [to, values] = [frame.owner!, [value]];
+  frame.scheduled = parts.replies.carried = undefined;
+  // A stream calls a function with its next chunk as soon as that node has finished the one before.
+  const name = parts.callNames.ofEntry(value) || (isBytes(value) && site === frame.site && frame.facts.name) || 'message';
+  parts.deliveries.record({ departure, to, way: 'taken', name, isReply: false, site, facts: noFacts, values });
 }
 
-function setEnvelope(frame: Frame, envelope: Envelope | undefined): void {
-  frame.transit = { ...frame.transit, envelope };
+/** Whether the envelope says more about the value than its identity does. */
+function isOpen(envelope: Envelope | undefined, value: unknown): boolean | undefined {
+  return envelope?.value === value ? envelope?.isRemoved || envelope?.isInPlace : envelope?.isRemoved && !envelope.receiver;
 }
 
-/** The object has come out of an array again, so the envelope of its earlier copy says nothing about it. */
-function forget(frame: Frame, value: unknown): void {
-  if (isData(value) && frame.transit.envelope?.value === value) setEnvelope(frame, undefined);
-}
-
-/** A loop goes on with its first array, also if its body assigns another one to the variable. */
-function mailboxOfLoop(frame: Frame, site: number, list: Operand): number {
-  const mailbox = idOfMailbox(evaluate(list));
-  frame.loops ??= new Map();
-  if (!frame.loops.has(site)) frame.loops.set(site, { mailbox, passes: 0 });
-  return frame.loops.get(site)!.mailbox === mailbox ? mailbox : unreadMailbox;
-}
-
-/** The queued entry that a pass of `for (const { to, message } of list)` has taken apart. No variable has it. */
-export function entryOfLoop(frame: Frame, site: number, list: Operand): unknown {
-  const isReadable = mailboxOfLoop(frame, site, list) !== unreadMailbox;
-  const at = frame.loops!.get(site)!.passes++;
-  const entry = isReadable ? dataProperty(evaluate(list), at) : undefined;
-  return historyOf(entry)?.wasQueued ? entry : undefined;
+/** With `outdated`, an envelope is removed only if it is that value, which has come out of an array again. */
+function setEnvelope(frame: Frame, envelope: Envelope | undefined, ...outdated: readonly [unknown?]): void {
+  if (envelope !== undefined || outdated.length === 0 || (isData(outdated[0]) && frame.transit.envelope?.value === outdated[0]))
+    frame.transit = { ...frame.transit, envelope };
 }

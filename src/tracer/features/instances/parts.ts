@@ -1,10 +1,8 @@
 // Creates the parts that the code for `--instances` shares.
 
-import { createObject } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { MessageNames } from '../messages/names/messageNames.ts';
 import { CallNames } from './callNames.ts';
-import { Copies } from './copies.ts';
 import { Deliveries } from './deliveries.ts';
 import { InstanceNames } from './instanceNames.ts';
 import { Owners } from './owners.ts';
@@ -12,17 +10,16 @@ import { Replies } from './replies.ts';
 
 export interface InstanceParts {
   readonly owners: Owners;
-  readonly copies: Copies;
   readonly nodeNames: InstanceNames;
   readonly callNames: CallNames;
   readonly deliveries: Deliveries;
   readonly replies: Replies;
+  /** A schedule of version 3 numbers its messages as if no transport kept any. */
+  usesLegacySenderRules: () => boolean;
   /** How many frames on the stack have a `look`. */
   looks: number;
-  /** By its site: whether a function has called a node while it worked for none. */
-  readonly drivers: boolean[];
-  /** The names of the functions that a driver has passed as arguments. */
-  readonly callbacks: Record<string, true>;
+  /** By its site: whether the construction of a node has got the function as an argument. */
+  readonly behaviors: boolean[];
 }
 
 export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
@@ -30,15 +27,6 @@ export function createParts(recorder: Recorder, names: MessageNames, chosen: rea
   const nodeNames = new InstanceNames(names.spelling, owners);
   const callNames = new CallNames(names, owners);
   const deliveries = new Deliveries(recorder, owners, nodeNames, callNames);
-  return {
-    owners,
-    copies: new Copies(owners),
-    looks: 0,
-    drivers: [],
-    callbacks: createObject(null),
-    nodeNames,
-    callNames,
-    deliveries,
-    replies: new Replies(deliveries, callNames),
-  };
+  const replies = new Replies(deliveries, callNames);
+  return { owners, usesLegacySenderRules: () => false, looks: 0, behaviors: [], nodeNames, callNames, deliveries, replies };
 }

@@ -4,7 +4,8 @@ import { isProxy } from '../../base/intrinsics.ts';
 import { dataProperty, definerOf, symbolOf } from '../../base/properties.ts';
 import type { Listening } from '../../sources/feature.ts';
 import type { CallStack } from './callStack.ts';
-import { decode, decodeUtf8, isBytes, isCopy, isData } from './contents.ts';
+import { decode, decodeUtf8, includes, isBytes, isCopy, isData } from './contents.ts';
+import { isProven } from './copies.ts';
 import { actingNodeOf, type Frame } from './frame.ts';
 import { createHiddenField } from './hiddenField.ts';
 import { type Instance, unknownNode } from './instance.ts';
@@ -20,15 +21,14 @@ export function followChunks(stack: CallStack): Listening {
     calling(_resource, stream, method, args) {
       if (method !== 'write' && (method !== 'end' || args[0] === undefined)) return;
       const { top } = stack;
-      const writer = (stack.parts.copies.isProven(top, [args[0]]) && actingNodeOf(top)) || unknownNode;
+      const writer = (isProven(top, [args[0]], stack.parts) && actingNodeOf(top)) || unknownNode;
       top.stream = writers.set(stream, (writers.of(stream) ?? writer) === writer ? writer : unknownNode) === unknownNode ? 'shared' : 'own';
     },
     chunkAdded: (stream, method) => noteWaitingChunk(stream, method, stack.top, stack.parts),
     emitting(_resource, emitter, event, args) {
       const { top } = stack;
       if (event !== 'data' || definerOf(emitter, 'pipe') === undefined) return;
-      top.stream ??= top.transit.stream ?? (isCopy(decode(args[1]), decode(top.passed ?? top.passedText)) ? 'own' : 'shared');
-      if (top.transit.send !== undefined) top.transit.send.proven = args[1];
+      top.stream ??= top.transit.stream ?? (isCopy(decode(args[1]), decode(top.args[0])) ? 'own' : 'shared');
     },
   };
 }
@@ -38,8 +38,8 @@ function noteWaitingChunk(stream: object, method: 'write' | 'push', frame: Frame
   if (frame.owner === undefined) return;
   const chunk = method === 'push' ? lastIn(dataProperty(dataProperty(stream, '_readableState'), 'buffer')) : lastWritten(stream);
   if (!isBytes(chunk)) return;
-  const isOwn = chunk === frame.passed || (frame.passedText !== undefined && !historyOf(chunk) && decodeUtf8(chunk) === frame.passedText);
-  if (isOwn) openHistory(chunk).enqueue(undefined, chunk, departureOf(frame, parts), true);
+  const isOwn = includes(frame.args, chunk) || (!historyOf(chunk) && includes(frame.args, decodeUtf8(chunk)));
+  if (isOwn) openHistory(chunk).leave(departureOf(frame, parts)!, true, true);
 }
 
 function lastWritten(stream: object): unknown {
