@@ -2,7 +2,7 @@
 
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
-import { runLengthOf } from '../../model/trace/runs.ts';
+import { loadedFrom, runOf, runStartOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { timeByState } from '../account/threadStates.ts';
@@ -20,9 +20,9 @@ const minComputedShare = 0.5;
 
 /**
  * Whether the critical path, or one thread of a run without one, has mostly run code. The tracer and the loading of packages don't count.
- * @param path - that of the run, if it is known. A view waits for the answer, so a long path is judged by its end.
+ * @param path - that of the run, if it is known; null to do without. A view waits for the answer, so a long path is judged by its end.
  */
-export function needsProfile(trace: Trace, path?: StepList): boolean {
+export function needsProfile(trace: Trace, path?: StepList | null): boolean {
   const { header, threads } = trace;
   if (header.imported !== undefined || isSimulated(header) || header.standstills !== undefined || hasCpuSamples(trace)) return false;
   const times = threads.map(({ startNs, endNs }, thread) =>
@@ -30,8 +30,12 @@ export function needsProfile(trace: Trace, path?: StepList): boolean {
       .filter((piece) => piece.kind !== 'loading' || piece.location !== null)
       .reduce((sum, piece) => sum + timeByState(trace, thread, piece.startNs, piece.endNs).running, 0),
   );
-  if (header.isRunning || endsArbitrarily(trace))
-    return times.some((ns, thread) => ns >= Math.max(minComputedNs, runLengthOf(trace, thread) * minComputedShare));
+  const computesSince = (startOf: typeof runStartOf): boolean =>
+    times.some(
+      (ns, thread) => ns >= Math.max(minComputedNs, (runOf(trace, thread).durationNs - startOf(trace, thread)) * minComputedShare),
+    );
+  if (header.isRunning || endsArbitrarily(trace)) return computesSince(runStartOf);
+  if (path === null) return computesSince(loadedFrom);
   return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && pathComputes(trace, path ?? quickPathOf(trace));
 }
 

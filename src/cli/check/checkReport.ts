@@ -152,14 +152,19 @@ export function failedRequestsText({ route, status, count }: FailedRequests): st
 interface CheckOptions {
   /** Set if earlier excerpts were checked too. */
   readonly checkedFromNs?: number | undefined;
-  /** False leaves `whatIf` empty. Each prediction simulates the whole run. */
-  readonly predicts?: boolean;
+  /**
+   * For the report of `run`, which prints no prediction, and of the path only what has taken much of the run. That leaves `whatIf` empty,
+   * and also `criticalPath` if most of the run is not in the trace.
+   */
+  readonly isBrief?: boolean;
 }
 
 /** `damage`: why a part of the trace could not be read; null if all of it was. */
-export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, predicts = true }: CheckOptions = {}): CheckReport {
-  const steps = endsArbitrarily(trace) ? undefined : criticalPath(trace);
-  const path = steps === undefined ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
+export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
+  const { excerpt } = trace.header;
+  const isMinorPart = excerpt !== null && 2 * (excerpt.toNs - excerpt.fromNs) < excerpt.runNs;
+  const steps = (isBrief && isMinorPart) || endsArbitrarily(trace) ? null : criticalPath(trace);
+  const path = steps === null ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
     ? tellSimulation(trace)
@@ -167,7 +172,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
         trace.header,
         path,
         stop,
-        ({ name, location }) => withInputsOnPath(trace, name, location, steps),
+        ({ name, location }) => withInputsOnPath(trace, name, location, steps ?? undefined),
         describeCpuShortage(trace, path)?.text,
       );
   const valuesNote = describeValues(trace);
@@ -201,11 +206,11 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
       ...(detail && { detail }),
     })),
     ...(trace.header.imported && { imported: true }),
-    whatIf: predicts ? predictLongestWaits(trace, path) : [],
+    whatIf: isBrief ? [] : predictLongestWaits(trace, path),
     ...reportComputed(trace, steps),
     ...(memoryGrowth !== null && { memoryGrowth }),
     ...(invariants.length > 0 && { invariants }),
-    missing: missingFromAnalysis(trace, damage, trace.header.excerpt === null ? [] : uncheckedTexts(trace.header.excerpt, checkedFromNs)),
+    missing: missingFromAnalysis(trace, damage, excerpt === null ? [] : uncheckedTexts(excerpt, checkedFromNs)),
     leftNotes: describeMissingSnapshots(trace)
       .concat(declaredReasonOfLeft(trace) ?? [])
       .map(translateText),

@@ -55,7 +55,7 @@ const columns: readonly Column[] = [
   { title: '', align: 'left', cut: 'end' },
 ];
 
-export function reportComputed(trace: Trace, path?: StepList): ComputedReport {
+export function reportComputed(trace: Trace, path?: StepList | null): ComputedReport {
   if (needsProfile(trace, path)) return { profileOffer: 'This run mostly computes. Record it with --profile to see in which functions.' };
   if (!hasCpuSamples(trace)) return {};
   const { excerpt } = trace.header;

@@ -56,7 +56,7 @@ export function reportRun(
 ): void {
   const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxRecords ? run : endOfRun(run, maxEndRecords));
   const { trace, damage } = loadTrace(result.trace, choosePart);
-  const report = createCheckReport(trace, damage, { predicts: false });
+  const report = createCheckReport(trace, damage, { isBrief: true });
   const { header } = trace;
   const gaps = [
     ...header.gaps,

@@ -6,6 +6,7 @@ import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalP
 import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
 import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
 import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -51,6 +52,22 @@ describe('criticalPath', () => {
     const trace = replay({ ...testManifest, ended: { ...normalExit, atNs: 2e6 }, excerpt }, segments);
     const [{ what, name, startNs }] = criticalPath(trace);
     expect([what, name, startNs]).toEqual(['ran', 'f', excerpt.fromNs]);
+  });
+
+  it.each([
+    ['most of the run', 400e6, true],
+    ['the smaller part of the run', 900e6, false],
+  ])('is in the report of run if the excerpt has %s, and CPU samples are offered either way', (_part, fromNs, hasPath) => {
+    const segments = segmentsFromText(`A: enter(f) await(f)${idle(901)}resume(f) a1${idle(600)}a2 exit(f) exit`);
+    const ended = { ...normalExit, atNs: 1503e6 };
+    const trace = replay({ ...testManifest, ended, excerpt: { fromNs, toNs: ended.atNs, runNs: ended.atNs } }, segments);
+    const [brief, whole] = [true, false].map((isBrief) => createCheckReport(trace, null, { isBrief }));
+    expect([brief.criticalPath.length > 0, brief.outcome.includes('of which'), whole.criticalPath.length > 0]).toEqual([
+      hasPath,
+      hasPath,
+      true,
+    ]);
+    expect(brief.profileOffer).toContain('mostly computes');
   });
 
   it('leads through messages to the thread that sent them', () => {
