@@ -11,6 +11,7 @@ import { applyIgnoredNodeOptions } from './base/ignoredNodeOptions.ts';
 import { stdioFileIds } from './base/pipeIds.ts';
 import type { Launch } from './base/takeLaunch.ts';
 import { isInspectorOpenAtStart } from './features/debugging/createDebugging.ts';
+import { saveLazyBundles } from './loading/lazyBundle.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { describeThread } from './recording/describeThread.ts';
 import { startFlushTimer } from './recording/flushTimer.ts';
@@ -74,6 +75,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
     readStates('exit');
     topicOf('beforeEnd').publish();
   };
+  recorder.afterEnd = saveLazyBundles;
   const loading = guarded('functions', startLoading, recorder, contract, scope, isAttached);
   const tracer: Tracer = {
     ...{ launch, contract, link, isAttached, addon, recorder, flushTimer, stallDetector, resources, loading, registry, readStates },

@@ -21,7 +21,11 @@ function start(): void {
     const recorder = (tracer.exports as typeof import('./startTracing.ts')).startTracing(launch, moduleScope, link);
     // Saved now, because a server may never end by itself, and again with the functions that load modules and end a thread.
     tracer.save();
-    recorder.afterEnd = tracer.save;
+    const { afterEnd } = recorder;
+    recorder.afterEnd = () => {
+      afterEnd();
+      tracer.save();
+    };
   } catch {
     // The program runs on. The tracer has reported the error in its segment, or the launcher notices that there is none.
   }

@@ -27,9 +27,7 @@ export interface Compiler {
 /** Returns a function that throws a SyntaxError if the source does not parse. */
 export function cacheFacts(transformer: LazyBundle<FactFinder>, cache: ResultCache): FactFinder['findModuleFacts'] {
   return (source, path) =>
-    cache.get(['facts', transformer.version, extname(path), source], () =>
-      transformer.call(({ findModuleFacts }) => findModuleFacts(source, path)),
-    );
+    cache.get(['facts', transformer.version, extname(path), source], () => transformer.exports.findModuleFacts(source, path));
 }
 
 /** `needsTypes`: whether the output depends on the types of other files. Returns JavaScript with an inline source map. */

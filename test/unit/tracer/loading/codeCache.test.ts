@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { loadCachedBundle } from '../../../../src/tracer/loading/codeCache.ts';
+import { LazyBundle, saveLazyBundles } from '../../../../src/tracer/loading/lazyBundle.ts';
 
 let folder: string;
 let bundle: string;
@@ -65,4 +66,17 @@ it('an entry that cannot be completed leaves no temporary file', () => {
   mkdirSync(entry);
   load();
   expect(readdirSync(join(folder, 'cache'))).toHaveLength(1);
+});
+
+it('the entry of a lazy bundle has the functions of its main work at once, and the others from the end of the thread on', () => {
+  const names = ['side', 'main', 'late'];
+  writeFileSync(bundle, names.map((name) => `exports.${name} = () => "text of ${name}";`).join(''));
+  const cached = () => names.filter((name) => readFileSync(entry).includes(`text of ${name}`, statSync(bundle).size + 50));
+  const lazy = new LazyBundle(bundle, join(folder, 'cache'));
+  lazy.exports.side();
+  lazy.call(({ main }) => main());
+  lazy.call(({ late }) => late());
+  expect(cached()).toEqual(['side', 'main']);
+  saveLazyBundles();
+  expect(cached()).toEqual(names);
 });
