@@ -18,7 +18,9 @@ export function readProgram(
   environment: NodeJS.ProcessEnv = process.env,
 ): Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node'> {
   const [first, ...rest] = parsed.positionals;
-  const kind = parsed.hasSeparator || (first !== undefined && namesCommand(first, environment)) ? 'command' : 'program';
+  // Many clusters have a file node.js, which `node main.js` does not mean.
+  const isNodeCommand = first === 'node' && isScript(rest[0]);
+  const kind = parsed.hasSeparator || isNodeCommand || (first !== undefined && namesCommand(first, environment)) ? 'command' : 'program';
   if (kind === 'program' && (first === undefined || findScript(resolve(first)) === null)) rejectMisplacedProgram(parsed);
   if (first === undefined) throw new UsageError(`expected a ${kind} to run, found nothing`);
   if (isAssignment(first))
@@ -28,9 +30,12 @@ export function readProgram(
   return { kind, command: [first, ...rest], cwd: process.cwd(), environment, node: parsed.values.get('node') };
 }
 
+function isScript(word: string | undefined): boolean {
+  return word !== undefined && /\.[cm]?[jt]sx?$/.test(word) && existsSync(word);
+}
+
 /** For a program that is missing. @throws UsageError if an option has taken its name as a value, or has left a value in its place */
 function rejectMisplacedProgram({ values, flags, positionals: [first, second] }: ParsedOptions): void {
-  const isScript = (word: string | undefined): boolean => word !== undefined && /\.[cm]?[jt]sx?$/.test(word) && existsSync(word);
   const option = Object.keys(recordingOptions).find((name) => recordingOptions[name]!.field && isScript(values.get(name)));
   if (option !== undefined) {
     const advice = option === 'message-fields' ? '; to record the values of variables, use --variables' : '';
