@@ -7,7 +7,7 @@ import { type Arrival, type Frame, routeOf } from './frame.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
-import { replyName } from './replies.ts';
+import { deliverReplies, replyName } from './replies.ts';
 import { historyOf } from './sendHistory.ts';
 
 const { hasEffects, isAsync, isCallback, isGenerator } = functionTraits;
@@ -18,7 +18,7 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   const to = frame.owner!;
   if (frame.has(isGenerator)) return;
   const values = restoreArguments(frame, given);
-  for (let at = 0; at < given.length; at++) if (parts.replies.deliver(to, values[at], frame.site, outer === null)) return;
+  for (let at = 0; at < given.length; at++) if (deliverReplies(to, values[at], frame.site, parts, outer === null)) return;
   const name = parts.callNames.ofContent(frame.facts, values);
   const sender = findSender({ caller, to, callee: frame.facts.name, values, name }, parts);
   const arrival = { sender, values, name };
@@ -94,7 +94,7 @@ function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts:
     envelope.receiver = frame;
     envelope.route ??= routeOf(caller!);
   }
-  parts.replies.carried = undefined;
+  parts.replies = undefined;
   if (!isDriven && !isReply) frame.handling = frame.request = { from: sender.from, to, name, site };
 }
 

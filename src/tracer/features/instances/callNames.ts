@@ -26,8 +26,8 @@ export class CallNames {
   }
 
   /** The program has written `{ key: Kind.name }`. */
-  noteConstant(key: string, name: string, value: number): void {
-    if (this.#names.fields.of(key).rank === noRank) return;
+  noteConstant(key: string, name: string, value: unknown): void {
+    if (typeof value !== 'number' || this.#names.fields.of(key).rank === noRank) return;
     const code = `${key} ${value}`;
     this.#constants[code] = (this.#constants[code] ?? name) === name ? name : '';
   }

@@ -47,12 +47,14 @@ export function completeConstruction({ owner, result, site }: Frame, { owners, d
   deliveries.nameOf(owner!, site);
 }
 
-/** No probe sees which function runs, so one is known by the site in the text of its first probe. */
-export function noteBehaviors(values: readonly unknown[], { behaviors }: InstanceParts): void {
+/** No probe sees which function runs, so one among the arguments is known by the site in the text of its first probe. */
+export function startConstruction({ owner, facts, caller }: Frame, values: readonly unknown[], parts: InstanceParts): void {
+  parts.nodeNames.readArguments(owner!, facts, values);
+  parts.deliveries.noteReceipt(owner!, values, caller!.node === undefined);
   for (let at = 0; at < values.length; at++) {
     const text = typeof values[at] === 'function' ? textOf(values[at]) : '';
     const start = text.indexOf(entryProbe);
-    if (start >= 0) behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = true;
+    if (start >= 0) parts.behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = true;
   }
 }
 

@@ -25,7 +25,9 @@ export function isContent(value: unknown, { owners }: InstanceParts): boolean {
 
 /** Whether the values that the frame passes on are those of its acting node. */
 export function isProven(frame: Frame, values: readonly unknown[], parts: InstanceParts): boolean {
-  const [from, { send, role }, stream] = [actingNodeOf(frame), frame.transit, frame.stream ?? frame.transit.stream];
+  const from = actingNodeOf(frame);
+  const { send, role, stream: inherited } = frame.transit;
+  const stream = frame.stream ?? inherited;
   if (from === undefined || (role === 'behavior' && frame.args.length === 0)) return false;
   const original = findContent(values, parts, (value) => holds(send?.values ?? frame.args, value));
   if (role === 'callback' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;

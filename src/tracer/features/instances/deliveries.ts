@@ -6,11 +6,11 @@ import type { DeliveryWay } from '../../../model/trace/nodes.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { CallNames } from './callNames.ts';
-import { isBytes, isData, someField } from './contents.ts';
+import { isBytes, isData } from './contents.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceNames } from './instanceNames.ts';
 import type { Owners } from './owners.ts';
-import { openHistory } from './sendHistory.ts';
+import { openHistory, somePart } from './sendHistory.ts';
 
 /** So many objects within a message are known to its receiver afterwards. */
 const maxContents = 200;
@@ -129,7 +129,7 @@ export class Deliveries {
     const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
     history.isShared ||= isShared;
-    return --this.#room <= 0 || (depth < maxDepth && someField(value, (part) => this.#noteContent(node, part, depth + 1, isShared)));
+    return --this.#room <= 0 || (depth < maxDepth && somePart(value, (part) => this.#noteContent(node, part, depth + 1, isShared)));
   }
 
   #idOf(node: Instance): number {

@@ -32,10 +32,10 @@ export interface Send {
   readonly entry: number;
   readonly isToCallback: boolean;
   /** Whether the transport may have kept a copy. */
-  isKept: boolean;
+  isKept?: true;
   /** Is set at the first delivery of a transport that keeps copies, after which the node may have further events. */
   departure?: Departure | undefined;
-  hasDecoded: boolean;
+  hasDecoded?: true;
   /** The latest object that the node's helper has built. */
   built?: unknown;
 }
@@ -45,7 +45,7 @@ export interface Transit {
   /** When a node has started this asynchronous work. Undefined if the work may serve several nodes, as an interval does. */
   readonly departure?: Departure | undefined;
   /** The line that has scheduled the callback. */
-  readonly scheduledAt?: number;
+  readonly scheduledAt?: number | undefined;
   readonly envelope?: Envelope | undefined;
   readonly send?: Send | undefined;
   readonly stream?: StreamUse | undefined;
@@ -55,7 +55,16 @@ export interface Transit {
   readonly fromHandle?: ((reader: Instance) => void) | undefined;
 }
 
-export const noTransit: Transit = {};
+/** It has all fields, so that its copies have one shape. */
+export const noTransit: Transit = {
+  departure: undefined,
+  scheduledAt: undefined,
+  envelope: undefined,
+  send: undefined,
+  stream: undefined,
+  role: undefined,
+  fromHandle: undefined,
+};
 
 export interface Sender {
   readonly from: Instance;
@@ -78,7 +87,14 @@ export interface Request {
   readonly site: number;
 }
 
-const noValues: readonly unknown[] = [];
+export interface Reply {
+  readonly request: Request;
+  readonly departure: Departure;
+  /** Undefined once it has arrived. */
+  value: unknown;
+}
+
+const noValues: unknown[] = [];
 export const noFacts: FunctionFacts = { traits: 0, name: '', parameters: [] };
 
 export class Frame {
@@ -97,13 +113,13 @@ export class Frame {
   callSite = 0;
   callTraits = 0;
   callee = '';
-  args: readonly unknown[] = noValues;
+  args: unknown[] = noValues;
   /** The arguments of calls whose last one is yet to be evaluated. */
   pending: { readonly site: number; readonly value: unknown; readonly before: Frame['pending'] } | undefined;
   /** Whether that call has yet to reach a function with probes, and so may keep its arguments. */
   isLending = false;
-  /** By the site of a running loop: its array, and how many entries it has taken apart. */
-  loops: Map<number, { readonly array: unknown; passes: number }> | undefined;
+  /** Its innermost running loop: the array, and how many entries it has taken apart. */
+  loop: { readonly site: number; readonly array: unknown; passes: number; readonly outer: Frame['loop'] } | undefined;
   /** Is set once that call has reached a stream. */
   stream: StreamUse | undefined;
   /** What its latest call has taken out of a mailbox and returned. It does not take that again. */
@@ -142,13 +158,15 @@ export class Frame {
   }
 
   /** The last argument of a call comes with the name of the callee. Other calls can run between the arguments. */
-  noteArgument(value: unknown, callee: string | undefined): void {
+  noteArgument(site: number, traits: number, value: unknown, callee: string | undefined): void {
+    this.callSite = site;
+    this.callTraits = traits;
     this.callee = callee ?? '';
-    if (callee === undefined) this.pending = { site: this.callSite, value, before: this.pending };
-    const args: unknown[] = callee === undefined || value === undefined ? [] : [value];
-    for (; callee !== undefined && this.pending?.site === this.callSite; this.pending = this.pending.before)
-      args[args.length] = this.pending.value;
-    this.args = args;
+    this.stream = this.returned = undefined;
+    if (callee === undefined) this.pending = { site, value, before: this.pending };
+    else this.args = value === undefined ? [] : [value];
+    for (; callee !== undefined && this.pending?.site === site; this.pending = this.pending.before)
+      this.args[this.args.length] = this.pending.value;
   }
 
   /** Whether anything reads the result of its latest call. The event loop does not. */

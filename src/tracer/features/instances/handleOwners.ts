@@ -5,74 +5,70 @@ import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Listening } from '../../sources/feature.ts';
 import { noteEffect } from './arrivals.ts';
 import type { CallStack } from './callStack.ts';
-import type { Transit } from './frame.ts';
+import { isData, someValue } from './contents.ts';
+import { type Frame, noTransit } from './frame.ts';
 import { type Instance, outside } from './instance.ts';
 
-export class HandleOwners {
-  readonly #stack: CallStack;
-  /** By handle and by HTTP request. A connection of a pool belongs to the node of its latest call. */
-  readonly #owners = new SafeWeakMap<object, Instance>();
-  /** For a handle without an owner: the node that has got what it last read. */
-  readonly #readers = new SafeWeakMap<object, Instance>();
-  /** By the async id of a server. */
-  readonly #ofServers: Record<number, Instance> = {};
+/** The types of the resources of sockets, pipes and ports start with these. */
+const handleTypes = ['TCP', 'TLS', 'UDP', 'PIPE', 'HTTP', 'MESSAGEPORT'];
+/** By handle and by HTTP request. A connection of a pool belongs to the node of its latest call. */
+const owners = new SafeWeakMap<object, Instance>();
+/** For a handle without an owner: the node that has got what it last read. */
+const readers = new SafeWeakMap<object, Instance>();
+/** By the async id of a server, which is the `trigger` of the sockets that it accepts. */
+const ofServers: Record<number, Instance> = {};
 
-  constructor(stack: CallStack) {
-    this.#stack = stack;
-  }
+/** @returns the handle of a new resource; undefined if that carries no messages */
+export function noteHandle({ node, site }: Frame, resource: object, type: string, asyncId: number, trigger: number): object | undefined {
+  if (!someValue(handleTypes, (start) => type.startsWith(start))) return undefined;
+  // A socket gets another resource when a pool lends it again, and the parser of an HTTP server reads in its place.
+  const socket = type === 'HTTPINCOMINGMESSAGE' ? (dataProperty(resource, 'socket') as { readonly _handle?: unknown }) : undefined;
+  const inner = socket?._handle ?? dataProperty(resource, 'handle');
+  const [handle, owner] = [isData(inner) ? inner : resource, node ?? (site === 0 ? ofServers[trigger] : undefined)];
+  if (owner === undefined || owners.has(handle)) return handle;
+  owners.set(handle, owner);
+  if (type.endsWith('SERVERWRAP')) ofServers[asyncId] = owner;
+  return handle;
+}
 
-  /** A socket that a server has accepted belongs to the node of that server, which is its `trigger`. */
-  created(handle: object, type: string, asyncId: number, trigger: number): void {
-    const { node, site } = this.#stack.top;
-    const owner = node ?? (site === 0 ? this.#ofServers[trigger] : undefined);
-    if (owner === undefined || this.#owners.has(handle)) return;
-    this.#owners.set(handle, owner);
-    if (type.endsWith('SERVERWRAP')) this.#ofServers[asyncId] = owner;
-  }
+/** A callback of the handle has started at `timeNs`. If it has no owner, it works for the first node that the callback calls. */
+export function beginReading({ top, parts }: CallStack, handle: object, timeNs: number): void {
+  const owner = owners.get(handle);
+  let isClaimed = owner !== undefined;
+  const fromHandle = (reader: Instance): void => {
+    if (isClaimed) return;
+    isClaimed = true;
+    readers.set(handle, reader);
+    parts.deliveries.noteActing(reader, timeNs);
+  };
+  top.node = owner === outside ? undefined : owner;
+  top.transit = { ...noTransit, fromHandle };
+  parts.deliveries.noteActing(owner ?? outside, timeNs);
+}
 
-  /** A callback of the handle has started at `timeNs`. If it has no owner, it works for the first node that the callback calls. */
-  begin(handle: object, timeNs: number): void {
-    const { top, parts } = this.#stack;
-    const owner = this.#owners.get(handle);
-    let isClaimed = owner !== undefined;
-    const claim: Transit['fromHandle'] = (reader) => {
-      if (isClaimed) return;
-      isClaimed = true;
-      this.#readers.set(handle, reader);
-      parts.deliveries.noteActing(reader, timeNs);
-    };
-    top.node = owner === outside ? undefined : owner;
-    top.transit = { fromHandle: claim };
-    parts.deliveries.noteActing(owner ?? outside, timeNs);
-  }
+export function followHandles(stack: CallStack): Listening {
+  const act = (node: Instance = stack.top.node ?? outside, timeNs?: number): void => {
+    noteEffect(stack.top, stack.parts);
+    stack.parts.deliveries.noteActing(node, timeNs);
+  };
+  return {
+    handleWriting: (handle) => act(writerOf(handle, stack.top)),
+    datagramSent: (handle, timeNs) => act(stack.top.node ?? writerOf(handle, stack.top), timeNs),
+    callCreated: (call) => void owners.set(call.request, stack.top.node ?? outside),
+    callSent: (call) => {
+      const owner = owners.get(call.request) ?? outside;
+      if (call.socket?._handle) owners.set(call.socket._handle, owner);
+      act(owner);
+    },
+    http2Headers: () => act(),
+    posting: () => act(),
+    consoleWriting: () => act(),
+    outputWritten: () => act(),
+  };
+}
 
-  /** A node can also write to a handle that all share. */
-  writerOf(handle: object): Instance {
-    const { base, node } = this.#stack.top;
-    // node:http writes a request before it says so.
-    const request = dataProperty(ownerOf(handle), '_httpMessage') as object;
-    return this.#owners.get(request) ?? base?.owner ?? this.#owners.get(handle) ?? this.#readers.get(handle) ?? node ?? outside;
-  }
-
-  listeners(): Listening {
-    const stack = this.#stack;
-    const act = (node: Instance = stack.top.node ?? outside, timeNs?: number): void => {
-      noteEffect(stack.top, stack.parts);
-      stack.parts.deliveries.noteActing(node, timeNs);
-    };
-    return {
-      handleWriting: (handle) => act(this.writerOf(handle)),
-      datagramSent: (handle, timeNs) => act(stack.top.node ?? this.writerOf(handle), timeNs),
-      callCreated: (call) => void this.#owners.set(call.request, stack.top.node ?? outside),
-      callSent: (call) => {
-        const owner = this.#owners.get(call.request) ?? outside;
-        if (call.socket?._handle) this.#owners.set(call.socket._handle, owner);
-        act(owner);
-      },
-      http2Headers: () => act(),
-      posting: () => act(),
-      consoleWriting: () => act(),
-      outputWritten: () => act(),
-    };
-  }
+/** A node can also write to a handle that all share. node:http writes a request before it says so. */
+function writerOf(handle: object, { base, node }: Frame): Instance {
+  const request = dataProperty(ownerOf(handle), '_httpMessage') as object;
+  return owners.get(request) ?? base?.owner ?? owners.get(handle) ?? readers.get(handle) ?? node ?? outside;
 }

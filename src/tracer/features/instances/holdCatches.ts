@@ -4,7 +4,7 @@ import { holdTraits } from '../../../model/source/holdProbes.ts';
 import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import type { CallStack } from './callStack.ts';
-import { type Frame, noFacts } from './frame.ts';
+import { Frame, noFacts } from './frame.ts';
 
 /** A `try` statement. With an error, only its `catch` runs. */
 export type Attempt = (thrown?: readonly [error: unknown]) => unknown;
@@ -28,7 +28,8 @@ function catching(run: () => unknown, caller: Frame, stack: CallStack): () => un
     try {
       return run();
     } catch (error) {
-      const frame = Object.assign(stack.push(site, noFacts), { owner, node, transit });
+      const frame = Object.assign(new Frame(site, noFacts, stack.top), { owner, node, transit });
+      stack.top = frame;
       frame.base = owner && frame;
       try {
         return attempt([error]);

@@ -8,12 +8,12 @@ import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { namesOf } from '../messages/names/naming.ts';
 import type { Probes } from '../probes/probes.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
-import { AsyncWork } from './asyncWork.ts';
-import { CallStack } from './callStack.ts';
-import { someField } from './contents.ts';
-import type { Frame } from './frame.ts';
+import { followWork, noteMembers, outcomesOf } from './asyncWork.ts';
+import { type CallStack, call, enter, leave, resume, spread, suspend } from './callStack.ts';
+import { Frame, noFacts } from './frame.ts';
+import { followHandles } from './handleOwners.ts';
 import { withHolding } from './holdMessages.ts';
-import { enqueue, noteLiteral, see, seeAll, take } from './messageFlow.ts';
+import { noteLiteral, seeAll, take } from './messageFlow.ts';
 import { createParts } from './parts.ts';
 import { followChunks } from './streams.ts';
 
@@ -23,12 +23,10 @@ const part = 'instances';
 export const callStackOf: (tracer: Tracer) => CallStack | undefined = shared((tracer) => {
   const { instances } = tracer.contract;
   const names = instances && namesOf(tracer);
-  return instances && names && new CallStack(createParts(tracer.recorder, names, instances));
-});
-
-const asyncWorkOf: (tracer: Tracer) => AsyncWork | undefined = shared((tracer) => {
-  const stack = callStackOf(tracer);
-  return stack && followWork(stack, tracer);
+  if (!instances || !names) return undefined;
+  const stack = { top: new Frame(0, noFacts, undefined), parts: createParts(tracer.recorder, names, instances) };
+  followWork(stack, tracer);
+  return stack;
 });
 
 export const instanceHandles: Feature = {
@@ -36,12 +34,7 @@ export const instanceHandles: Feature = {
   level: 'full',
   start(tracer) {
     const stack = callStackOf(tracer);
-    return (
-      stack && {
-        ...asyncWorkOf(tracer)!.handles.listeners(),
-        ...followChunks(stack),
-      }
-    );
+    return stack && { ...followHandles(stack), ...followChunks(stack) };
   },
 };
 
@@ -49,28 +42,23 @@ export const instanceHandles: Feature = {
 export function withInstances(probes: Probes, tracer: Tracer): Probes {
   const stack = callStackOf(tracer);
   if (stack === undefined) return probes;
-  const work = asyncWorkOf(tracer)!;
   const frames = new Map<number, Frame>();
+  let members: ReturnType<typeof outcomesOf> | undefined;
   const start = (task: number): number => {
-    const { top } = stack;
-    if (!top.has(functionTraits.isAsync) || top.task !== 0) return task;
-    top.task = task;
-    frames.set(task, top);
+    if (stack.top.has(functionTraits.isAsync) && stack.top.task === 0) frames.set(task, Object.assign(stack.top, { task }));
     return task;
   };
-  const suspend = (frame: Frame | undefined): void => frame && stack.suspend(frame);
-  const resume = (frame: Frame | undefined, value: unknown): void => frame && stack.resume(frame, value, frame.callSite);
   const suspending =
     (probe: Probes['s']): Probes['s'] =>
     (task, site, value) => {
-      guarded(part, suspend, frames.get(task));
+      guarded(part, suspend, stack, frames.get(task));
       return probe(task, site, value);
     };
   const resuming =
     (probe: Probes['r']): Probes['r'] =>
     (task, value) => {
       probe(task, value);
-      guarded(part, resume, frames.get(task), value);
+      guarded(part, resume, stack, frames.get(task), value);
       return value;
     };
   return {
@@ -79,50 +67,34 @@ export function withInstances(probes: Probes, tracer: Tracer): Probes {
     ...{ r: resuming(probes.r), q: resuming(probes.q), y: resuming(probes.y) },
     e: (site) => start(probes.e(site)),
     b: (site) => start(probes.b(site)),
-    p(site, mode, members) {
-      if (aggregateModes[mode] === 'all' || aggregateModes[mode] === 'allSettled') guarded(part, () => work.aggregating(members));
-      return probes.p(site, mode, members);
+    p(site, mode, promises) {
+      members = aggregateModes[mode] === 'all' || aggregateModes[mode] === 'allSettled' ? guarded(part, outcomesOf, promises) : undefined;
+      return probes.p(site, mode, promises);
     },
     a(promise) {
-      guarded(part, () => work.aggregated(promise));
+      members = void guarded(part, noteMembers, promise, members);
       return probes.a(promise);
     },
     n: Object.freeze({ ...withHolding(createFrameProbes(stack, frames), stack, tracer), ...createPassingProbes(stack) }),
   };
 }
 
-function followWork(stack: CallStack, { resources, promises, recorder }: Tracer): AsyncWork {
-  const work = new AsyncWork(stack);
-  const [created, derived, settled] = [work.resourceCreated.bind(work), work.promiseCreated.bind(work), work.promiseSettled.bind(work)];
-  const [begin, end] = [work.begin.bind(work), work.end.bind(work)];
-  const callbacks = { before: (resource: object) => guarded(part, begin, resource, recorder.clock.time), after: () => guarded(part, end) };
-  resources.follower = {
-    ...callbacks,
-    init: (resource, type, site, id, trigger) => guarded(part, created, resource, type, site, id, trigger),
-  };
-  promises.follower = {
-    ...callbacks,
-    init: (promise, parent) => guarded(part, derived, promise, parent, recorder.creationSite),
-    settled: (promise) => guarded(part, settled, promise),
-  };
-  return work;
-}
+/** The result of a probe around an expression, whatever its work has returned. */
+const then = (_work: unknown, value: unknown): unknown => value;
 
 /** See transform/instances/frameProbes.ts. */
 function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object {
   const known: FunctionFacts[] = [];
-  const [enter, leave] = [stack.enter.bind(stack), stack.leave.bind(stack)];
-  const bind = (self: unknown): void => {
-    const { top, parts } = stack;
+  const bind = (self: unknown, top: Frame): void => {
     top.constructs = undefined;
-    if (top.owner !== undefined) parts.owners.bind(self, top.owner);
+    if (top.owner !== undefined) stack.parts.owners.bind(self, top.owner);
   };
   return {
     e(site: number, facts: string, outer: Frame | null, self: unknown, values: unknown[], target?: object): Frame {
       known[site] ??= decodeFunctionFacts(facts);
-      const frame = stack.push(site, known[site]);
-      guarded(part, enter, frame, outer, self, values, target);
-      return frame;
+      stack.top = new Frame(site, known[site], stack.top);
+      guarded(part, enter, stack, outer, self, values, target);
+      return stack.top;
     },
     r(frame: Frame, result: unknown): unknown {
       frame.result = result;
@@ -130,68 +102,36 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
     },
     x(frame: Frame): void {
       if (frame.task !== 0) frames.delete(frame.task);
-      guarded(part, leave, frame);
+      guarded(part, leave, stack, frame);
     },
     N: (_site: number, name: string, made: Operand): void => guarded(part, () => stack.parts.owners.noteHolder(name, evaluate(made))),
-    b(self: unknown): unknown {
-      guarded(part, bind, self);
-      return self;
-    },
+    b: (self: unknown) => then(guarded(part, bind, self, stack.top), self),
   };
 }
 
 /** See transform/instances/passingProbes.ts. Each has a site, by which `toString` finds the source of a function. */
 function createPassingProbes(stack: CallStack): object {
   const { parts } = stack;
-  const call = stack.call.bind(stack);
-  const seeValues = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
-    seeAll(stack.top, site, values, parts, list, isPattern);
-  // Each value of `queue.push(...list)` is seen as in a loop.
-  const noteSpread = (site: number, operand: Operand, traits: number, queue?: Operand): void => {
-    const [{ top }, list] = [stack, evaluate(operand)];
-    call(site, traits, list);
-    if (queue === undefined) return;
-    someField(list, (value) => {
-      see(top, value, site, parts, list);
-      enqueue(top, value, evaluate(queue), parts);
-    });
-    seeValues(site, []);
+  const pass = call.bind(undefined, stack);
+  const see = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
+    guarded(part, () => seeAll(stack.top, site, values, parts, list, isPattern));
+  const peek = (site: number, queue: Operand, isLast: boolean): void => {
+    const length = dataProperty(evaluate(queue), 'length');
+    if (typeof length === 'number') take(stack.top, dataProperty(evaluate(queue), isLast ? length - 1 : 0), site, queue, parts);
   };
-  const peek = (site: number, operand: Operand, isLast: boolean): void => {
-    const queue = evaluate(operand);
-    const length = dataProperty(queue, 'length');
-    if (typeof length === 'number') take(stack.top, dataProperty(queue, isLast ? length - 1 : 0), site, operand, parts);
-  };
+  const noteConstant = parts.callNames.noteConstant.bind(parts.callNames);
   return {
-    a(site: number, traits: number, value?: unknown, callee?: string): unknown {
-      guarded(part, call, site, traits, value, callee);
-      return value;
-    },
-    A(site: number, traits: number, queue: Operand, value: unknown, callee?: string): unknown {
-      guarded(part, call, site, traits, value, callee, queue);
-      return value;
-    },
-    c: (_: undefined, result: unknown): unknown => result,
-    t(_: undefined, queue: Operand, value: unknown): unknown {
-      guarded(part, take, stack.top, value, stack.top.callSite, queue, parts);
-      return value;
-    },
-    i(site: number, entry: unknown): unknown {
-      if (stack.top.owner === undefined) guarded(part, seeValues, site, [entry]);
-      return entry;
-    },
-    m(_site: number, value: unknown): unknown {
-      guarded(part, noteLiteral, stack.top, value, parts);
-      return value;
-    },
-    k(_site: number, key: string, name: string, value: unknown): unknown {
-      if (typeof value === 'number') guarded(part, () => parts.callNames.noteConstant(key, name, value));
-      return value;
-    },
-    p: (site: number, operand: Operand, isLast: boolean): void => guarded(part, peek, site, operand, isLast),
-    S: (site: number, operand: Operand, traits: number = 0, queue?: Operand): void =>
-      guarded(part, noteSpread, site, operand, traits, queue),
-    v: (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
-      guarded(part, seeValues, site, values, list, isPattern),
+    a: (site: number, traits: number, value: unknown, callee?: string) => then(guarded(part, pass, site, traits, value, callee), value),
+    A: (site: number, traits: number, queue: Operand, value: unknown, callee?: string) =>
+      then(guarded(part, pass, site, traits, value, callee, queue), value),
+    c: then,
+    t: (_: undefined, queue: Operand, value: unknown) =>
+      then(guarded(part, take, stack.top, value, stack.top.callSite, queue, parts), value),
+    i: (site: number, entry: unknown) => then(stack.top.owner ?? see(site, [entry]), entry),
+    m: (_site: number, value: unknown) => then(guarded(part, noteLiteral, stack.top, value, parts), value),
+    k: (_site: number, key: string, name: string, value: unknown) => then(guarded(part, noteConstant, key, name, value), value),
+    p: (site: number, queue: Operand, isLast: boolean) => guarded(part, peek, site, queue, isLast),
+    S: (site: number, list: Operand, traits: number = 0, queue?: Operand) => guarded(part, spread, stack, site, traits, list, queue),
+    v: see,
   };
 }

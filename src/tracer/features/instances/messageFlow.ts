@@ -3,13 +3,13 @@
 import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
-import { contains, holds, isBytes, isData, isList, someField, someValue } from './contents.ts';
+import { contains, holds, isBytes, isData, isList, someField } from './contents.ts';
 import { isContent, isProven, keep } from './copies.ts';
 import { isOutdated } from './findSender.ts';
 import { type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
 import { type Departure, outside, unknownDeparture } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
-import { historyOf, historyOfText, isOfOther, openHistory } from './sendHistory.ts';
+import { historyOf, historyOfText, isOfOther, openHistory, somePart } from './sendHistory.ts';
 
 const { queues, keeps, isDropped, keepsNothing } = callTraits;
 
@@ -46,13 +46,14 @@ export function settle(frame: Frame, parts: InstanceParts, values?: readonly unk
   if (!frame.isLending) return;
   frame.isLending = false;
   const { args, callTraits: traits, owner, transit } = frame;
-  const isLeft = (value: unknown): boolean => isContent(value, parts) && !holds(values, value);
-  // A text that gets a result is presumed to be a key.
-  const isKept = (value: unknown): boolean =>
-    isLeft(value) || (values === undefined && traits & isDropped && typeof value === 'string') === true;
-  if (!(traits & queues))
-    for (let at = 0; at < args.length; at++) if (isLeft(args[at])) leave(frame, args[at], !(traits & keeps && owner), parts);
-  if (transit.send !== undefined && (traits & queues || someValue(args, isKept))) keep(transit.send, frame.callSite, parts);
+  let isKept = (traits & queues) !== 0;
+  for (let at = 0; at < args.length && !(traits & queues); at++) {
+    const isLeft = !holds(values, args[at]) && isContent(args[at], parts);
+    if (isLeft) handOver(frame, args[at], !(traits & keeps && owner), parts);
+    // A text that gets a result is presumed to be a key.
+    isKept ||= isLeft || (values === undefined && (traits & isDropped) !== 0 && typeof args[at] === 'string');
+  }
+  if (isKept && transit.send !== undefined) keep(transit.send, frame.callSite, parts);
 }
 
 /** Whether the frame's call can keep its arguments for a node. A constructor only registers its node. */
@@ -61,7 +62,7 @@ export function canLend({ callTraits: traits, owner, base, transit }: Frame): bo
 }
 
 /** The value stays where no probe follows it. */
-export function leave(frame: Frame, value: unknown, isGiven: boolean, parts: InstanceParts): void {
+export function handOver(frame: Frame, value: unknown, isGiven: boolean, parts: InstanceParts): void {
   const departure = isData(value) && isContent(value, parts) && findDeparture(frame, value, parts);
   if (!departure) return;
   openHistory(value).leave(departure, isGiven, false);
@@ -88,7 +89,7 @@ export function take(frame: Frame, value: unknown, site: number, queue: Operand,
   const { owner } = frame;
   const history = typeof value === 'string' ? historyOfText(value) : historyOf(value);
   const entry = history?.entryIn(evaluate(queue)) ?? history?.entryIn(undefined);
-  if (entry !== undefined) entry.isRemoved = true;
+  if (entry !== undefined) history!.remove(entry);
   if (history !== undefined) history.wasRemoved = true;
   const isNews = isData(value) && history?.wasQueued && (owner === undefined || (history.isPosted && !history.isKnownTo(owner)));
   const departure = entry?.departure ?? (isNews ? history.soleDeparture : undefined);
@@ -96,7 +97,7 @@ export function take(frame: Frame, value: unknown, site: number, queue: Operand,
   if (owner === undefined) setEnvelope(frame, departure && { value, departure, isRemoved: true, isInPlace: entry !== undefined }, value);
   else if (departure !== undefined && (departure.from !== owner || (entry?.isGiven && !frame.isSetup && history!.isNewTo(owner, 1))))
     recordTaken(frame, value, departure, site, parts);
-  if (departure !== undefined) parts.replies.carried = undefined;
+  if (departure !== undefined) parts.replies = undefined;
 }
 
 /** A function of a transport returns what it has taken, as `dequeue` does. */
@@ -112,7 +113,8 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 
 /** A variable or a parameter has got a value. `array`: what its loop goes through. `isAwaited`: it comes from a promise. */
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, array?: unknown, isAwaited = false): void {
-  const [{ owner, transit }, history] = [frame, historyOf(value)];
+  const { owner, transit } = frame;
+  const history = historyOf(value);
   const isOnItsWay = owner === undefined ? history?.wasQueued : history?.isPosted || (isAwaited && history?.departure);
   if (history === undefined || !isOnItsWay) return array === undefined ? undefined : noteFound(frame, value);
   const entry = array === undefined ? undefined : history.entryIn(array);
@@ -138,9 +140,10 @@ export function seeAll(
 ): void {
   // The entry that the previous pass has found says nothing about later calls.
   if (frame.transit.envelope?.seenAt === site) setEnvelope(frame, undefined);
-  if (list === undefined) frame.loops?.delete(site);
-  else if (!frame.loops?.has(site)) frame.loops = (frame.loops ?? new Map()).set(site, { array: evaluate(list), passes: 0 });
-  const loop = frame.loops?.get(site);
+  let { loop } = frame;
+  while (loop !== undefined && loop.site !== site) loop = loop.outer;
+  if (list === undefined) frame.loop = loop === undefined ? frame.loop : loop.outer;
+  else frame.loop = loop ??= { site, array: evaluate(list), passes: 0, outer: frame.loop };
   const entry = isPattern ? dataProperty(loop!.array, loop!.passes++) : undefined;
   if (historyOf(entry)?.wasQueued) see(frame, entry, site, parts, loop!.array);
   else for (let at = 0; at < values.length; at++) see(frame, values[at], site, parts, loop && (loop.array ?? null));
@@ -160,7 +163,7 @@ function findDeparture(frame: Frame, value: unknown, parts: InstanceParts): Depa
 
 /** The message in an envelope keeps its sender if the envelope is taken apart without a probe. */
 function leaveFields(envelope: unknown, departure: Departure, isGiven: boolean, { owners }: InstanceParts): void {
-  someField(envelope, (part) => void (isData(part) && !owners.instanceOf(part) && openHistory(part).leave(departure, isGiven, true)));
+  if (isData(envelope)) somePart(envelope, (part) => void (!owners.instanceOf(part) && openHistory(part).leave(departure, isGiven, true)));
 }
 
 /** No push has put into an array what a node has found there, so it may be in the arrays of other nodes too. */
@@ -172,7 +175,7 @@ function noteFound({ owner }: Frame, value: unknown): void {
 
 function recordTaken(frame: Frame, value: unknown, departure: Departure, site: number, parts: InstanceParts): void {
   const [to, values] = [frame.owner!, [value]];
-  frame.scheduled = parts.replies.carried = undefined;
+  frame.scheduled = parts.replies = undefined;
   // A stream calls a function with its next chunk as soon as that node has finished the one before.
   const name = parts.callNames.ofEntry(value) || (isBytes(value) && site === frame.site && frame.facts.name) || 'message';
   parts.deliveries.record({ departure, to, way: 'taken', name, isReply: false, site, facts: noFacts, values });

@@ -4,16 +4,17 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { MessageNames } from '../messages/names/messageNames.ts';
 import { CallNames } from './callNames.ts';
 import { Deliveries } from './deliveries.ts';
+import type { Reply } from './frame.ts';
 import { InstanceNames } from './instanceNames.ts';
 import { Owners } from './owners.ts';
-import { Replies } from './replies.ts';
 
 export interface InstanceParts {
   readonly owners: Owners;
   readonly nodeNames: InstanceNames;
   readonly callNames: CallNames;
   readonly deliveries: Deliveries;
-  readonly replies: Replies;
+  /** Those that the running code may be carrying. Its timers, and the promises that it settles, take them along. */
+  replies: readonly Reply[] | undefined;
   /** A schedule of version 3 numbers its messages as if no transport kept any. */
   usesLegacySenderRules: () => boolean;
   /** How many frames on the stack have a `look`. */
@@ -27,6 +28,5 @@ export function createParts(recorder: Recorder, names: MessageNames, chosen: rea
   const nodeNames = new InstanceNames(names.spelling, owners);
   const callNames = new CallNames(names, owners);
   const deliveries = new Deliveries(recorder, owners, nodeNames, callNames);
-  const replies = new Replies(deliveries, callNames);
-  return { owners, usesLegacySenderRules: () => false, looks: 0, behaviors: [], nodeNames, callNames, deliveries, replies };
+  return { owners, usesLegacySenderRules: () => false, looks: 0, behaviors: [], nodeNames, callNames, deliveries, replies: undefined };
 }

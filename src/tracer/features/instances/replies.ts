@@ -1,58 +1,72 @@
 // Follows the result of a message back to its sender. It is a reply only if the sender gets that value.
 
-import type { CallNames } from './callNames.ts';
+import { util } from '../../base/nodeUtil.ts';
 import { contains, isCopy, isData } from './contents.ts';
-import type { Deliveries } from './deliveries.ts';
-import type { Request } from './frame.ts';
-import type { Departure, Instance } from './instance.ts';
+import type { Reply, Request } from './frame.ts';
+import { createHiddenField } from './hiddenField.ts';
+import type { Instance } from './instance.ts';
+import type { InstanceParts } from './parts.ts';
 
 /** The value of a promise, which the hooks of V8 do not tell. */
-export const unknownValue: unique symbol = Symbol('unknown');
+const unknownValue = Symbol('unknown');
 /** `--message-fields result` shows a result that is no object. */
 const facts = { traits: 0, name: 'reply', parameters: ['result'] };
+const { isPromise } = util.types;
 
-export interface Reply {
-  readonly request: Request;
-  readonly departure: Departure;
-  /** Undefined once it has arrived. */
-  value: unknown;
+/** What a promise takes along to its callbacks. */
+export interface Outcome {
+  replies?: readonly Reply[] | undefined;
+  isSettled?: boolean;
+  /** The messages that the promise answers. */
+  requests?: readonly Request[];
+  /** For `Promise.all` and `allSettled`. */
+  members?: readonly Outcome[] | undefined;
+}
+
+const outcomes = createHiddenField<Outcome>();
+
+export function outcomeOf(promise: object): Outcome {
+  return outcomes.of(promise) ?? outcomes.set(promise, {});
 }
 
 export function replyName(request: Request): string {
   return `${request.name} reply`;
 }
 
-export class Replies {
-  /** Those that the running code may be carrying. Its timers, and the promises that it settles, take them along. */
-  carried: readonly Reply[] | undefined;
-  readonly #deliveries: Deliveries;
-  readonly #names: CallNames;
+/** The function that has got the request returns. */
+export function answer(request: Request, result: unknown, isUsed: boolean, parts: InstanceParts): void {
+  const outcome = isPromise(result) ? outcomeOf(result) : undefined;
+  if (outcome?.isSettled) outcome.replies = [createReply(request, unknownValue, parts)];
+  else if (outcome !== undefined) outcome.requests = [...(outcome.requests ?? []), request];
+  else if (isUsed && parts.owners.instanceOf(result) !== request.to) parts.replies = [createReply(request, result, parts)];
+}
 
-  constructor(deliveries: Deliveries, names: CallNames) {
-    this.#deliveries = deliveries;
-    this.#names = names;
-  }
+export function settleOutcome(promise: object, parts: InstanceParts): void {
+  const outcome = outcomeOf(promise);
+  const own = outcome.requests?.map((request) => createReply(request, unknownValue, parts));
+  outcome.replies = own ?? outcome.members?.flatMap((each) => each.replies ?? []) ?? parts.replies;
+  outcome.isSettled = true;
+  outcome.members = undefined;
+}
 
-  create(request: Request, value: unknown): Reply {
-    return { request, value, departure: this.#deliveries.depart(request.to, request.site) };
+/** A node has got a value. `isExact`: it can't be a list or a field of the reply. @returns whether that was one */
+export function deliverReplies(to: Instance, got: unknown, site: number, parts: InstanceParts, isExact = false): boolean {
+  const { replies } = parts;
+  let isReply = false;
+  for (let at = 0; replies !== undefined && got !== undefined && at < replies.length; at++) {
+    const { request, departure, value } = replies[at]!;
+    if (request.from !== to || value === undefined) continue;
+    if (!(isExact ? isData(got) && isCopy(got, value) : value === unknownValue || contains(got, value))) continue;
+    const values = value !== unknownValue ? [value] : replies.length === 1 ? [got] : [];
+    const own = isData(values[0]) ? parts.callNames.ofContent(facts, values) : '';
+    const name = own === '' || own === request.name ? replyName(request) : own;
+    parts.deliveries.record({ departure, to, way: 'result', name, isReply: true, site, facts, values });
+    replies[at]!.value = undefined;
+    isReply = true;
   }
+  return isReply;
+}
 
-  /** A node has got a value. `isExact`: it can't be a list or a field of the reply. @returns whether that was one */
-  deliver(to: Instance, got: unknown, site: number, isExact = false): boolean {
-    const { carried } = this;
-    let isReply = false;
-    for (let at = 0; carried !== undefined && got !== undefined && at < carried.length; at++) {
-      const reply = carried[at]!;
-      const { request, departure, value } = reply;
-      if (request.from !== to || value === undefined) continue;
-      if (!(isExact ? isData(got) && isCopy(got, value) : value === unknownValue || contains(got, value))) continue;
-      const values = value !== unknownValue ? [value] : carried.length === 1 ? [got] : [];
-      const own = isData(values[0]) ? this.#names.ofContent(facts, values) : '';
-      const name = own === '' || own === request.name ? replyName(request) : own;
-      this.#deliveries.record({ departure, to, way: 'result', name, isReply: true, site, facts, values });
-      reply.value = undefined;
-      isReply = true;
-    }
-    return isReply;
-  }
+function createReply(request: Request, value: unknown, { deliveries }: InstanceParts): Reply {
+  return { request, value, departure: deliveries.depart(request.to, request.site) };
 }

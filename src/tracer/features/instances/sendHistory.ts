@@ -10,17 +10,17 @@ import { type Departure, type Instance, outside, unknownDeparture } from './inst
 const maxSearched = 256;
 const maxTexts = 10_000;
 
-/** One copy of a value in an array. */
+/** A copy of a value in one array. */
 interface Entry {
+  readonly array: number;
   departure: Departure;
   /** The id of the departure, also after that has become unknown. */
   readonly id: number;
   /** False if the node may only have stored the value, as in its log. */
   readonly isGiven: boolean;
-  /** The copy that was pushed before it. */
-  readonly older: Entry | undefined;
-  isRemoved: boolean;
 }
+
+const noEntries: readonly Entry[] = [];
 
 export class SendHistory {
   /** The latest departure from a node. It is unknown once two nodes have left the object. */
@@ -33,10 +33,12 @@ export class SendHistory {
   isGiven = false;
   isPosted = false;
   wasQueued = false;
+  /** Whether it had no object among its fields, which need not be read again. */
+  isFlat = false;
   wasRemoved = false;
   #latestId = 0;
-  /** By the id of an array: the newest copy. */
-  #entries: Record<number, Entry | undefined> | undefined;
+  /** The oldest first. */
+  #entries: readonly Entry[] = noEntries;
   /** By node: the id of the thread's latest departure when that node has received the object. Most objects have one receiver. */
   #receipts: Map<Instance, number> | undefined;
   #receiver: Instance | undefined;
@@ -61,27 +63,31 @@ export class SendHistory {
 
   /** To be called before the array gets the value. No probe sees `length = 0` or `splice`, so the record is compared with the array. */
   enqueue(array: unknown, value: unknown, departure: Departure, isGiven: boolean): void {
-    const newest = this.#entries?.[idOfArray(array)];
-    const isHeld = (newest !== undefined || this.isShared || this.isPosted) && mayHold(array, value, newest?.isRemoved === false);
-    const isMixed = isHeld && newest?.departure.from !== departure.from;
-    const older = isHeld ? newest : undefined;
-    for (let at = older; isMixed && at !== undefined && at.departure !== unknownDeparture; at = at.older) at.departure = unknownDeparture;
-    this.#entries ??= {};
-    this.#entries[idOfArray(array)] = {
-      departure: isMixed ? unknownDeparture : departure,
-      id: departure.id,
-      isGiven,
-      older,
-      isRemoved: false,
-    };
+    const [id, first] = [idOfArray(array), this.entryIn(array)];
+    const isHeld = (first !== undefined || this.isShared || this.isPosted) && mayHold(array, value, first !== undefined);
+    const isMixed = isHeld && first?.departure.from !== departure.from;
+    const entries: Entry[] = [];
+    for (let at = this.#entries.length === maxSearched ? 1 : 0; at < this.#entries.length; at++) {
+      const entry = this.#entries[at]!;
+      if (isMixed && entry.array === id) entry.departure = unknownDeparture;
+      if (isHeld || entry.array !== id) entries[entries.length] = entry;
+    }
+    entries[entries.length] = { array: id, departure: isMixed ? unknownDeparture : departure, id: departure.id, isGiven };
+    this.#entries = entries;
     this.leave(departure, isGiven, true);
   }
 
   /** The oldest copy in this array. Undefined if no push was seen. */
   entryIn(array: unknown): Entry | undefined {
-    let entry = this.#entries?.[idOfArray(array)];
-    while (entry?.older?.isRemoved === false) entry = entry.older;
-    return entry?.isRemoved ? undefined : entry;
+    for (let at = 0, id = this.#entries.length && idOfArray(array); at < this.#entries.length; at++)
+      if (this.#entries[at]!.array === id) return this.#entries[at];
+    return undefined;
+  }
+
+  remove(entry: Entry): void {
+    const entries: Entry[] = [];
+    for (let at = 0; at < this.#entries.length; at++) if (this.#entries[at] !== entry) entries[entries.length] = this.#entries[at]!;
+    this.#entries = entries;
   }
 
   noteReceipt(node: Instance, latestId: number): void {
@@ -129,6 +135,17 @@ export function openHistory(value: object): SendHistory {
 /** Whether only other nodes have had the value, and one has left it in a transport. */
 export function isOfOther(value: unknown, node: Instance): boolean {
   return historyOf(value)?.isGiven === true && !historyOf(value)!.isKnownTo(node);
+}
+
+/** Calls `visit` for the objects among the first fields, until it returns true. */
+export function somePart(whole: object, visit: (part: object) => unknown): boolean {
+  const history = openHistory(whole);
+  if (history.isFlat) return false;
+  history.isFlat = !isList(whole);
+  return someField(whole, (part) => {
+    history.isFlat &&= !isData(part);
+    return isData(part) && visit(part);
+  });
 }
 
 export function historyOfText(text: string): SendHistory {
