@@ -30,6 +30,7 @@ const cases = [
   ['a result that its reader has returned', 'const m = a.edit(); b.read(a); c.receive(b.echo(m));', ''],
   ['the copy of an assigned log', 'a.append(); b.copy(a); c.receive(b.log.shift());', 'b'],
   ['a result that another node has read', 'const m = a.edit(); b.read(a); c.receive(m);', ''],
+  ['a payload that its receiver has stored', 'a.bundle(b); c.receive(b.log.shift());', '?'],
   ['two copies in one inbox', 'a.send(b); b.step(); a.send(c); b.send(c); c.step();', '??'],
   ['a later line of the driver', 'a.post(); b.receive(a.outbox.shift()); b.post(); c.receive(b.outbox[0]);', '?'],
   ['a check of a log', 'a.keep(); a.send(c); c.step(); for (const m of a.log) if (!c.has(m)) throw m;', 'a'],

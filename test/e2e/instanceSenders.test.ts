@@ -87,6 +87,15 @@ const clusters = {
     for (const message of a.poll()) b.take(message);`,
   spawnActor: `function spawnActor(id, run) { const box = []; setTimeout(() => run()); return { id, post(text) { box.push(text); } }; }
     const [, b] = [spawnActor(1, () => b.post('hello')), spawnActor(2, () => {})];`,
+  Sharer: `const held = new Map();
+    function send(to, message) { for (const each of held.values()) to.take(each); held.set(message.type, message); }
+    class Sharer {
+      constructor(id) { this.id = id; }
+      tell(type) { send(c, { type, block }); }
+      take(message) { this.last = message; } }
+    const [block, a, b, c] = [{ height: 1 }, new Sharer(1), new Sharer(2), new Sharer(3)];
+    a.tell('first');
+    b.tell('second');`,
   Idler: `class Idler {
       constructor(id) { this.id = id; }
       tell(peer) { peer.hear(this); this.last = [peer.knows(this)]; peer.hear(this); this.text = String(peer); }
@@ -153,6 +162,10 @@ it('a named message keeps its sender through a listener, an assigned function an
 
 it('a function that the construction of a node has got sends for it', () => {
   expect(arrowsOfClass('spawnActor')).toEqual(['spawnActor 1 -> spawnActor 2: post']);
+});
+
+it('a part that two messages share does not make one the message of the node that releases it', () => {
+  expect(arrowsOfClass('Sharer')).toEqual(['Sharer 1 -> Sharer 3: first']);
 });
 
 it('a call whose result nobody reads is a message, also if it changes nothing', () => {

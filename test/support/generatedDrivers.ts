@@ -28,6 +28,8 @@ const nodeClass = `class Peer {
   stash(peer) { for (const entry of peer.log) this.last = entry; this.log = [this.last]; }
   echo(message) { this.type = message.type; return message; }
   copy(peer) { this.log.push(...peer.log); }
+  bundle(peer) { this.create(); this.keep(); peer.store({ entries: [this.last] }); }
+  store({ entries }) { this.log.push(entries[0]); }
   has(message) { return this.last === message; }
 }`;
 

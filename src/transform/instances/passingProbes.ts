@@ -146,8 +146,8 @@ function probeLoop(path: IndexedPath<NodeOf<'ForOfStatement'>>, walk: Walk): voi
   const operand = operandOf(is(list, 'LogicalExpression') && list.operator !== '&&' ? list.left : list, path) ?? '[]';
   const pass = sightings(id, walk, isPattern ? `${operand},true` : operand);
   const end = { text: `${G}.n.v(\0,[]);`, sites: pass.sites };
-  // The passes are counted, and a jump can skip the probe after the loop.
-  if (isPattern) walk.statements.add('before', path, end);
+  // A jump can skip the probe after the loop.
+  walk.statements.add('before', path, end);
   walk.statements.add('before', { node: body, parent: path }, pass);
   walk.statements.add('after', path, end);
 }

@@ -1,7 +1,7 @@
 // Decides whether the call of a node's function is a message, and records it.
 
 import { functionTraits, rebuiltParameter } from '../../../model/source/instanceProbes.ts';
-import { contains, hasFieldsOf, holds, isData, someIn, someValue } from './contents.ts';
+import { contains, hasFieldsOf, includes, isData, someIn, someValue } from './contents.ts';
 import { findSender, noSender, unknownSender } from './findSender.ts';
 import { type Arrival, type Frame, routeOf } from './frame.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
@@ -72,7 +72,7 @@ function arriveFromItself(frame: Frame, { sender, values, name }: Arrival, parts
   const isOwn =
     way === 'queued'
       ? envelope?.isRemoved && !envelope.receiver && !someValue(values, (value) => value !== undefined && !contains(envelope.value, value))
-      : someValue(values, (value) => isData(value) && holds(send?.values, value, 0) && historyOf(value)?.isNewTo(to, 1) !== false);
+      : someValue(values, (value) => isData(value) && includes(send?.values ?? [], value) && historyOf(value)?.isNewTo(to, 1) !== false);
   if (!isOwn || to === unknownNode || (name === '' && (facts.name === '' || !frame.has(hasEffects | isAsync)))) return;
   const departure = sender.departure ?? departureOf(caller!, parts)!;
   parts.deliveries.record({ departure, to, way, name: name || facts.name, isReply: false, site, facts, values });

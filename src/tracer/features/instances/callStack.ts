@@ -42,18 +42,13 @@ export function leave(stack: CallStack, frame: Frame): void {
   if (frame.result !== undefined) returnResult(frame, caller, parts);
   if (frame.owner === undefined && (!frame.has(hasThunks) || frame.base?.isSetup)) frame.transit = noTransit;
   else noteDeparture(frame, parts);
+  frame.loop = undefined;
   frame.release();
 }
 
 /** The value is an argument of the next call of the running function. The last one has a `callee`, and that of `push` a `queue`. */
-export function call(
-  { top: frame, parts }: CallStack,
-  site: number,
-  traits: number,
-  value: unknown,
-  callee?: string,
-  queue?: Operand,
-): void {
+export function call(stack: CallStack, site: number, traits: number, value: unknown, callee?: string, queue?: Operand): void {
+  const { top: frame, parts } = stack;
   settle(frame, parts);
   frame.noteArgument(site, traits, value, callee);
   if (frame.owner !== undefined) parts.replies = undefined;
@@ -62,7 +57,7 @@ export function call(
   // Other code can read a field of the node, and pass it on.
   if (traits & callTraits.readsThis && queue === undefined && frame.owner && isData(value)) openHistory(value).isShared = true;
   if (queue !== undefined && !(traits & callTraits.isDropped)) noteEffect(frame, parts);
-  if (queue !== undefined) enqueue(frame, value, evaluate(queue), parts);
+  if (queue !== undefined) enqueue(frame, value, queue, parts);
   frame.isLending = callee !== undefined && canLend(frame);
 }
 
@@ -73,7 +68,7 @@ export function spread(stack: CallStack, site: number, traits: number, list: Ope
   if (queue === undefined) return;
   someField(evaluate(list), (value) => {
     seeAll(top, site, [value], parts, list);
-    enqueue(top, value, evaluate(queue), parts);
+    enqueue(top, value, queue, parts);
   });
   seeAll(top, site, [], parts);
 }

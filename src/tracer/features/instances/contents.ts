@@ -60,11 +60,9 @@ export function hasFieldsOf(whole: object, part: unknown): boolean {
   });
 }
 
-/** Whether `whole` has this very part as a field, or deeper within. */
-export function holds(whole: readonly unknown[] | undefined, part: unknown, depth = 1): boolean {
-  return (
-    whole !== undefined && (includes(whole, part) || (depth > 0 && someValue(whole, (each) => someField(each, (field) => field === part))))
-  );
+/** Whether this very part is one of the values, or a field of one. */
+export function holds(values: readonly unknown[] | undefined, part: unknown): boolean {
+  return values !== undefined && (includes(values, part) || someValue(values, (each) => someField(each, (field) => field === part)));
 }
 
 export function someIn(whole: unknown, values: readonly unknown[]): boolean {

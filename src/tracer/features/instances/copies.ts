@@ -29,23 +29,31 @@ export function isProven(frame: Frame, values: readonly unknown[], parts: Instan
   const { send, role, stream: inherited } = frame.transit;
   const stream = frame.stream ?? inherited;
   if (from === undefined || (role === 'behavior' && frame.args.length === 0)) return false;
-  const original = findContent(values, parts, (value) => holds(send?.values ?? frame.args, value));
+  const passed = send?.values ?? frame.args;
+  // It may be a part of what the node has passed, or wrap all of that. Two messages can share a part.
+  const original = findContent(values, parts, (value) => (includes(values, value) ? holds(passed, value) : includes(passed, value)));
   if (role === 'callback' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;
   if (original === undefined && someValue(values, (value) => isOfOther(value, from))) return false;
   if (stream !== undefined) return stream === 'own' || original !== undefined;
+  if (send !== undefined) return isNotReleased(frame, send, original, values, parts);
   // A package that the node calls can pass on what it has kept.
-  if (send === undefined)
-    return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
+  return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
+}
+
+/** Whether the values can't be what the transport has kept of another node. */
+function isNotReleased(frame: Frame, send: Send, original: unknown, values: readonly unknown[], parts: InstanceParts): boolean {
+  const { from, entry } = send;
   const isQueued = (frame.callTraits & callTraits.queues) !== 0;
   if (original !== undefined && (isQueued || !historyOf(original)?.isGiven || historyOf(original)!.departure!.from === from)) return true;
   // A helper collects what it builds for its node, and the handler that an actor of a package calls builds that actor's messages.
   const isForNode = isQueued && frame.callTraits & callTraits.keeps ? frame.base : frame.base?.has(functionTraits.isOfPackage);
   if (parts.usesLegacySenderRules() || (isForNode && isBuilt(send, values))) return true;
-  const copy = keepers.size === 0 ? undefined : findCopy(values, send, parts);
   // The queue that gets the values is not where they come from.
-  const mayKeep = frame.transit.envelope || (keptAt[send.entry] !== undefined && !(isQueued && keptAt[send.entry] === frame.callSite));
-  if (mayKeep) return copy !== undefined && hasRoom(keepers, maxKept, 'details') && (keepers.get(hashOf(copy, parts)) ?? from) === from;
-  return copy !== undefined || !((send.hasDecoded && send.values.length === 0) || isKept(values, parts));
+  const mayKeep = frame.transit.envelope || (keptAt[entry] !== undefined && !(isQueued && keptAt[entry] === frame.callSite));
+  if (!mayKeep && !(send.hasDecoded && send.values.length === 0) && !isKept(values, parts)) return true;
+  const copy = findCopy(values, send, parts);
+  if (!mayKeep || copy === undefined) return copy !== undefined;
+  return hasRoom(keepers, maxKept, 'details') && (keepers.get(hashOf(copy, parts)) ?? from) === from;
 }
 
 export function isBuilt(send: Send | undefined, values: readonly unknown[]): boolean {

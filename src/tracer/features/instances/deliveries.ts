@@ -6,11 +6,11 @@ import type { DeliveryWay } from '../../../model/trace/nodes.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { CallNames } from './callNames.ts';
-import { isBytes, isData } from './contents.ts';
+import { isBytes, isData, isList, someField } from './contents.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceNames } from './instanceNames.ts';
 import type { Owners } from './owners.ts';
-import { openHistory, somePart } from './sendHistory.ts';
+import { historyOf, openHistory, somePart } from './sendHistory.ts';
 
 /** So many objects within a message are known to its receiver afterwards. */
 const maxContents = 200;
@@ -125,11 +125,15 @@ export class Deliveries {
   #noteContent(node: Instance, value: unknown, depth: number, isShared: boolean): boolean {
     const owners = this.#owners;
     if (!isData(value) || owners.instanceOf(value)) return false;
+    const notePart = (part: unknown): boolean => this.#noteContent(node, part, depth + 1, isShared);
+    // A new list within a message only holds its entries.
+    if (depth > 0 && depth < maxDepth && isList(value) && !historyOf(value)) return someField(value, notePart);
     if (depth < 2) owners.share(value, node);
     const history = openHistory(value);
     history.noteReceipt(node, this.#departures);
     history.isShared ||= isShared;
-    return --this.#room <= 0 || (depth < maxDepth && somePart(value, (part) => this.#noteContent(node, part, depth + 1, isShared)));
+    history.isPayload ||= depth > 1;
+    return --this.#room <= 0 || (depth < maxDepth && somePart(value, notePart));
   }
 
   #idOf(node: Instance): number {

@@ -113,7 +113,7 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
 function createPassingProbes(stack: CallStack): object {
   const { parts } = stack;
   const pass = call.bind(undefined, stack);
-  const see = (site: number, values: readonly unknown[], list?: Operand, isPattern?: boolean): void =>
+  const see = (site: number, values: unknown[], list?: Operand, isPattern?: boolean): void =>
     guarded(part, () => seeAll(stack.top, site, values, parts, list, isPattern));
   const peek = (site: number, queue: Operand, isLast: boolean): void => {
     const length = dataProperty(evaluate(queue), 'length');

@@ -3,13 +3,13 @@
 import { callTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
-import { contains, holds, isBytes, isData, isList, someField } from './contents.ts';
+import { contains, holds, includes, isBytes, isData, isList, someField } from './contents.ts';
 import { isContent, isProven, keep } from './copies.ts';
 import { isOutdated } from './findSender.ts';
 import { type Envelope, type Frame, noFacts, routeOf } from './frame.ts';
 import { type Departure, outside, unknownDeparture } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
-import { historyOf, historyOfText, isOfOther, openHistory, somePart } from './sendHistory.ts';
+import { historyOf, historyOfEntry, isOfOther, openHistory, somePart } from './sendHistory.ts';
 
 const { queues, keeps, isDropped, keepsNothing } = callTraits;
 
@@ -31,13 +31,15 @@ export function noteLiteral(frame: Frame, value: unknown, { deliveries }: Instan
 }
 
 /** The frame is about to push the value into the array. */
-export function enqueue(frame: Frame, value: unknown, array: unknown, parts: InstanceParts): void {
+export function enqueue(frame: Frame, value: unknown, queue: Operand, parts: InstanceParts): void {
   const isGiven = !(frame.callTraits & keeps && frame.owner);
   if (isData(value) ? parts.owners.instanceOf(value) : typeof value !== 'string' || !isGiven) return;
+  // Storing a payload is so common that it gets no record. It has no known sender from there.
+  if (!isGiven && historyOf(value)?.isPayload) return void historyOf(value)!.leave(unknownDeparture, false, true);
   const departure = findDeparture(frame, value, parts) ?? (frame.transit.send && unknownDeparture);
-  const history = typeof value === 'string' ? historyOfText(value) : departure ? openHistory(value as object) : historyOf(value);
-  const isWritten = history?.departure === undefined && history?.written !== undefined;
-  history?.enqueue(array, value, departure ?? (isWritten ? history.written! : unknownDeparture), departure ? isGiven : history.isPosted);
+  const history = historyOfEntry(value, departure !== undefined);
+  const ofDriver = (history?.departure === undefined && history?.written) || unknownDeparture;
+  history?.enqueue(evaluate(queue), value, departure ?? ofDriver, departure ? isGiven : history.isPosted);
   if (departure !== undefined) leaveFields(value, departure, isGiven, parts);
 }
 
@@ -66,8 +68,8 @@ export function handOver(frame: Frame, value: unknown, isGiven: boolean, parts: 
   const departure = isData(value) && isContent(value, parts) && findDeparture(frame, value, parts);
   if (!departure) return;
   openHistory(value).leave(departure, isGiven, false);
-  const { send } = frame.transit;
-  someField(value, (part) => void (isData(part) && holds(send?.values, part, 0) && openHistory(part).leave(departure, isGiven, false)));
+  const passed = frame.transit.send?.values ?? [];
+  somePart(value, (part) => includes(passed, part) && isContent(part, parts) && openHistory(part).leave(departure, isGiven, false));
 }
 
 /** A node returns a value to other code. An array is its outbox, and so is what it has taken from one. Anything else only answers. */
@@ -87,17 +89,15 @@ export function passResult({ owner, site, result }: Frame, parts: InstanceParts)
 export function take(frame: Frame, value: unknown, site: number, queue: Operand, parts: InstanceParts): void {
   if (value === frame.returned) return;
   const { owner } = frame;
-  const history = typeof value === 'string' ? historyOfText(value) : historyOf(value);
-  const entry = history?.entryIn(evaluate(queue)) ?? history?.entryIn(undefined);
-  if (entry !== undefined) history!.remove(entry);
-  if (history !== undefined) history.wasRemoved = true;
+  const history = historyOfEntry(value, false);
+  const entry = history?.take(value, evaluate(queue));
   const isNews = isData(value) && history?.wasQueued && (owner === undefined || (history.isPosted && !history.isKnownTo(owner)));
   const departure = entry?.departure ?? (isNews ? history.soleDeparture : undefined);
-  if (departure === undefined) noteFound(frame, value);
-  if (owner === undefined) setEnvelope(frame, departure && { value, departure, isRemoved: true, isInPlace: entry !== undefined }, value);
-  else if (departure !== undefined && (departure.from !== owner || (entry?.isGiven && !frame.isSetup && history!.isNewTo(owner, 1))))
+  if (departure === undefined) return noteFound(frame, value);
+  parts.replies = undefined;
+  if (owner === undefined) setEnvelope(frame, { value, departure, isRemoved: true, isInPlace: entry !== undefined });
+  else if (departure.from !== owner || (entry?.isGiven && !frame.isSetup && history!.isNewTo(owner, 1)))
     recordTaken(frame, value, departure, site, parts);
-  if (departure !== undefined) parts.replies = undefined;
 }
 
 /** A function of a transport returns what it has taken, as `dequeue` does. */
@@ -115,29 +115,21 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, array?: unknown, isAwaited = false): void {
   const { owner, transit } = frame;
   const history = historyOf(value);
-  const isOnItsWay = owner === undefined ? history?.wasQueued : history?.isPosted || (isAwaited && history?.departure);
-  if (history === undefined || !isOnItsWay) return array === undefined ? undefined : noteFound(frame, value);
-  const entry = array === undefined ? undefined : history.entryIn(array);
-  const departure = entry?.departure ?? (isAwaited && owner ? history.departure : history.soleDeparture);
-  if (owner !== undefined) {
-    const isNews = entry === undefined ? !history.isKnownTo(owner) : entry.isGiven && history.isNewTo(owner, entry.id);
-    if (isNews && departure!.from !== owner && departure!.from !== outside) recordTaken(frame, value, departure!, site, parts);
+  const isOnItsWay = owner === undefined ? history?.wasQueued : history?.isPosted || isAwaited;
+  const entry = isOnItsWay && array !== undefined ? history?.entryIn(array) : undefined;
+  const departure = isOnItsWay ? (entry?.departure ?? (isAwaited && owner ? history?.departure : history?.soleDeparture)) : undefined;
+  if (departure === undefined || (owner === undefined && entry === undefined && departure === unknownDeparture)) {
+    if (array !== undefined) noteFound(frame, value);
+  } else if (owner !== undefined) {
+    const isNews = entry === undefined ? !history!.isKnownTo(owner) : entry.isGiven && history!.isNewTo(owner, entry.id);
+    if (isNews && departure.from !== owner && departure.from !== outside) recordTaken(frame, value, departure, site, parts);
     else if (array !== undefined) noteFound(frame, value);
-  } else if (entry !== undefined) setEnvelope(frame, { value, departure: departure!, isRemoved: false, isInPlace: true, seenAt: site });
-  else if (departure === undefined || departure === unknownDeparture) setEnvelope(frame, undefined, array && value);
-  else if (!isOpen(transit.envelope, value) && !holds(transit.send?.values, value))
-    setEnvelope(frame, { value, departure, isRemoved: false, isInPlace: false, seenAt: site });
+  } else if (entry !== undefined || !(isOpen(transit.envelope, value) || holds(transit.send?.values, value)))
+    setEnvelope(frame, { value, departure, isRemoved: false, isInPlace: entry !== undefined, seenAt: site });
 }
 
 /** A pass of a loop starts, or a variable is declared. `isPattern`: the loop takes its entries apart, so no variable has them. */
-export function seeAll(
-  frame: Frame,
-  site: number,
-  values: readonly unknown[],
-  parts: InstanceParts,
-  list?: Operand,
-  isPattern?: boolean,
-): void {
+export function seeAll(frame: Frame, site: number, values: unknown[], parts: InstanceParts, list?: Operand, isPattern?: boolean): void {
   // The entry that the previous pass has found says nothing about later calls.
   if (frame.transit.envelope?.seenAt === site) setEnvelope(frame, undefined);
   let { loop } = frame;
@@ -166,9 +158,12 @@ function leaveFields(envelope: unknown, departure: Departure, isGiven: boolean, 
   if (isData(envelope)) somePart(envelope, (part) => void (!owners.instanceOf(part) && openHistory(part).leave(departure, isGiven, true)));
 }
 
-/** No push has put into an array what a node has found there, so it may be in the arrays of other nodes too. */
-function noteFound({ owner }: Frame, value: unknown): void {
-  if (owner === undefined || !isData(value)) return;
+/** An array has a value that is no message. If no push has put it there, it may be in the arrays of other nodes too. */
+function noteFound(frame: Frame, value: unknown): void {
+  const { owner, transit } = frame;
+  if (!isData(value)) return;
+  // The envelope of an earlier copy says nothing about this one.
+  if (owner === undefined) return transit.envelope?.value === value ? setEnvelope(frame, undefined) : undefined;
   const history = historyOf(value) ?? Object.assign(openHistory(value), { isShared: true });
   if (history.isShared && !history.isKnownTo(owner)) history.noteReceipt(owner, 0);
 }
@@ -186,8 +181,6 @@ function isOpen(envelope: Envelope | undefined, value: unknown): boolean | undef
   return envelope?.value === value ? envelope?.isRemoved || envelope?.isInPlace : envelope?.isRemoved && !envelope.receiver;
 }
 
-/** With `outdated`, an envelope is removed only if it is that value, which has come out of an array again. */
-function setEnvelope(frame: Frame, envelope: Envelope | undefined, ...outdated: readonly [unknown?]): void {
-  if (envelope !== undefined || outdated.length === 0 || (isData(outdated[0]) && frame.transit.envelope?.value === outdated[0]))
-    frame.transit = { ...frame.transit, envelope };
+function setEnvelope(frame: Frame, envelope: Envelope | undefined): void {
+  frame.transit = { ...frame.transit, envelope };
 }

@@ -33,6 +33,8 @@ export class SendHistory {
   isGiven = false;
   isPosted = false;
   wasQueued = false;
+  /** Whether it has arrived deep within a message, as an entry of a log does. */
+  isPayload = false;
   /** Whether it had no object among its fields, which need not be read again. */
   isFlat = false;
   wasRemoved = false;
@@ -55,7 +57,8 @@ export class SendHistory {
     if (departure.from === outside) return;
     const before = this.departure ?? departure;
     this.departure = before.from === departure.from ? departure : unknownDeparture;
-    if (this.departure !== departure) for (const { from } of [before, departure]) if (!this.isKnownTo(from)) this.noteReceipt(from, 0);
+    if (!this.isKnownTo(before.from)) this.noteReceipt(before.from, 0);
+    if (!this.isKnownTo(departure.from)) this.noteReceipt(departure.from, 0);
     if (departure.id > this.#latestId) this.#latestId = departure.id;
     this.isGiven ||= isGiven;
     this.isPosted ||= isGiven && isQueued;
@@ -84,10 +87,14 @@ export class SendHistory {
     return undefined;
   }
 
-  remove(entry: Entry): void {
-    const entries: Entry[] = [];
+  /** An array that could not be read at a push is presumed to be this one. */
+  take(value: unknown, array: unknown): Entry | undefined {
+    const [entry, entries]: [Entry | undefined, Entry[]] = [this.entryIn(array) ?? this.entryIn(undefined), []];
     for (let at = 0; at < this.#entries.length; at++) if (this.#entries[at] !== entry) entries[entries.length] = this.#entries[at]!;
     this.#entries = entries;
+    this.wasRemoved = true;
+    if (typeof value === 'string' && entries.length === 0) ofTexts.delete(value);
+    return entry;
   }
 
   noteReceipt(node: Instance, latestId: number): void {
@@ -121,7 +128,7 @@ function mayHold(array: unknown, value: unknown, otherwise: boolean): boolean {
 }
 
 const ofObjects = createHiddenField<SendHistory>();
-/** A text has no identity, so only its entries count. */
+/** A text has no identity, so it is known by its content, and only while it is in an array. */
 const ofTexts = new Map<string, SendHistory>();
 
 export function historyOf(value: unknown): SendHistory | undefined {
@@ -148,8 +155,9 @@ export function somePart(whole: object, visit: (part: object) => unknown): boole
   });
 }
 
-export function historyOfText(text: string): SendHistory {
-  makeRoom(ofTexts, maxTexts, 'details');
-  if (!ofTexts.has(text)) ofTexts.set(text, new SendHistory());
-  return ofTexts.get(text)!;
+export function historyOfEntry(value: unknown, opens: boolean): SendHistory | undefined {
+  if (typeof value !== 'string') return opens ? openHistory(value as object) : historyOf(value);
+  if (opens && !ofTexts.has(value)) makeRoom(ofTexts, maxTexts, 'details');
+  if (opens && !ofTexts.has(value)) ofTexts.set(value, new SendHistory());
+  return ofTexts.get(value);
 }
