@@ -59,14 +59,20 @@ const clusters = {
       promise() { return new Promise((resolve) => setTimeout(() => resolve(this.contact))); }
       async later() { this.known.push(this.contact); await null; return this.contact; }
       call(done) { this.isAsked = true; done(this.contact); }
+      defer(done) { later(done, { id: this.id }); }
+      report(done) { const entry = { id: this.id }; audit(entry); done(entry); }
       list() { registry.set(this.id, this.contact); return { id: this.id }; }
       join(contact) { this.last = contact; } }
-    const registry = new Map();
+    const [registry, entries] = [new Map(), []];
+    const later = (done, value) => { setTimeout(() => done(value)); };
+    const audit = (entry) => { entries.push(entry); };
     const ways = [
       (a, b) => a.promise().then((contact) => b.join(contact)),
       async (a, b) => { const contact = await a.later(); b.join(contact); },
       (a, b) => a.call((contact) => b.join(contact)),
       (a, b) => a.call((_contact) => b.join({ type: 'next' })),
+      (a, b) => a.defer((contact) => b.join(contact)),
+      (a, b) => a.report((contact) => b.join(contact)),
       (a, b) => { b.join(a.list()); b.join(a.contact); },
     ];
     ways.forEach((way, at) => way(new Answerer(2 * at), new Answerer(2 * at + 1)));`,
@@ -75,7 +81,8 @@ const clusters = {
       start() { this.emit('ready'); this.onDone?.(); this.onReady?.(); this.hooks?.stopped(); } }
     const [a, b] = [new Notifier(1, () => b.start()), new Notifier(2)];
     function startB() { b.start(); }
-    Object.assign(a.on('ready', startB), { onDone: startB, hooks: { stopped: startB } }).start();`,
+    function startNext() { [a, b][this.id].start(); }
+    Object.assign(a.on('ready', startB).on('ready', startNext), { onDone: startB, hooks: { stopped: startB } }).start();`,
   Linker: `class Linker extends EventEmitter {
       constructor(id) { super(); this.id = id; }
       tell() { this.emit('out', { type: 'vote' }); this.send({ type: 'beat' }); }

@@ -13,6 +13,8 @@ export const functionTraits = {
   isCallback: 32,
   /** It contains a function without parameters, which can continue its work later. */
   hasThunks: 64,
+  /** It is no method of a class, an object or a prototype. */
+  isPlain: 128,
   /** It assigns to something outside of it. */
   assigns: 256,
   /** It assigns something other than a number or a flag to a field or an outer variable, so it can keep a message. */

@@ -74,6 +74,7 @@ function traitsOfHead(path: FunctionPath, { compiled, isOfPackage }: Walk): numb
     (isAsync ? functionTraits.isAsync : 0) |
     (node.generator ? functionTraits.isGenerator : 0) |
     (node.kind === 'constructor' ? functionTraits.isConstructor : 0) |
+    (isMethod(path) ? 0 : functionTraits.isPlain) |
     (isOfPackage ? functionTraits.isOfPackage : 0) |
     (isArgument(path) ? functionTraits.isCallback : 0)
   );
@@ -120,12 +121,14 @@ function outerFrameOf({ node, owner }: FunctionPath, probed: ReadonlySet<Indexed
 /** A function that is no method, and does not use its `this`, is no code of the node that calls it as a listener or a field. */
 function selfOf(path: FunctionPath, canConstruct: boolean, { tree }: Walk): string {
   if (!hasOwnThis(path)) return 'null';
-  const parent = outermost(path).parent!.node;
-  const holder = is(parent, 'AssignmentExpression') && is(parent.left, 'MemberExpression') ? parent.left.object : undefined;
-  const isMethod =
-    path.type.endsWith('Method') || parent.type.endsWith('Property') || (holder && /proto/i.test(lastSegment(holder)?.name ?? ''));
-  if (isMethod || inSubtree(tree.all('ThisExpression'), path).length > 0) return 'this';
+  if (isMethod(path) || inSubtree(tree.all('ThisExpression'), path).length > 0) return 'this';
   return canConstruct ? 'new.target&&this' : 'void 0';
+}
+
+function isMethod(path: FunctionPath): boolean {
+  const parent = outermost(path).parent!.node;
+  const holder = is(parent, 'AssignmentExpression') && is(parent.left, 'MemberExpression') ? lastSegment(parent.left.object) : null;
+  return path.type.endsWith('Method') || parent.type.endsWith('Property') || /proto/i.test(holder?.name ?? '');
 }
 
 /** The `this` of a callback is whatever calls it, such as a peer that emits an event. A derived constructor has none at first. */

@@ -11,7 +11,7 @@ import { createHiddenField } from './hiddenField.ts';
 import type { Instance } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import { type Outcome, outcomeOf, settleOutcome } from './replies.ts';
-import { openHistory } from './sendHistory.ts';
+import { share } from './sendHistory.ts';
 
 /** What a callback inherits from the code that has scheduled it. */
 interface Work {
@@ -88,7 +88,7 @@ function notePromise(stack: CallStack, promise: object, parent: object, site: nu
 
 function noteSettled({ top, parts }: CallStack, promise: object): void {
   // A promise answers whoever has it, so only a node that awaits it gets its value as a message.
-  if (top.isLending && isData(top.args[0])) openHistory(top.args[0]).isShared = true;
+  if (top.isLending) share(top.args[0]);
   settleOutcome(promise, parts);
 }
 

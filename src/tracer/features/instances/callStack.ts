@@ -4,14 +4,14 @@ import { anyName, callTraits, functionTraits } from '../../../model/source/insta
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { arrive, noteEffect, restoreArguments } from './arrivals.ts';
 import { completeConstruction, findOwner, startConstruction } from './construction.ts';
-import { includes, isData, someField } from './contents.ts';
-import { anySite, keep } from './copies.ts';
+import { includes, someField } from './contents.ts';
+import { anySite, isProven, keep } from './copies.ts';
 import { actingNodeOf, type Frame, noTransit } from './frame.ts';
 import type { Instance } from './instance.ts';
 import { canLend, departureOf, enqueue, handOver, noteLiteral, passResult, passUp, see, seeAll, settle } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
 import { answer, deliverReplies } from './replies.ts';
-import { openHistory } from './sendHistory.ts';
+import { share } from './sendHistory.ts';
 
 const { hasEffects, assigns, isAsync, isCallback, hasThunks, builds, stores, decodes, isOfPackage, isConstructor } = functionTraits;
 
@@ -55,7 +55,7 @@ export function call(stack: CallStack, site: number, traits: number, value: unkn
   if (traits & callTraits.isLiteral) noteLiteral(frame, value, parts);
   if (traits & callTraits.readsThis && value !== frame.owner?.key) frame.scheduled = undefined;
   // Other code can read a field of the node, and pass it on.
-  if (traits & callTraits.readsThis && queue === undefined && frame.owner && isData(value)) openHistory(value).isShared = true;
+  if (traits & callTraits.readsThis && queue === undefined && frame.owner) share(value);
   if (queue !== undefined && !(traits & callTraits.isDropped)) noteEffect(frame, parts);
   if (queue !== undefined) enqueue(frame, value, queue, parts);
   frame.isLending = callee !== undefined && canLend(frame);
@@ -132,6 +132,7 @@ function enterTransport(frame: Frame, outer: Frame | null, values: unknown[], pa
   if (from !== undefined && frame.transit.send?.from !== from) {
     const send = { from, values: caller.owner ? caller.args : values, entry: frame.site, isToCallback: frame.isInCallback };
     frame.transit = { ...frame.transit, send };
+    for (let at = 0; frame.isInCallback && at < values.length; at++) if (!isProven(frame, [values[at]], parts)) share(values[at]);
   }
   const { send } = frame.transit;
   if (send !== undefined && frame.has(decodes)) send.hasDecoded = true;

@@ -1,7 +1,7 @@
 // Finds the node whose own code a call is, and creates one for a new instance or for a call of a chosen function.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
-import { functionTraits } from '../../../model/source/instanceProbes.ts';
+import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { getOwnPropertyDescriptor, getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { isData } from './contents.ts';
 import type { Frame } from './frame.ts';
@@ -17,6 +17,9 @@ export function findOwner(frame: Frame, self: unknown, target: object | undefine
   const { owners } = parts;
   const caller = frame.caller!;
   const known = owners.ownerOf(self);
+  // The `this` of a listener is whoever emits the event.
+  if (known !== undefined && caller.owner === known && caller.callTraits & callTraits.keepsNothing && frame.has(functionTraits.isPlain))
+    return undefined;
   const isFactory = frame.has(functionTraits.isChosen) && target === undefined && !owners.instanceOf(self);
   if (known !== undefined && !isFactory) {
     frame.createsNode = target !== undefined && caller.owner !== known;

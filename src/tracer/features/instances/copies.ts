@@ -74,9 +74,11 @@ export function keep(send: Send, site: number, parts: InstanceParts): void {
     keepers.set(hashes[at]!, (keepers.get(hashes[at]!) ?? from) === from ? from : unknownNode);
 }
 
-/** A callback must pass on what it has got. If the node has called it itself, that can be any news, so it must be a named message. */
-function isForwarded(content: unknown, send: Send, { callNames }: InstanceParts): boolean {
-  return content !== undefined && (!send.isToCallback || callNames.ofEntry(decode(content)) !== '');
+/** A callback can get any news from a node. It is a transport only for a named message, or one that has passed a helper with an address. */
+function isForwarded(content: unknown, { values, isToCallback }: Send, parts: InstanceParts): boolean {
+  const isAddress = (value: unknown): boolean => value !== null && !isContent(value, parts);
+  const isAddressed = !isToCallback && someValue(values, isAddress) && !someValue(values, (value) => typeof value === 'function');
+  return content !== undefined && (isAddressed || parts.callNames.ofEntry(decode(content)) !== '');
 }
 
 /** The first content among the values, or else among their fields, that `test` accepts. */

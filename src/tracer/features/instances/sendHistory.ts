@@ -139,6 +139,11 @@ export function openHistory(value: object): SendHistory {
   return ofObjects.of(value) ?? ofObjects.set(value, new SendHistory());
 }
 
+/** Code outside of the nodes can have the value without a send. */
+export function share(value: unknown): void {
+  if (isData(value)) openHistory(value).isShared = true;
+}
+
 /** Whether only other nodes have had the value, and one has left it in a transport. */
 export function isOfOther(value: unknown, node: Instance): boolean {
   return historyOf(value)?.isGiven === true && !historyOf(value)!.isKnownTo(node);
