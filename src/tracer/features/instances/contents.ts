@@ -31,7 +31,7 @@ export function isBytes(value: unknown): value is Uint8Array {
 
 /** Whether `test` accepts one of the first elements or fields. */
 export function someField(owner: unknown, test: (value: unknown, key: string | number) => unknown, max: number = maxValues): boolean {
-  if (!isData(owner) || isProxy(owner) || isView(owner) || isNamespace(owner)) return false;
+  if (!isData(owner) || isProxy(owner) || (!isArray(owner) && (isView(owner) || isNamespace(owner)))) return false;
   const names = isArray(owner) ? undefined : keys(owner);
   const { length } = names ?? (owner as unknown[]);
   for (let at = 0; at < length && at < max; at++) {

@@ -88,7 +88,7 @@ export class Deliveries {
     // The objects that a driver passes are settings and plans, and their fields are not what happens.
     const shown = way === 'driven' ? values.map((value) => (isData(value) ? undefined : value)) : values;
     const json = this.#callNames.valuesOf(facts, shown, !this.#seenNames[name]);
-    this.#seenNames[name] = true;
+    this.#seenNames[name] ??= true;
     const from = this.#idOf(departure.from);
     const node = this.#idOf(to);
     // The faults of a simulation refer to a message by the name that it has here.
@@ -137,7 +137,7 @@ export class Deliveries {
   }
 
   #idOf(node: Instance): number {
-    const name = this.nameOf(node);
-    return name === '' ? 0 : this.#recorder.intern(name);
+    if (node.nameId === 0 && this.nameOf(node) !== '') node.nameId = this.#recorder.intern(node.name);
+    return node.nameId;
   }
 }

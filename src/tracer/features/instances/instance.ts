@@ -11,6 +11,7 @@ export class Instance {
   creator: Instance | undefined;
   /** Empty until it has its first record. */
   name = '';
+  nameId = 0;
   /** See `RecordedInstance.label`. */
   label = '';
   /** The latest one since its last event. A line that runs again in the same callback uses its departure again. */
