@@ -94,6 +94,28 @@ const clusters = {
     for (const message of a.poll()) b.take(message);`,
   spawnActor: `function spawnActor(id, run) { const box = []; setTimeout(() => run()); return { id, post(text) { box.push(text); } }; }
     const [, b] = [spawnActor(1, () => b.post('hello')), spawnActor(2, () => {})];`,
+  Ticker: `class Ticker { clock = 0; card = {};
+      constructor(id) { this.id = id; }
+      send() { return { time: ++this.clock }; }
+      stamp() { const message = { time: ++this.clock }; return message; }
+      show() { this.clock++; return this.card; }
+      take(message) { this.last = message; } }
+    const [a, b, c] = [1, 2, 3].map((id) => new Ticker(id));
+    const sent = a.send();
+    b.take(sent);
+    c.take(b.stamp());
+    a.take(c.show());`,
+  hire: `const [bus, boxes] = [new EventEmitter(), {}];
+    function hire(id, act) { boxes[id] = []; bus.on(id, () => act(boxes[id].shift())); }
+    function post(id, message) { boxes[id].push(message); bus.emit(id); }
+    hire('ping', ({ left }) => { if (left > 0) post('pong', { left }); });
+    hire('pong', ({ left }) => { setTimeout(() => post('ping', { left: left - 1 })); });
+    post('ping', { left: 2 });`,
+  Wire: `class Wire {
+      constructor(id) { this.id = id; }
+      tell(peer) { peer.onmessage({ data: JSON.stringify({ type: 'offer' }) }); }
+      onmessage(event) { this.last = JSON.parse(event.data); } }
+    new Wire(1).tell(new Wire(2));`,
   Sharer: `const held = new Map();
     function send(to, message) { for (const each of held.values()) to.take(each); held.set(message.type, message); }
     class Sharer {
@@ -169,6 +191,19 @@ it('a named message keeps its sender through a listener, an assigned function an
 
 it('a function that the construction of a node has got sends for it', () => {
   expect(arrowsOfClass('spawnActor')).toEqual(['spawnActor 1 -> spawnActor 2: post']);
+});
+
+it('the driver carries a message that a node has built and returned while it changed, but not a field of that node', () => {
+  expect(arrowsOfClass('Ticker')).toEqual(['Ticker 1 -> Ticker 2: take', 'Ticker 2 -> Ticker 3: take']);
+});
+
+it('a message that a behavior posts to a mailbox has its sender, and the call that wakes the receiver is none', () => {
+  const round = ['ping -> pong: message', 'pong -> ping: message'];
+  expect(arrowsOfClass('pong').concat(arrowsOfClass('? -> ping'))).toEqual([...round, ...round]);
+});
+
+it('the JSON in the data of an event names its message', () => {
+  expect(arrowsOfClass('Wire')).toEqual(['Wire 1 -> Wire 2: offer']);
 });
 
 it('a part that two messages share does not make one the message of the node that releases it', () => {

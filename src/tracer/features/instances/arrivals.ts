@@ -22,7 +22,8 @@ export function arrive(frame: Frame, outer: Frame | null, given: unknown[], part
   const name = parts.callNames.ofContent(frame.facts, values);
   const sender = findSender({ caller, to, callee: frame.facts.name, values, name }, parts);
   const arrival = { sender, values, name };
-  if (sender === noSender) return;
+  // A mailbox wakes its node through an anonymous function without arguments, which then takes the message.
+  if (sender === noSender || (sender === unknownSender && values.length === 0 && frame.facts.name === '')) return;
   if (sender.from === to) return arriveFromItself(frame, arrival, parts);
   // A transport can show one message to several functions of its receiver. Only a second call of the same one is a duplicate.
   const { envelope } = caller.transit;

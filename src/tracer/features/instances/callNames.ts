@@ -44,7 +44,10 @@ export class CallNames {
       const isMessage = callee === '' || values.length === 1 || field.isEnvelope || field.rank < noRank || parameter.length <= 2;
       if (!isMessage || this.#owners.instanceOf(value)) continue;
       if (isData(value))
-        found = nameInValue(value, names) || this.#classOf(value, field.isEnvelope || field.rank < noRank || callee === '');
+        found =
+          nameInValue(value, names) ||
+          this.#ofEvent(value) ||
+          this.#classOf(value, field.isEnvelope || field.rank < noRank || callee === '');
       else if (typeof value === 'string' && field.isEnvelope && names.keywords.accepts(value)) found = value;
       else if (typeof value === 'string' && field.rank === noRank) found = nameInValue(value, names);
       else {
@@ -108,6 +111,12 @@ export class CallNames {
     return phrase.length <= maxNameLength && this.#names.spelling.userSpells(phrase) && this.#texts.accepts(phrase, maxNameLength)
       ? phrase
       : '';
+  }
+
+  /** An imitation of a `MessageEvent` has its message as a text. */
+  #ofEvent(event: object): string {
+    const encoded = dataProperty(event, 'data');
+    return isJsonText(encoded) ? nameInValue(encoded, this.#names) : '';
   }
 
   /** Only a class of the program names a message. */

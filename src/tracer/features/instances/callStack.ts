@@ -56,8 +56,10 @@ export function call(stack: CallStack, site: number, traits: number, value: unkn
   if (traits & callTraits.readsThis && value !== frame.owner?.key) frame.scheduled = undefined;
   // Other code can read a field of the node, and pass it on.
   if (traits & callTraits.readsThis && queue === undefined && frame.owner) share(value);
-  if (queue !== undefined && !(traits & callTraits.isDropped)) noteEffect(frame, parts);
-  if (queue !== undefined) enqueue(frame, value, queue, parts);
+  if (queue !== undefined) {
+    if (!(traits & callTraits.isDropped)) noteEffect(frame, parts);
+    enqueue(frame, value, queue, parts);
+  }
   frame.isLending = callee !== undefined && canLend(frame);
 }
 
@@ -89,8 +91,10 @@ export function resume(stack: CallStack, frame: Frame | undefined, value: unknow
   frame.caller = stack.top;
   frame.base = owner && frame;
   stack.top = frame;
-  if (owner !== undefined) stack.parts.deliveries.onActive?.(owner);
-  if (owner !== undefined) stack.onRun?.(owner);
+  if (owner !== undefined) {
+    stack.parts.deliveries.onActive?.(owner);
+    stack.onRun?.(owner);
+  }
   if (owner === undefined || !deliverReplies(owner, value, callSite, stack.parts))
     see(frame, value, callSite, stack.parts, undefined, true);
 }
@@ -106,8 +110,10 @@ function enterNode({ top: frame, parts, onRun }: CallStack, owner: Instance, out
   frame.handling = outer?.handling ?? (isOwnCall ? caller.handling : undefined);
   if (frame.createsNode) startConstruction(frame, values, parts);
   else if (isOwnCall) {
-    if (frame.has(hasEffects)) noteEffect(caller, parts);
-    if (frame.has(hasEffects)) caller.scheduled = undefined;
+    if (frame.has(hasEffects)) {
+      noteEffect(caller, parts);
+      caller.scheduled = undefined;
+    }
     for (let at = 0; at < values.length; at++) see(frame, values[at], frame.site, parts);
   } else {
     const { departure, fromHandle } = caller.transit;

@@ -45,8 +45,9 @@ function isNotReleased(frame: Frame, send: Send, original: unknown, values: read
   const { from, entry } = send;
   const isQueued = (frame.callTraits & callTraits.queues) !== 0;
   if (original !== undefined && (isQueued || !historyOf(original)?.isGiven || historyOf(original)!.departure!.from === from)) return true;
-  // A helper collects what it builds for its node, and the handler that an actor of a package calls builds that actor's messages.
-  const isForNode = isQueued && frame.callTraits & callTraits.keeps ? frame.base : frame.base?.has(functionTraits.isOfPackage);
+  // A helper collects what it builds for its node, and the behavior of an actor builds that actor's messages.
+  const isOfActor = frame.transit.role === 'behavior' || frame.base?.has(functionTraits.isOfPackage);
+  const isForNode = isQueued && frame.callTraits & callTraits.keeps ? frame.base : isOfActor;
   if (parts.usesLegacySenderRules() || (isForNode && isBuilt(send, values))) return true;
   // The queue that gets the values is not where they come from.
   const mayKeep = frame.transit.envelope || (keptAt[entry] !== undefined && !(isQueued && keptAt[entry] === frame.callSite));

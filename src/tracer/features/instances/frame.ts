@@ -124,6 +124,8 @@ export class Frame {
   stream: StreamUse | undefined;
   /** What its latest call has taken out of a mailbox and returned. It does not take that again. */
   returned: unknown;
+  /** The last object that it has written as a literal. */
+  built: unknown;
   /** For a node's own callback that has done nothing yet but pass older values on: when it was scheduled. */
   scheduled: Departure | undefined;
   /** Another node has called it. That becomes a message as soon as it has an effect. */
@@ -178,7 +180,7 @@ export class Frame {
 
   /** The closures of a call keep its frame, which must not keep the program's values. */
   release(): void {
-    this.caller = this.base = this.look = this.result = this.constructs = this.scheduled = undefined;
+    this.caller = this.base = this.look = this.result = this.constructs = this.scheduled = this.built = undefined;
     this.forgetCall();
   }
 

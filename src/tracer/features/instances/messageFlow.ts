@@ -1,6 +1,6 @@
 // Follows values into mailboxes and transports, and out of them again.
 
-import { callTraits } from '../../../model/source/instanceProbes.ts';
+import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { contains, holds, includes, isBytes, isData, isList, someField } from './contents.ts';
@@ -12,6 +12,7 @@ import type { InstanceParts } from './parts.ts';
 import { historyOf, historyOfEntry, isOfOther, openHistory, somePart } from './sendHistory.ts';
 
 const { queues, keeps, isDropped, keepsNothing } = callTraits;
+const { assigns, builds, isAsync } = functionTraits;
 
 /** The moment for what the running code passes on; undefined if it works for no node, or for one that is not certain. */
 export function departureOf({ base, transit }: Frame, { deliveries }: InstanceParts): Departure | undefined {
@@ -24,6 +25,7 @@ export function noteLiteral(frame: Frame, value: unknown, { deliveries }: Instan
   const { send, envelope, fromHandle } = frame.transit;
   // What a callback builds departs now, and not when that was scheduled.
   frame.scheduled = undefined;
+  frame.built = value;
   if (send !== undefined && !envelope && !someField(value, (part) => isOfOther(part, send.from))) send.built = value;
   if (frame.node !== undefined || fromHandle || envelope?.isRemoved || !isData(value)) return;
   if (someField(value, (part) => historyOf(part)?.departure !== undefined)) return;
@@ -72,8 +74,15 @@ export function handOver(frame: Frame, value: unknown, isGiven: boolean, parts: 
   somePart(value, (part) => includes(passed, part) && isContent(part, parts) && openHistory(part).leave(departure, isGiven, false));
 }
 
-/** A node returns a value to other code. An array is its outbox, and so is what it has taken from one. Anything else only answers. */
-export function passResult({ owner, site, result }: Frame, parts: InstanceParts): void {
+/**
+ * A node returns a value to other code. An array is its outbox, and so is what it has taken from one. A function that changes the node
+ * can also build a message for the driver to carry, as in `b.receive(a.send())`. Anything else only answers.
+ */
+export function passResult(frame: Frame, parts: InstanceParts): void {
+  const { owner, site, result } = frame;
+  const isBuilt = (frame.has(builds) || result === frame.built) && isData(result) && isContent(result, parts);
+  if (isBuilt && frame.has(assigns) && !frame.has(isAsync) && frame.caller!.node === undefined)
+    return openHistory(result).leave(parts.deliveries.depart(owner!, site), true, false);
   const history = historyOf(result);
   if (history?.wasRemoved === false) history.isShared = true;
   if (!isList(result)) return;

@@ -162,7 +162,9 @@ export function somePart(whole: object, visit: (part: object) => unknown): boole
 
 export function historyOfEntry(value: unknown, opens: boolean): SendHistory | undefined {
   if (typeof value !== 'string') return opens ? openHistory(value as object) : historyOf(value);
-  if (opens && !ofTexts.has(value)) makeRoom(ofTexts, maxTexts, 'details');
-  if (opens && !ofTexts.has(value)) ofTexts.set(value, new SendHistory());
+  if (opens && !ofTexts.has(value)) {
+    makeRoom(ofTexts, maxTexts, 'details');
+    ofTexts.set(value, new SendHistory());
+  }
   return ofTexts.get(value);
 }
