@@ -59,21 +59,22 @@ const clusters = {
       promise() { return new Promise((resolve) => setTimeout(() => resolve(this.contact))); }
       async later() { this.known.push(this.contact); await null; return this.contact; }
       call(done) { this.isAsked = true; done(this.contact); }
-      defer(done) { later(done, { id: this.id }); }
-      report(done) { const entry = { id: this.id }; audit(entry); done(entry); }
-      list() { registry.set(this.id, this.contact); return { id: this.id }; }
+      show() { this.isAsked = true; return this.contact; }
+      write(command, done) { this.last = command; done(null, command); }
+      refuse(command, done) { this.last = command; done({ error: 'busy', command }); }
+      finish() { this.isDone = true; release(this); }
       join(contact) { this.last = contact; } }
-    const [registry, entries] = [new Map(), []];
-    const later = (done, value) => { setTimeout(() => done(value)); };
-    const audit = (entry) => { entries.push(entry); };
+    let next;
+    function release(_holder) { next.join({ type: 'turn' }); }
     const ways = [
       (a, b) => a.promise().then((contact) => b.join(contact)),
       async (a, b) => { const contact = await a.later(); b.join(contact); },
       (a, b) => a.call((contact) => b.join(contact)),
       (a, b) => a.call((_contact) => b.join({ type: 'next' })),
-      (a, b) => a.defer((contact) => b.join(contact)),
-      (a, b) => a.report((contact) => b.join(contact)),
-      (a, b) => { b.join(a.list()); b.join(a.contact); },
+      (a, b) => { b.join(a.show()); b.join(a.contact); },
+      (a, b) => { const command = { type: 'set' }; a.write(command, () => b.join(command)); },
+      (a, b) => { const command = { type: 'set' }; a.refuse(command, (_error) => b.join(command)); },
+      (a, b) => { next = b; a.finish(); },
     ];
     ways.forEach((way, at) => way(new Answerer(2 * at), new Answerer(2 * at + 1)));`,
   Notifier: `class Notifier extends EventEmitter {
@@ -96,8 +97,9 @@ const clusters = {
     const [, b] = [spawnActor(1, () => b.post('hello')), spawnActor(2, () => {})];`,
   Ticker: `class Ticker { clock = 0; card = {};
       constructor(id) { this.id = id; }
-      send() { return { time: ++this.clock }; }
-      stamp() { const message = { time: ++this.clock }; return message; }
+      tick() { return ++this.clock; }
+      send() { return { time: this.tick() }; }
+      stamp() { const message = { time: this.tick() }; this.sent = message; return message; }
       show() { this.clock++; return this.card; }
       take(message) { this.last = message; } }
     const [a, b, c] = [1, 2, 3].map((id) => new Ticker(id));
@@ -111,6 +113,13 @@ const clusters = {
     hire('ping', ({ left }) => { if (left > 0) post('pong', { left }); });
     hire('pong', ({ left }) => { setTimeout(() => post('ping', { left: left - 1 })); });
     post('ping', { left: 2 });`,
+  Hooked: `class Hooked {
+      constructor(id, onDone) { Object.assign(this, { id, onDone }); }
+      tell() { this.onSend({ time: 1 }); this.onDone(); }
+      take(message) { this.last = message; } }
+    const [a, b] = [1, 2].map((id) => new Hooked(id, () => b.take({ type: 'next' })));
+    a.onSend = (message) => setTimeout(() => b.take(message));
+    a.tell();`,
   Wire: `class Wire {
       constructor(id) { this.id = id; }
       tell(peer) { peer.onmessage({ data: JSON.stringify({ type: 'offer' }) }); }
@@ -177,7 +186,7 @@ it('a number that a callback of the driver passes on has no known sender', () =>
   expect(arrowsOfClass('Store')).toEqual(['? -> Store 2: find']);
 });
 
-it('a node does not send what it returns, resolves or passes to a callback', () => {
+it("a node does not send its own field as an answer, the driver's own object, or what a helper builds from nothing", () => {
   expect(arrowsOfClass('Answerer').filter((arrow) => !arrow.startsWith('?'))).toEqual([]);
 });
 
@@ -193,13 +202,17 @@ it('a function that the construction of a node has got sends for it', () => {
   expect(arrowsOfClass('spawnActor')).toEqual(['spawnActor 1 -> spawnActor 2: post']);
 });
 
-it('the driver carries a message that a node has built and returned while it changed, but not a field of that node', () => {
+it('the driver carries a message that a node has built and returned, but not a field of that node', () => {
   expect(arrowsOfClass('Ticker')).toEqual(['Ticker 1 -> Ticker 2: take', 'Ticker 2 -> Ticker 3: take']);
 });
 
 it('a message that a behavior posts to a mailbox has its sender, and the call that wakes the receiver is none', () => {
   const round = ['ping -> pong: message', 'pong -> ping: message'];
   expect(arrowsOfClass('pong').concat(arrowsOfClass('? -> ping'))).toEqual([...round, ...round]);
+});
+
+it('a hook of a node sends what it gets from the node, also without a name, and nothing else', () => {
+  expect(arrowsOfClass('Hooked').filter((arrow) => !arrow.startsWith('?'))).toEqual(['Hooked 1 -> Hooked 2: take']);
 });
 
 it('the JSON in the data of an event names its message', () => {

@@ -310,7 +310,7 @@ describe('senders', () => {
     expect(senders).toEqual({
       unchanged: ['ann', '?'],
       slow: ['ann', 'bob'],
-      separate: ['?', '?'],
+      separate: ['ann', 'bob'],
       lagging: ['?'],
       equal: ['?'],
       copying: ['?'],

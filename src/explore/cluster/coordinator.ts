@@ -82,6 +82,7 @@ export class Coordinator implements LifeListener {
       plannedNames: plannedNamesOf(plan.faults),
       holdsPlainCallsOnly: rules.holdsPlainCallsOnly === true,
       holdsNoCallsOfNodes: rules.holdsNoCallsOfNodes === true,
+      presumesSenders: rules.presumesSenders === true,
       namesByShape: rules.namesByShape === true,
     } satisfies Start);
   }

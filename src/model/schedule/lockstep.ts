@@ -81,6 +81,7 @@ export interface Start {
   /** See `RunRules`. */
   readonly holdsPlainCallsOnly: boolean;
   readonly holdsNoCallsOfNodes: boolean;
+  readonly presumesSenders: boolean;
   readonly namesByShape: boolean;
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
@@ -291,6 +292,7 @@ export interface TracerLink {
   offerEntry?: (message: InnerMessage, settle: (isLost: boolean) => void) => { readonly nth: number; readonly isHeld: boolean };
   /** See `RunRules.holdsNoCallsOfNodes`. */
   holdsCallsOfNodes?: boolean;
+  presumesSenders?: boolean;
   /** Blocks the thread until it has an input, such as the release of an entry. */
   waitForMessages?: () => void;
   /** To be called between callbacks. */

@@ -11,8 +11,8 @@ import { stepTraits } from './stepKinds.ts';
 
 /** Version 1 has the steps of threads. The later ones have the faults of a simulated cluster instead; see docs/format.md. */
 export const scheduleFileVersion = 1;
-export const clusterScheduleVersion = 6;
-const clusterVersions: readonly unknown[] = [2, 3, 4, 5, clusterScheduleVersion];
+export const clusterScheduleVersion = 7;
+const clusterVersions: readonly unknown[] = [2, 3, 4, 5, 6, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
 
 interface SavedCommand {
@@ -158,6 +158,7 @@ const clusterFile = fields({
     untilMs: optional(number),
     holdsPlainCallsOnly: optional(boolean),
     holdsNoCallsOfNodes: optional(boolean),
+    presumesSenders: optional(boolean),
     namesByShape: optional(boolean),
   }),
   invariants: optional(text, null),
@@ -215,6 +216,7 @@ function rulesOf({ version, rules, fields, failure }: ClusterScheduleFile): RunR
     ...rules,
     ...(version < 4 && fields.instances !== undefined && { holdsPlainCallsOnly: true }),
     ...(version < 6 && fields.instances !== undefined && { holdsNoCallsOfNodes: true }),
+    ...(version < 7 && fields.instances !== undefined && { presumesSenders: true }),
     ...(version === 2 && failure && !/^#[\da-z]+$/.test(failure.signature) && { namesByShape: true }),
   };
 }

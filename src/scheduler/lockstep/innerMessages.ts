@@ -29,6 +29,7 @@ export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind,
   link.onInstance = (name) => line.tell({ kind: 'instance', name });
   link.onUnheld = logLimit;
   link.holdsCallsOfNodes = !world.start.holdsNoCallsOfNodes;
+  link.presumesSenders = world.start.presumesSenders;
   link.offerMessage = (message, release) => {
     const isOrdered = message.isOrdered || hasConstantDelay(`${message.from}\n${message.to}`);
     const offered = offer({ ...message, isOrdered }, parts.steps.running?.site.userCode ?? null);

@@ -3,7 +3,7 @@
 import { functionTraits, rebuiltParameter } from '../../../model/source/instanceProbes.ts';
 import { contains, hasFieldsOf, includes, isData, someIn, someValue } from './contents.ts';
 import { findSender, noSender, unknownSender } from './findSender.ts';
-import { type Arrival, type Frame, routeOf } from './frame.ts';
+import { type Arrival, type Frame, isOfDriver, routeOf } from './frame.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
@@ -83,13 +83,13 @@ function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts:
   const { caller, site, facts, owner } = frame;
   const to = owner!;
   noteEffect(caller, parts);
-  const { send, envelope, role } = caller!.transit;
+  const { send, envelope } = caller!.transit;
   if (send?.isKept) send.departure ??= departureOf(caller!, parts);
   const isDriven = sender.from === outside && (ownName === '' || sender.departure === undefined);
   const departure = isDriven ? unknownDeparture : (sender.departure ?? departureOf(caller!, parts)!);
   const name = ownName || facts.name || 'message';
   // An object without a known sender may be that of the driver too.
-  const isShared = sender.from === outside || (sender.from === unknownNode && (caller!.node === undefined || role === 'callback'));
+  const isShared = sender.from === outside || (sender.from === unknownNode && (caller!.node === undefined || isOfDriver(caller!.transit)));
   parts.deliveries.record({ departure, to, way: isDriven ? 'driven' : sender.way, name, isReply, site, facts, values, isShared });
   if (envelope?.departure === departure) {
     envelope.receiver = frame;

@@ -4,9 +4,9 @@ import { anyName, callTraits, functionTraits } from '../../../model/source/insta
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { arrive, noteEffect, restoreArguments } from './arrivals.ts';
 import { completeConstruction, findOwner, startConstruction } from './construction.ts';
-import { includes, someField } from './contents.ts';
-import { anySite, isProven, keep } from './copies.ts';
-import { actingNodeOf, type Frame, noTransit } from './frame.ts';
+import { includes, someField, someValue } from './contents.ts';
+import { anySite, isContent, isProven, keep } from './copies.ts';
+import { actingNodeOf, type Frame, isOfDriver, noTransit, type Transit } from './frame.ts';
 import type { Instance } from './instance.ts';
 import { canLend, departureOf, enqueue, handOver, noteLiteral, passResult, passUp, see, seeAll, settle } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
@@ -131,9 +131,9 @@ function enterTransport(frame: Frame, outer: Frame | null, values: unknown[], pa
     frame.transit = outer.transit;
     frame.node = outer.node;
     frame.base = undefined;
-  } else if (frame.node !== undefined && frame.transit.role !== 'callback' && !isChosenByNode(frame, outer))
-    frame.transit = { ...frame.transit, role: parts.behaviors[frame.site] || parts.behaviors[caller.site] ? 'behavior' : 'callback' };
-  frame.isInCallback = frame.transit.role === 'callback';
+  } else if (frame.node !== undefined && !isOfDriver(frame.transit) && !isChosenByNode(frame, outer))
+    frame.transit = { ...frame.transit, role: roleOf(frame, outer, values, parts) };
+  frame.isInCallback = isOfDriver(frame.transit);
   const from = actingNodeOf(frame);
   if (from !== undefined && frame.transit.send?.from !== from) {
     const send = { from, values: caller.owner ? caller.args : values, entry: frame.site, isToCallback: frame.isInCallback };
@@ -153,7 +153,8 @@ function enterTransport(frame: Frame, outer: Frame | null, values: unknown[], pa
 function continuesSend({ transit, caller }: Frame, outer: Frame): boolean {
   const { send, departure } = outer.transit;
   if (outer.caller !== undefined || departure === undefined) return false;
-  return transit.scheduledAt === undefined || (caller!.site !== 0 && send?.isKept === true && send !== transit.send);
+  if (transit.scheduledAt === undefined || transit.role === 'reaction') return true;
+  return caller!.site !== 0 && send?.isKept === true && send !== transit.send;
 }
 
 /** Whether the node's work has called the function by its name, or has created it. Any other one may be the driver's, and merely react. */
@@ -161,6 +162,16 @@ function isChosenByNode(frame: Frame, outer: Frame | null): boolean {
   if (frame.has(isOfPackage | isConstructor) || (outer !== null && outer.node === frame.node && !outer.isInCallback)) return true;
   const { callee } = frame.caller!;
   return !frame.has(isCallback) && callee !== '' && (callee === anyName || callee === frame.facts.name);
+}
+
+function roleOf({ site, caller }: Frame, outer: Frame | null, values: readonly unknown[], parts: InstanceParts): Transit['role'] {
+  const takesData = someValue(values, (value) => isContent(value, parts));
+  const givenTo = parts.behaviors[site] ?? parts.behaviors[caller!.site];
+  // A class has its own methods, so a function that gets no message from it is a hook such as `onDone`.
+  const takesMessage = takesData || someValue(values, (value) => typeof value === 'string');
+  if (givenTo === 'factory' || (givenTo === 'class' && (takesMessage || parts.presumesSenders()))) return 'behavior';
+  const isOfTransport = outer?.node !== undefined && !outer.isInCallback;
+  return takesData || isOfTransport ? 'callback' : 'reaction';
 }
 
 /** The frame of a transport goes on later, without its node on the stack. */

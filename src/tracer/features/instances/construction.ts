@@ -51,13 +51,15 @@ export function completeConstruction({ owner, result, site }: Frame, { owners, d
 }
 
 /** No probe sees which function runs, so one among the arguments is known by the site in the text of its first probe. */
-export function startConstruction({ owner, facts, caller }: Frame, values: readonly unknown[], parts: InstanceParts): void {
+export function startConstruction(frame: Frame, values: readonly unknown[], parts: InstanceParts): void {
+  const { owner, facts, caller } = frame;
+  const maker = frame.has(functionTraits.isConstructor) ? 'class' : 'factory';
   parts.nodeNames.readArguments(owner!, facts, values);
   parts.deliveries.noteReceipt(owner!, values, caller!.node === undefined);
   for (let at = 0; at < values.length; at++) {
     const text = typeof values[at] === 'function' ? textOf(values[at]) : '';
     const start = text.indexOf(entryProbe);
-    if (start >= 0) parts.behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = true;
+    if (start >= 0) parts.behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = maker;
   }
 }
 

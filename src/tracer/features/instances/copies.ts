@@ -28,12 +28,12 @@ export function isProven(frame: Frame, values: readonly unknown[], parts: Instan
   const from = actingNodeOf(frame);
   const { send, role, stream: inherited } = frame.transit;
   const stream = frame.stream ?? inherited;
-  if (from === undefined || (role === 'behavior' && frame.args.length === 0)) return false;
+  if (from === undefined || role === 'reaction' || (role === 'behavior' && frame.args.length === 0)) return false;
   const passed = send?.values ?? frame.args;
   // It may be a part of what the node has passed, or wrap all of that. Two messages can share a part.
   const original = findContent(values, parts, (value) => (includes(values, value) ? holds(passed, value) : includes(passed, value)));
-  if (role === 'callback' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;
-  if (original === undefined && someValue(values, (value) => isOfOther(value, from))) return false;
+  if (role === 'callback' && stream !== 'own' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;
+  if (original === undefined && (isEmptyHanded(frame, values, parts) || someValue(values, (value) => isOfOther(value, from)))) return false;
   if (stream !== undefined) return stream === 'own' || original !== undefined;
   if (send !== undefined) return isNotReleased(frame, send, original, values, parts);
   // A package that the node calls can pass on what it has kept.
@@ -75,11 +75,19 @@ export function keep(send: Send, site: number, parts: InstanceParts): void {
     keepers.set(hashes[at]!, (keepers.get(hashes[at]!) ?? from) === from ? from : unknownNode);
 }
 
-/** A callback can get any news from a node. It is a transport only for a named message, or one that has passed a helper with an address. */
+/** A callback may have its own reference to a shared object. So that must be the whole message, with a name or a helper's address. */
 function isForwarded(content: unknown, { values, isToCallback }: Send, parts: InstanceParts): boolean {
+  if (!historyOf(content)?.isShared) return content !== undefined;
   const isAddress = (value: unknown): boolean => value !== null && !isContent(value, parts);
   const isAddressed = !isToCallback && someValue(values, isAddress) && !someValue(values, (value) => typeof value === 'function');
-  return content !== undefined && (isAddressed || parts.callNames.ofEntry(decode(content)) !== '');
+  return includes(values, content) && (isAddressed || parts.callNames.ofEntry(content) !== '');
+}
+
+/** Whether the node has told a helper at most who it is, and not even that reaches the receiver, as with `lock.release(this)`. */
+function isEmptyHanded({ transit: { send, role } }: Frame, values: readonly unknown[], parts: InstanceParts): boolean {
+  if (send === undefined || role === 'behavior' || parts.presumesSenders()) return false;
+  const isItself = (value: unknown): boolean => value === send.from.key || parts.owners.instanceOf(value) === send.from;
+  return !someValue(send.values, (value) => value !== undefined && (!isItself(value) || holds(values, value)));
 }
 
 /** The first content among the values, or else among their fields, that `test` accepts. */

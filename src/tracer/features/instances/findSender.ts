@@ -2,7 +2,7 @@
 
 import { contains, includes, isData, someIn, someValue } from './contents.ts';
 import { isBuilt, isKept, isProven } from './copies.ts';
-import { actingNodeOf, type Envelope, type Frame, routeOf, type Sender } from './frame.ts';
+import { actingNodeOf, type Envelope, type Frame, isOfDriver, routeOf, type Sender } from './frame.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
 import { historyOf, isOfOther } from './sendHistory.ts';
@@ -62,7 +62,8 @@ function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   const { caller, to, values } = call;
   const { fromHandle, role, send, stream } = caller.transit;
   const hasNoNode = caller.node === undefined || (caller.node !== to && (caller.node === unknownNode || values.length === 0));
-  const isDriver = role === undefined ? hasNoNode && actingNodeOf(caller) === undefined : role === 'callback' || caller.args.length === 0;
+  const isDriver =
+    role === undefined ? hasNoNode && actingNodeOf(caller) === undefined : isOfDriver(caller.transit) || caller.args.length === 0;
   const mayBePassedOn = values.length > 0 && (send?.isKept || stream !== undefined || someIn(send?.values, values));
   if (!isDriver || fromHandle || mayBePassedOn || mayBeReleased(call, parts)) return undefined;
   const history = historyOf(values[values.length - 1]) ?? historyOf(values[0]);

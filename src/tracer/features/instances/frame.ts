@@ -49,8 +49,11 @@ export interface Transit {
   readonly envelope?: Envelope | undefined;
   readonly send?: Send | undefined;
   readonly stream?: StreamUse | undefined;
-  /** The node has reached this code through a function that it does not call by name: a `behavior` if its construction has got that. */
-  readonly role?: 'callback' | 'behavior' | undefined;
+  /**
+   * The node has reached this code through a function that it does not call by name. That is a `behavior` if its construction has got it,
+   * and a `reaction` if it takes no data from the node.
+   */
+  readonly role?: 'callback' | 'reaction' | 'behavior' | undefined;
   /** Is set if a handle has started the callback, whose messages have records of their own. It learns which node gets them. */
   readonly fromHandle?: ((reader: Instance) => void) | undefined;
 }
@@ -136,7 +139,7 @@ export class Frame {
   handling: Request | undefined;
   /** Whether it has run for a call that creates its node. */
   isSetup = false;
-  /** Whether it has had the role `callback` in its transit, which ends with the call. */
+  /** Whether it has had the role `callback` or `reaction` in its transit, which ends with the call. */
   isInCallback = false;
   /** Whether its end completes the creation of its node. */
   createsNode = false;
@@ -193,6 +196,11 @@ export class Frame {
 /** The node whose message the running code is passing on, unless an envelope or an object says otherwise. */
 export function actingNodeOf({ base, transit }: Frame): Instance | undefined {
   return base?.owner ?? transit.departure?.from;
+}
+
+/** Whether the code may be the driver's, although a node has called it. */
+export function isOfDriver({ role }: Transit): boolean {
+  return role === 'callback' || role === 'reaction';
 }
 
 /** A hash of the calls that have carried the envelope of this frame here. The passes of a loop have the same one. */

@@ -44,6 +44,7 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
   const queues = new Queues(offers, link);
   deliveries.simulation = holder;
   stack.parts.usesLegacySenderRules = () => link.offerMessage !== undefined && link.offerEntry === undefined;
+  stack.parts.presumesSenders = () => link.presumesSenders === true;
   link.findInstance = () => {
     const { node } = stack.top;
     return node && (() => deliveries.nameOf(node));

@@ -12,7 +12,6 @@ import type { InstanceParts } from './parts.ts';
 import { historyOf, historyOfEntry, isOfOther, openHistory, somePart } from './sendHistory.ts';
 
 const { queues, keeps, isDropped, keepsNothing } = callTraits;
-const { assigns, builds, isAsync } = functionTraits;
 
 /** The moment for what the running code passes on; undefined if it works for no node, or for one that is not certain. */
 export function departureOf({ base, transit }: Frame, { deliveries }: InstanceParts): Departure | undefined {
@@ -75,15 +74,14 @@ export function handOver(frame: Frame, value: unknown, isGiven: boolean, parts: 
 }
 
 /**
- * A node returns a value to other code. An array is its outbox, and so is what it has taken from one. A function that changes the node
- * can also build a message for the driver to carry, as in `b.receive(a.send())`. Anything else only answers.
+ * A node returns a value to other code. An array is its outbox, and so is what it has taken from one. The driver can carry a new object,
+ * as in `b.receive(a.send())`. Anything else only answers.
  */
 export function passResult(frame: Frame, parts: InstanceParts): void {
   const { owner, site, result } = frame;
-  const isBuilt = (frame.has(builds) || result === frame.built) && isData(result) && isContent(result, parts);
-  if (isBuilt && frame.has(assigns) && !frame.has(isAsync) && frame.caller!.node === undefined)
-    return openHistory(result).leave(parts.deliveries.depart(owner!, site), true, false);
   const history = historyOf(result);
+  if (frame.caller!.node === undefined && isData(result) && !isList(result) && isContent(result, parts) && isNewResult(frame))
+    return openHistory(result).leave(parts.deliveries.depart(owner!, site), true, false);
   if (history?.wasRemoved === false) history.isShared = true;
   if (!isList(result)) return;
   someField(result, (entry) => {
@@ -92,6 +90,12 @@ export function passResult(frame: Frame, parts: InstanceParts): void {
     openHistory(entry).enqueue(result, entry, departure, false);
     leaveFields(entry, departure, false, parts);
   });
+}
+
+function isNewResult(frame: Frame): boolean {
+  const { owner, result, built } = frame;
+  if (frame.has(functionTraits.builds) || result === built) return true;
+  return historyOf(result) === undefined && !holds([owner!.self?.deref()], result);
 }
 
 /** The value was removed from an array. */

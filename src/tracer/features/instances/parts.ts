@@ -17,10 +17,12 @@ export interface InstanceParts {
   replies: readonly Reply[] | undefined;
   /** A schedule of version 3 numbers its messages as if no transport kept any. */
   usesLegacySenderRules: () => boolean;
+  /** See `RunRules.presumesSenders`. */
+  presumesSenders: () => boolean;
   /** How many frames on the stack have a `look`. */
   looks: number;
-  /** By its site: whether the construction of a node has got the function as an argument. */
-  readonly behaviors: boolean[];
+  /** By its site: what has got the function as an argument when it made a node. */
+  readonly behaviors: ('class' | 'factory' | undefined)[];
 }
 
 export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
@@ -28,5 +30,15 @@ export function createParts(recorder: Recorder, names: MessageNames, chosen: rea
   const nodeNames = new InstanceNames(names.spelling, owners);
   const callNames = new CallNames(names, owners);
   const deliveries = new Deliveries(recorder, owners, nodeNames, callNames);
-  return { owners, usesLegacySenderRules: () => false, looks: 0, behaviors: [], nodeNames, callNames, deliveries, replies: undefined };
+  return {
+    owners,
+    usesLegacySenderRules: () => false,
+    presumesSenders: () => false,
+    looks: 0,
+    behaviors: [],
+    nodeNames,
+    callNames,
+    deliveries,
+    replies: undefined,
+  };
 }

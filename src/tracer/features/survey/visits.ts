@@ -39,6 +39,8 @@ export class VisitLog {
   /** A visit is recorded once it has an effect, together with those that have led to it. */
   noteEffect(visit: LiveVisit): void {
     if (visit.id !== undefined || visit.candidate === undefined) return;
+    // The arithmetic of a package, as for a key, would leave no room for the user's code.
+    if (visit.candidate.packageFolder !== '' && this.#visits >= maxVisits / 2) return;
     const runs = visit.candidate.runs.get(visit.site) ?? 0;
     visit.candidate.runs.set(visit.site, runs + 1);
     if (runs < maxRuns) this.#recordVisit(visit, 0);
