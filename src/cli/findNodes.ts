@@ -33,7 +33,7 @@ export async function findNodes(request: SurveyRequest, say: (text: string) => v
   if (survey === null || survey.isNameTaken) return survey && undefined;
   const shorten = (choice: NodeChoice): NodeChoice => ({ ...choice, include: choice.include.map((path) => relative('.', path)) });
   const ranking = { chosen: survey.chosen && shorten(survey.chosen), runnersUp: survey.runnersUp.map(shorten) };
-  say(describeRanking(ranking, survey.extent));
+  say(describeRanking({ ...survey, ...ranking }));
   const { instances, include = [] } = survey.chosen ?? {};
   const includedPaths = [...(request.includedPaths ?? []), ...include];
   return { ...ranking, options: { ...(instances && { instances }), ...(includedPaths.length > 0 && { includedPaths }) } };
@@ -43,7 +43,7 @@ export function optionsOf({ instances, include }: NodeChoice): readonly string[]
   return ['--instances', instances.join(), ...include.flatMap((path) => ['--include', path])];
 }
 
-function describeRanking({ chosen, runnersUp }: Ranking, extent: Survey['extent']): string {
+function describeRanking({ chosen, runnersUp, isPresumed, extent }: Survey): string {
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
   if (chosen === undefined)
     return (
@@ -54,5 +54,6 @@ function describeRanking({ chosen, runnersUp }: Ranking, extent: Survey['extent'
         : `Some of them call each other as in any program. If they are the nodes, use ${others}`)
     );
   const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
-  return `The first run has chosen ${chosen.instances.join(' and ')}.${included}${others && ` Runners-up: ${others}`}`;
+  const doubt = isPresumed ? ' That is presumed, because the objects of a program without a cluster can call each other like this.' : '';
+  return `The first run has chosen ${chosen.instances.join(' and ')}.${doubt}${included}${others && ` Runners-up: ${others}`}`;
 }

@@ -6,6 +6,7 @@ import { expect, it } from 'vitest';
 import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
 import { graphOf } from '../../src/analysis/nodes/graphOf.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { maxVisits } from '../../src/model/trace/survey.ts';
 import { recordSource } from './support/instanceArrows.ts';
 import { commandLine, makeFolder, run } from './support/runs.ts';
 
@@ -86,7 +87,7 @@ it('chooses the nodes within a simulator, although that has more code', async ()
       const umpires = [new Umpire(), new Umpire()];
       umpires[0].call(new Court());`,
   });
-  expect(report.suggestedNodes.instances).toEqual(['Player', 'Umpire']);
+  expect(report.suggestedNodes.instances).toEqual(['Player']);
 });
 
 it('chooses a coordinator with the participants that it asks and then tells, although the driver has written the content', async () => {
@@ -101,6 +102,17 @@ it('chooses a coordinator with the participants that it asks and then tells, alt
       main();`,
   });
   expect(arrows).toEqual(expect.arrayContaining(['host -> Guest 1: ask', 'host -> Guest 2: tell']));
+});
+
+it('finds the nodes behind the arithmetic of a package, and says that a choice from one direction is presumed', async () => {
+  const { notices } = await runAuto({
+    'node_modules/digits/index.js': 'module.exports = class Digits { add() { this.sum = 1; } };',
+    'main.cjs': `const Digits = require('digits');
+      for (let at = 0; at < ${maxVisits}; at++) new Digits().add();
+      class Peer { greet(other) { other.hear(); } hear() { this.heard = true; } }
+      new Peer().greet(new Peer());`,
+  });
+  expect(notices[1]).toContain('has chosen Peer. That is presumed');
 });
 
 it('finds the nodes that talk through sockets', async () => {

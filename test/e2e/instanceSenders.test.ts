@@ -120,6 +120,14 @@ const clusters = {
     const [a, b] = [1, 2].map((id) => new Hooked(id, () => b.take({ type: 'next' })));
     a.onSend = (message) => setTimeout(() => b.take(message));
     a.tell();`,
+  Saver: `const shelf = new Map();
+    function store(id, state) { shelf.set(id, state); }
+    async function work(save) { await null; save({ term: 2, log: [].slice(), ...{} }); }
+    class Saver {
+      constructor(id) { this.id = id; }
+      start() { store(this.id, { log: [] }); work((state) => this.save(state)); }
+      save(state) { this.last = state; } }
+    for (const id of [1, 2]) new Saver(id).start();`,
   Wire: `class Wire {
       constructor(id) { this.id = id; }
       tell(peer) { peer.onmessage({ data: JSON.stringify({ type: 'offer' }) }); }
@@ -143,18 +151,16 @@ const clusters = {
     new Idler(1).tell(new Idler(2));`,
 };
 
-let arrows = [];
+const arrows = [];
 const arrowsOfClass = (name) => arrows.filter((arrow) => arrow.includes(name));
 beforeAll(async () => {
-  const blocks = Object.values(clusters).map((source) => `{ ${source} }`);
-  arrows = arrowsOf(
-    (
-      await recordSource(["import { EventEmitter } from 'node:events';", ...blocks].join('\n'), [
-        '--instances',
-        Object.keys(clusters).join(),
-      ])
-    ).graph,
-  );
+  const all = Object.entries(clusters);
+  // The option takes up to 16 names.
+  for (const part of [all.slice(0, 16), all.slice(16)]) {
+    const source = ["import { EventEmitter } from 'node:events';", ...part.map(([, code]) => `{ ${code} }`)].join('
+');
+    arrows.push(...arrowsOf((await recordSource(source, ['--instances', part.map(([name]) => name).join()])).graph));
+  }
 });
 
 it('a node does not send what the driver passes from a callback that it has given to that node', () => {
@@ -213,6 +219,10 @@ it('a message that a behavior posts to a mailbox has its sender, and the call th
 
 it('a hook of a node sends what it gets from the node, also without a name, and nothing else', () => {
   expect(arrowsOfClass('Hooked').filter((arrow) => !arrow.startsWith('?'))).toEqual(['Hooked 1 -> Hooked 2: take']);
+});
+
+it('what the helper of a node passes back to it is no message, although a store keeps an equal empty part', () => {
+  expect(arrowsOfClass('Saver')).toEqual([]);
 });
 
 it('the JSON in the data of an event names its message', () => {

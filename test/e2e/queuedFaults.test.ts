@@ -93,3 +93,21 @@ it.each([
   const file = parseScheduleFile(json, name) as ClusterScheduleFile;
   expect(checksumsOf(await withSession(file.command, usual, (session) => session.run(file, file.rules)))).toEqual(file.checksums);
 });
+
+it('a schedule of version 6 keeps the sender of a call that a helper makes without data from its node', async () => {
+  const stored = JSON.parse(readFileSync(join(import.meta.dirname, '../fixtures/mixed-6.schedule.json'), 'utf8'));
+  const program = join(makeFolder(), 'wake.cjs');
+  writeFileSync(
+    program,
+    `function wakeNext() { setTimeout(() => b.count(), 1); }
+    class Peer { constructor(id) { this.id = id; } start() { wakeNext(); } count() { console.log('woken'); } }
+    const [a, b] = [new Peer(1), new Peer(2)];
+    a.start();
+    setTimeout(() => console.log('later'), 50);`,
+  );
+  const printedWith = (version) => {
+    const { rules } = parseScheduleFile(JSON.stringify({ ...stored, version }), 'wake') as ClusterScheduleFile;
+    return withSession([program], usual, async (session) => printedBy(await session.run({ seed: 0, faults: [late] }, rules)));
+  };
+  expect([await printedWith(6), await printedWith(7)]).toEqual(['later\nwoken\n', 'woken\nlater\n']);
+});

@@ -9,6 +9,8 @@ export interface Ranking {
   readonly chosen: NodeChoice | undefined;
   /** The next best choices. Without a cluster, they have only calls that a list of observers or an object with its parts also has. */
   readonly runnersUp: readonly NodeChoice[];
+  /** Whether the objects of an ordinary program can also have the traffic of the chosen ones. */
+  readonly isPresumed?: boolean;
 }
 
 interface Rated extends Group {
@@ -17,13 +19,13 @@ interface Rated extends Group {
 
 type Births = ReadonlyMap<Candidate | undefined, Visit>;
 
-const strengths = { none: 0, possible: 1, twoRounds: 2, oneWay: 3, mutual: 4 } as const;
+const strengths = { none: 0, possible: 1, twoRounds: 2, weak: 3, mutual: 4 } as const;
 const maxRunnersUp = 2;
 
 export function chooseNodes(visits: readonly Visit[]): Ranking {
-  const groups = findGroups(visits).map((group) => ({ ...group, strength: strengthOf(group) }));
-  const clusters = groups.filter(({ strength }) => strength > strengths.possible);
   const births = new Map(visits.filter(({ isBirth }) => isBirth).map((visit) => [visit.candidate, visit]));
+  const groups = findGroups(visits).map((group) => ({ ...group, strength: strengthOf(group, births) }));
+  const clusters = groups.filter(({ strength }) => strength > strengths.possible);
   const owned = clusters.map((part) => ({ part, owners: groups.filter((group) => roleOf(group, part, births) === 'owner') }));
   const simulators = groups.flatMap((group) => (clusters.some((part) => roleOf(group, part, births) === 'simulator') ? group.names : []));
   const promoted = owned.flatMap(({ part, owners }) => owners.map((owner) => ({ ...owner, strength: part.strength })));
@@ -33,7 +35,8 @@ export function chooseNodes(visits: readonly Visit[]): Ranking {
     .sort((a, b) => Number(isWhole(b)) - Number(isWhole(a)) || compare(a, b));
   const [chosen, ...others] = new Map(ranked.map((group) => [group.names, choiceOf(group)])).values();
   const ordinary = groups.filter(({ strength }) => strength === strengths.possible).sort(compare);
-  return { chosen, runnersUp: (chosen === undefined ? ordinary.map(choiceOf) : others).slice(0, maxRunnersUp) };
+  const runnersUp = (chosen === undefined ? ordinary.map(choiceOf) : others).slice(0, maxRunnersUp);
+  return { chosen, runnersUp, ...(chosen !== undefined && ranked[0]!.strength < strengths.mutual && { isPresumed: true }) };
 }
 
 function compare(a: Rated, b: Rated): number {
@@ -47,24 +50,38 @@ function compare(a: Rated, b: Rated): number {
   return keysOf(b).reduce((order, key, at) => order || key - other[at]!, 0);
 }
 
-function strengthOf({ names, kind, messages, ports }: Group): number {
-  const [isUsers, isAlone] = [kind.packageFolder === '', names.length === 1];
+function strengthOf({ names, kind, messages, ports }: Group, births: Births): number {
+  const isUsers = kind.packageFolder === '';
   const servers = new Set(ports.values()).size;
-  const isServed = names.every((name) => hasServer(name, ports));
-  if (isUsers && isServed && servers > names.length && ports.size <= 2 * servers) return strengths.mutual;
-  const isAsync = messages.some(({ isLater, visit }) => isLater || visit.isAsync);
+  // A function that each server calls can be a middleware.
+  if (isUsers && names.every((name) => hasServer(name, ports)) && servers > names.length && ports.size <= 2 * servers)
+    return kind.isClass ? strengths.mutual : strengths.possible;
   const isCallback = ({ from, to }: Message): boolean => creatorOf(from, names) === to;
   const unrelated = messages.filter((each) => !isCallback(each) && creatorOf(each.to, names) !== each.from);
   const isLetter = (each: Message): boolean => each.isLater && each.visit.hasContent && !isCallback(each);
-  if (isAlone) {
-    if (hasCycle(kind.isClass && isAsync ? messages : unrelated)) return strengths.mutual;
-    if (!isUsers || kind.isStream) return strengths.none;
-    return (kind.isClass ? unrelated.length > 0 : isMost(messages, isLetter)) ? strengths.oneWay : strengths.none;
+  const isAsync = messages.some(({ isLater, visit }) => isLater || visit.isAsync);
+  if (!isUsers) {
+    const counted = kind.isStream ? messages : messages.filter((each) => isLetter(each) && each.call !== undefined);
+    return hasCycle(counted) ? strengths.mutual : strengths.none;
   }
-  if (isAsync && hasCycle(kind.isClass ? unrelated : unrelated.filter(isLetter))) return strengths.mutual;
+  if (names.length === 1) {
+    if (hasCycle(kind.isClass && isAsync ? messages : unrelated)) return kind.isClass ? strengths.mutual : strengths.weak;
+    const isWeak = kind.isClass ? unrelated.some(({ from, to }) => areSiblings(from, to, births)) : isMost(messages, isLetter);
+    return isWeak && !kind.isStream ? strengths.weak : strengths.none;
+  }
+  if (hasCycle(unrelated.filter(isLetter))) return strengths.mutual;
+  const nodes = nodesOf(messages);
+  const hasPeers = nodes.some((a) => nodes.some((b) => a !== b && a.name === b.name && areSiblings(a, b, births)));
+  if (kind.isClass && isAsync && hasPeers && hasCycle(unrelated)) return strengths.weak;
   if (countRounds(unrelated) > 1) return strengths.twoRounds;
   const isPossible = kind.isClass ? countRounds(messages) > 0 || (isAsync && hasCycle(messages)) : countRounds(unrelated) > 0;
   return isPossible ? strengths.possible : strengths.none;
+}
+
+/** A driver or its simulator makes the nodes in one call, directly or through a method such as `addNode`. A parser makes its objects one by one. */
+function areSiblings(first: Candidate, second: Candidate, births: Births): boolean {
+  const [a, b] = [births.get(first)?.cause, births.get(second)?.cause];
+  return a?.candidate?.creator?.isClass !== true && (a === b || (a?.site === b?.site && a?.cause === b?.cause));
 }
 
 /** The nearest node in the chain of its creators. */

@@ -96,3 +96,34 @@ it('a function that another has started through a third one is no peer of it', (
   const work = make('work', { isClass: false, creator: make('join', { isClass: false, creator: main }) });
   expect(chooseNodes(chain([main], [work, later], [main, later])).chosen).toBeUndefined();
 });
+
+it('one direction is enough only among instances that were made together, and the choice is then presumed', () => {
+  const [maker] = chain([make('Parser')]);
+  const calls = (causes) => {
+    const nodes = [make('Town'), make('Town')];
+    const births = nodes.flatMap((node, at) => chain([node, { isBirth: true, cause: causes[at] }]));
+    return chooseNodes([...new Set([maker, ...causes]), ...births, ...chain([nodes[0]], [nodes[1]])]);
+  };
+  expect(calls([maker, maker])).toMatchObject({ chosen: { instances: ['Town'] }, isPresumed: true });
+  expect(calls([maker, { ...maker, site: 2, cause: maker }]).chosen).toBeUndefined();
+});
+
+it('the objects of a package are a cluster only if the messages of their circle arrive later', () => {
+  const [a, b] = [1, 2].map(() => make('Schema', { packageFolder: 'schemas' }));
+  const circle = (isLater) => chooseNodes(chain([a], [b, { isLater }], [a, { isLater }]));
+  expect([circle(true), circle(false).chosen]).toEqual([
+    { chosen: { instances: ['Schema'], include: ['schemas'] }, runnersUp: [] },
+    undefined,
+  ]);
+});
+
+it('single objects of two classes that call each other without a text are only offered', () => {
+  const [queue, disk] = [make('Queue'), make('Disk')];
+  const step = { ...later, hasContent: false };
+  expect(chooseNodes(chain([queue], [disk, step], [queue, step]))).toMatchObject({ chosen: undefined, runnersUp: [{}] });
+});
+
+it('a factory whose calls each get the requests of a server is only offered', () => {
+  const visits = [1, 2].flatMap((port) => chain([make('header', { isClass: false }), { port }]));
+  expect(chooseNodes(visits)).toEqual({ chosen: undefined, runnersUp: [{ instances: ['header'], include: [] }] });
+});

@@ -61,9 +61,10 @@ export function isBuilt(send: Send | undefined, values: readonly unknown[]): boo
   return send?.built !== undefined && !send.hasDecoded && includes(values, send.built);
 }
 
-/** Whether a node has left one of the values in a transport, or an equal one. */
+/** Whether a node has left one of the values in a transport, or an equal one. Empty objects, whose hash is 0, are equal by chance. */
 export function isKept(values: readonly unknown[], parts: InstanceParts): boolean {
-  return keepers.size > 0 && findContent(values, parts, (value) => keepers.has(hashOf(value, parts))) !== undefined;
+  const isKnown = (hash: number): boolean => hash !== 0 && keepers.has(hash);
+  return keepers.size > 0 && findContent(values, parts, (value) => isKnown(hashOf(value, parts))) !== undefined;
 }
 
 /** The transport may have kept a copy of what the node has passed, by the call at this site. */
