@@ -157,8 +157,7 @@ beforeAll(async () => {
   const all = Object.entries(clusters);
   // The option takes up to 16 names.
   for (const part of [all.slice(0, 16), all.slice(16)]) {
-    const source = ["import { EventEmitter } from 'node:events';", ...part.map(([, code]) => `{ ${code} }`)].join('
-');
+    const source = ["import { EventEmitter } from 'node:events';", ...part.map(([, code]) => `{ ${code} }`)].join('\n');
     arrows.push(...arrowsOf((await recordSource(source, ['--instances', part.map(([name]) => name).join()])).graph));
   }
 });
