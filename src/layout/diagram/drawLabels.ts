@@ -134,10 +134,11 @@ function addNames(
   around: (x: number, row: number, text: string) => [number, number][],
 ): void {
   const lastAt = new Map<number, number>();
-  // A sender that was not traced has no dots.
-  const tails = arrows.flatMap(({ send, name, fromRow: row, fromX, toX, values }) =>
-    send < 0 && row >= 0 && toX >= frame.fromX ? { name, row, x: Math.max(fromX, frame.fromX), values } : [],
-  );
+  // A sender that was not traced has no dots. An unknown one has no row either, so the name stands at the receiver.
+  const tails = arrows.flatMap(({ send, name, fromRow, toRow, fromX, toX, values }) => {
+    if (send >= 0 || toX < frame.fromX) return [];
+    return fromRow < 0 ? { name, row: toRow, x: toX, values } : { name, row: fromRow, x: Math.max(fromX, frame.fromX), values };
+  });
   for (const { name, row, x, values } of [...dots, ...tails]
     .filter((dot) => dot.name > 0)
     .sort((a, b) => names[a.name].count - names[b.name].count)) {
