@@ -1,6 +1,9 @@
 // `--instances`: the senders of calls from a driver's callback, a node's helper and a loop with a pattern.
 
 import { beforeAll, expect, it } from 'vitest';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { exportDiagram } from '../../src/interchange/exportDiagram.ts';
+import { allTime } from '../../src/viewmodel/statistics/laneTimes.ts';
 import { arrowsOf, recordSource } from './support/instanceArrows.ts';
 
 const clusters = {
@@ -94,7 +97,7 @@ const clusters = {
     a.on('out', (message) => b.take(message)).tell();
     for (const message of a.poll()) b.take(message);`,
   spawnActor: `function spawnActor(id, run) { const box = []; setTimeout(() => run()); return { id, post(text) { box.push(text); } }; }
-    const [, b] = [spawnActor(1, () => b.post('hello')), spawnActor(2, () => {})];`,
+    const [, b] = [spawnActor(1, async () => b.post('hello')), spawnActor(2, () => {})];`,
   Ticker: `class Ticker { clock = 0; card = {};
       constructor(id) { this.id = id; }
       tick() { return ++this.clock; }
@@ -115,10 +118,10 @@ const clusters = {
     post('ping', { left: 2 });`,
   Hooked: `class Hooked {
       constructor(id, onDone) { Object.assign(this, { id, onDone }); }
-      tell() { this.onSend({ time: 1 }); this.onDone(); }
+      tell() { this.onSend({ time: 1 }); this.onDone('done', {}); }
       take(message) { this.last = message; } }
-    const [a, b] = [1, 2].map((id) => new Hooked(id, () => b.take({ type: 'next' })));
-    a.onSend = (message) => setTimeout(() => b.take(message));
+    const [a, b] = [1, 2].map((id) => new Hooked(id, (_text, _data) => b.take({ type: 'next' })));
+    a.onSend = (message) => setTimeout(() => b.take({ ...message, from: a.id }));
     a.tell();`,
   Saver: `const shelf = new Map();
     function store(id, state) { shelf.set(id, state); }
@@ -128,6 +131,17 @@ const clusters = {
       start() { store(this.id, { log: [] }); work((state) => this.save(state)); }
       save(state) { this.last = state; } }
     for (const id of [1, 2]) new Saver(id).start();`,
+  Beater: `function broadcast(from) { b.take({ type: 'beat', term: from.term }); }
+    function wake(id) { [a, b][id - 1].wake(); }
+    function report(_id, _role) { b.stop(); }
+    class Beater { term = 7;
+      constructor(id) { this.id = id; }
+      lead() { broadcast(this); wake(2); report(this.id, 'leader'); }
+      take(message) { this.last = message; }
+      wake() { this.isAwake = true; }
+      stop() { this.isAwake = false; } }
+    const [a, b] = [new Beater(1), new Beater(2)];
+    a.lead();`,
   Wire: `class Wire {
       constructor(id) { this.id = id; }
       tell(peer) { peer.onmessage({ data: JSON.stringify({ type: 'offer' }) }); }
@@ -224,6 +238,10 @@ it('what the helper of a node passes back to it is no message, although a store 
   expect(arrowsOfClass('Saver')).toEqual([]);
 });
 
+it('a helper sends for a node only if what it has got is in the message or names the receiver', () => {
+  expect(arrowsOfClass('Beater')).toEqual(['Beater 1 -> Beater 2: beat', 'Beater 1 -> Beater 2: wake', '? -> Beater 2: stop']);
+});
+
 it('the JSON in the data of an event names its message', () => {
   expect(arrowsOfClass('Wire')).toEqual(['Wire 1 -> Wire 2: offer']);
 });
@@ -234,4 +252,9 @@ it('a part that two messages share does not make one the message of the node tha
 
 it('a call whose result nobody reads is a message, also if it changes nothing', () => {
   expect(arrowsOfClass('Idler')).toEqual(Array(2).fill('Idler 1 -> Idler 2: hear'));
+});
+
+it('an arrow without a start has its name in the picture', async () => {
+  const { trace } = await recordSource(clusters.Store, ['--instances', 'Store']);
+  expect(exportDiagram(loadTrace(trace).trace, 'svg', allTime)).toContain('>find<');
 });

@@ -50,7 +50,7 @@ export interface RunRules {
   readonly holdsPlainCallsOnly?: boolean;
   /** Set for schedules before version 6, whose events lack the calls from a node's own timer or promise, and those of actors. */
   readonly holdsNoCallsOfNodes?: boolean;
-  /** Set for schedules before version 7, whose events include what a helper or a hook starts although the node has passed it nothing. */
+  /** Set for schedules before version 7, whose events include the calls of helpers and hooks that pass on nothing of their node. */
   readonly presumesSenders?: boolean;
   /** Set for schedules of release 7, in whose events any text with the shape of a word is a name. */
   readonly namesByShape?: boolean;

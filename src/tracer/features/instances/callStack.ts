@@ -164,12 +164,12 @@ function isChosenByNode(frame: Frame, outer: Frame | null): boolean {
   return !frame.has(isCallback) && callee !== '' && (callee === anyName || callee === frame.facts.name);
 }
 
-function roleOf({ site, caller }: Frame, outer: Frame | null, values: readonly unknown[], parts: InstanceParts): Transit['role'] {
+function roleOf(frame: Frame, outer: Frame | null, values: readonly unknown[], parts: InstanceParts): Transit['role'] {
+  const { args, site } = frame.caller!;
+  // An actor calls its behavior for each message, or once as its loop.
+  const mayAct = args.length > 0 || frame.has(isAsync) || parts.presumesSenders();
+  if (mayAct && (parts.behaviors[frame.site] || parts.behaviors[site])) return 'behavior';
   const takesData = someValue(values, (value) => isContent(value, parts));
-  const givenTo = parts.behaviors[site] ?? parts.behaviors[caller!.site];
-  // A class has its own methods, so a function that gets no message from it is a hook such as `onDone`.
-  const takesMessage = takesData || someValue(values, (value) => typeof value === 'string');
-  if (givenTo === 'factory' || (givenTo === 'class' && (takesMessage || parts.presumesSenders()))) return 'behavior';
   const isOfTransport = outer?.node !== undefined && !outer.isInCallback;
   return takesData || isOfTransport ? 'callback' : 'reaction';
 }

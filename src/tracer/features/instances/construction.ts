@@ -53,13 +53,14 @@ export function completeConstruction({ owner, result, site }: Frame, { owners, d
 /** No probe sees which function runs, so one among the arguments is known by the site in the text of its first probe. */
 export function startConstruction(frame: Frame, values: readonly unknown[], parts: InstanceParts): void {
   const { owner, facts, caller } = frame;
-  const maker = frame.has(functionTraits.isConstructor) ? 'class' : 'factory';
   parts.nodeNames.readArguments(owner!, facts, values);
   parts.deliveries.noteReceipt(owner!, values, caller!.node === undefined);
+  // A class of the user has its own methods, so the functions that it gets are hooks, such as `onDone`.
+  if (frame.has(functionTraits.isConstructor) && !frame.has(functionTraits.isOfPackage) && !parts.presumesSenders()) return;
   for (let at = 0; at < values.length; at++) {
     const text = typeof values[at] === 'function' ? textOf(values[at]) : '';
     const start = text.indexOf(entryProbe);
-    if (start >= 0) parts.behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = maker;
+    if (start >= 0) parts.behaviors[Number.parseInt(text.slice(start + entryProbe.length), 10)] = true;
   }
 }
 

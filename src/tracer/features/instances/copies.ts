@@ -2,7 +2,7 @@
 
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { hasRoom } from '../../base/refusals.ts';
-import { decode, holds, includes, isData, isJsonText, someField, someValue } from './contents.ts';
+import { decode, hasFieldsOf, holds, includes, isData, isJsonText, someField, someValue } from './contents.ts';
 import { actingNodeOf, type Frame, type Send } from './frame.ts';
 import { type Instance, unknownNode } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
@@ -23,8 +23,8 @@ export function isContent(value: unknown, { owners }: InstanceParts): boolean {
   return isData(value) ? !owners.instanceOf(value) : isJsonText(value);
 }
 
-/** Whether the values that the frame passes on are those of its acting node. */
-export function isProven(frame: Frame, values: readonly unknown[], parts: InstanceParts): boolean {
+/** Whether the values that the frame passes on are those of its acting node. `to`: their receiver, if that is known. */
+export function isProven(frame: Frame, values: readonly unknown[], parts: InstanceParts, to?: Instance): boolean {
   const from = actingNodeOf(frame);
   const { send, role, stream: inherited } = frame.transit;
   const stream = frame.stream ?? inherited;
@@ -32,12 +32,16 @@ export function isProven(frame: Frame, values: readonly unknown[], parts: Instan
   const passed = send?.values ?? frame.args;
   // It may be a part of what the node has passed, or wrap all of that. Two messages can share a part.
   const original = findContent(values, parts, (value) => (includes(values, value) ? holds(passed, value) : includes(passed, value)));
-  if (role === 'callback' && stream !== 'own' && !isForwarded(original ?? findCopy(values, send!, parts), send!, parts)) return false;
-  if (original === undefined && (isEmptyHanded(frame, values, parts) || someValue(values, (value) => isOfOther(value, from)))) return false;
-  if (stream !== undefined) return stream === 'own' || original !== undefined;
-  if (send !== undefined) return isNotReleased(frame, send, original, values, parts);
+  if (original === undefined && someValue(values, (value) => isOfOther(value, from))) return false;
+  if (stream === 'own') return true;
+  if (role === 'callback' && !isForwarded(original ?? findSuperset(values, send!, parts), send!, parts)) return false;
+  if (stream !== undefined) return original !== undefined;
   // A package that the node calls can pass on what it has kept.
-  return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
+  if (send === undefined)
+    return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
+  const isFromHelper = original === undefined && role === undefined && to !== undefined && to !== from;
+  if (isFromHelper && !parts.presumesSenders() && !isRelated(send, values, to, parts)) return false;
+  return isNotReleased(frame, send, original, values, parts);
 }
 
 /** Whether the values can't be what the transport has kept of another node. */
@@ -84,11 +88,26 @@ function isForwarded(content: unknown, { values, isToCallback }: Send, parts: In
   return includes(values, content) && (isAddressed || parts.callNames.ofEntry(content) !== '');
 }
 
-/** Whether the node has told a helper at most who it is, and not even that reaches the receiver, as with `lock.release(this)`. */
-function isEmptyHanded({ transit: { send, role } }: Frame, values: readonly unknown[], parts: InstanceParts): boolean {
-  if (send === undefined || role === 'behavior' || parts.presumesSenders()) return false;
-  const isItself = (value: unknown): boolean => value === send.from.key || parts.owners.instanceOf(value) === send.from;
-  return !someValue(send.values, (value) => value !== undefined && (!isItself(value) || holds(values, value)));
+/** Whether a text, a number or a node that the sender has passed to its helper is in the message, or names the receiver. */
+function isRelated(send: Send, values: readonly unknown[], to: Instance, parts: InstanceParts): boolean {
+  const isPassed = (leaf: unknown): boolean => someValue(send.values, (value) => someLeaf(value, (each) => each === leaf, parts));
+  return isPassed(to) || isPassed(to.key) || someValue(values, (value) => someLeaf(value, isPassed, parts));
+}
+
+/** Also within a node that is passed as a whole, as in `broadcast(this)`. */
+function someLeaf(encoded: unknown, test: (leaf: unknown) => boolean, parts: InstanceParts, depth = 0): boolean {
+  const [value, node] = [decode(encoded), parts.owners.instanceOf(encoded)];
+  if (typeof value === 'string' || typeof value === 'number') return test(value);
+  if (node !== undefined && test(node)) return true;
+  return depth < (node === undefined ? 2 : 1) && someField(value, (field) => someLeaf(field, test, parts, depth + 1));
+}
+
+/** A copy of what the node has passed, which may have further fields, as `{ ...message, from }` has. */
+function findSuperset(values: readonly unknown[], send: Send, parts: InstanceParts): unknown {
+  const hasPassed = (value: unknown): boolean =>
+    isData(value) &&
+    someValue(send.values, (each) => isContent(each, parts) && hashOf(each, parts) !== 0 && hasFieldsOf(value, decode(each)));
+  return findCopy(values, send, parts) ?? findContent(values, parts, hasPassed);
 }
 
 /** The first content among the values, or else among their fields, that `test` accepts. */

@@ -37,8 +37,8 @@ function byMailbox(call: Call, parts: InstanceParts): Sender | undefined {
 }
 
 /** The node whose call, timer or promise has carried the values here. */
-function byCall({ caller, values }: Call, parts: InstanceParts): Sender | undefined {
-  if (!isProven(caller, values, parts)) return undefined;
+function byCall({ caller, to, values }: Call, parts: InstanceParts): Sender | undefined {
+  if (!isProven(caller, values, parts, to)) return undefined;
   const departure = caller.base === undefined ? caller.transit.departure : caller.base.scheduled;
   return { from: actingNodeOf(caller)!, way: departure === undefined ? 'call' : 'scheduled', departure };
 }
@@ -85,7 +85,8 @@ function mayBeReleased({ caller, values, name }: Call, parts: InstanceParts): bo
   if (caller.stream && caller.callSite !== 0 && caller.args.length === 0 && values.length > 0) return true;
   const isTaken = envelope?.isRemoved && !envelope.receiver && envelope.departure.from !== outside;
   if (isBuilt(send, values)) return false;
-  return hasCopy(values, parts) ? name !== '' || isTaken || isKept(values, parts) : name !== '' && (isTaken || send?.hasDecoded === true);
+  if (!hasCopy(values, parts)) return name !== '' && (isTaken || send?.hasDecoded === true);
+  return name !== '' || isTaken || isKept(values, parts);
 }
 
 /** An entry that was only looked at can be anything, such as a route, so it must contain the message. */

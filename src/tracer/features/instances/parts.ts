@@ -21,8 +21,8 @@ export interface InstanceParts {
   presumesSenders: () => boolean;
   /** How many frames on the stack have a `look`. */
   looks: number;
-  /** By its site: what has got the function as an argument when it made a node. */
-  readonly behaviors: ('class' | 'factory' | undefined)[];
+  /** By its site: whether a factory or a package has got the function when it made a node. */
+  readonly behaviors: boolean[];
 }
 
 export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
