@@ -256,5 +256,5 @@ it('a call whose result nobody reads is a message, also if it changes nothing', 
 
 it('an arrow without a start has its name in the picture', async () => {
   const { trace } = await recordSource(clusters.Store, ['--instances', 'Store']);
-  expect(exportDiagram(loadTrace(trace).trace, 'svg', allTime)).toContain('>find<');
+  expect(exportDiagram(loadTrace(trace).trace, 'svg', allTime).match(/>find</g)).toHaveLength(2);
 });
