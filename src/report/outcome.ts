@@ -1,6 +1,7 @@
 // Describes how a run ended, how long it took, and where most of the time went.
 
 import type { HandledStop } from '../analysis/handles/handledStop.ts';
+import { minPartOfRun } from '../analysis/path/mayExplainRun.ts';
 import { longestParts, type PathPart } from '../analysis/path/pathParts.ts';
 import type { Trigger } from '../model/contract/triggers.ts';
 import { isSimulated } from '../model/stored/machine.ts';
@@ -15,9 +16,6 @@ import { formatDuration } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { describeStatus, endingOf } from './ending.ts';
 import { describeSimulatedEnd } from './simulatedRun.ts';
-
-/** Smaller parts of a run don't explain its duration. */
-const minPart = 1 / 10;
 
 /** `path`: the critical path, empty if unknown. `nameOf`: what to call its longest part. `shortage`: see `describeCpuShortage`. */
 export function describeOutcome(
@@ -43,7 +41,7 @@ export function describeOutcome(
   if (shortage !== undefined) return `${describeExit(ended)} after ${formatDuration(durationNs)}, ${shortage}.`;
   const part = longestParts(path).at(0);
   // A part without a location is in Node.js or a library, and says little about the program.
-  const isUseful = part !== undefined && (part.location !== null || isNewsWithoutPlace(part)) && part.ns >= durationNs * minPart;
+  const isUseful = part !== undefined && (part.location !== null || isNewsWithoutPlace(part)) && part.ns >= durationNs * minPartOfRun;
   // A wait that was over does not say why the program still ran when it was killed.
   const last = path.findLast(({ what }) => what === 'waited');
   const wasOver = part?.what === 'waited' && (last?.name !== part.name || last.location?.line !== part.location?.line);

@@ -30,12 +30,11 @@ export function needsProfile(trace: Trace, path?: StepList | null): boolean {
       .filter((piece) => piece.kind !== 'loading' || piece.location !== null)
       .reduce((sum, piece) => sum + timeByState(trace, thread, piece.startNs, piece.endNs).running, 0),
   );
-  const computesSince = (startOf: typeof runStartOf): boolean =>
-    times.some(
-      (ns, thread) => ns >= Math.max(minComputedNs, (runOf(trace, thread).durationNs - startOf(trace, thread)) * minComputedShare),
-    );
-  if (header.isRunning || endsArbitrarily(trace)) return computesSince(runStartOf);
-  if (path === null) return computesSince(loadedFrom);
+  const computesSince = (thread: ThreadIndex, fromNs: Nanoseconds): boolean =>
+    times[thread] >= Math.max(minComputedNs, (runOf(trace, thread).durationNs - fromNs) * minComputedShare);
+  if (header.isRunning || endsArbitrarily(trace)) return times.some((_, thread) => computesSince(thread, runStartOf(trace, thread)));
+  // Without the path, it is unknown whether the run has waited for another thread.
+  if (path === null) return computesSince(0, loadedFrom(trace, 0));
   return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && pathComputes(trace, path ?? quickPathOf(trace));
 }
 

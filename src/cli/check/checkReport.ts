@@ -12,7 +12,8 @@ import { describeMissingSnapshots } from '../../analysis/left/describeHolders.ts
 import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
 import { criticalPath } from '../../analysis/path/criticalPath.ts';
 import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
-import { condensePath, type PathPart } from '../../analysis/path/pathParts.ts';
+import { mayExplainRun } from '../../analysis/path/mayExplainRun.ts';
+import { condensePath, type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
@@ -20,7 +21,7 @@ import type { RunExcerpt } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { OffCpu } from '../../model/trace/offCpu.ts';
-import { machineNameOf } from '../../model/trace/runs.ts';
+import { machineNameOf, runStartOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -69,6 +70,8 @@ export interface CheckReport extends ComputedReport {
   readonly overlap?: { readonly message: string; readonly place: SourceLocation | null };
   /** Empty if unknown, in a trace that was saved while the program ran, and in a part of the run of a server. */
   readonly criticalPath: readonly ReportedStep[];
+  /** Set if `criticalPath` has only the end of the path, as for a run with very many steps. */
+  readonly isPathCut?: true;
   /** How much earlier the run would end if the waits at a line were half as long. */
   readonly whatIf: readonly Prediction[];
   /** Only if the heap, or memory outside of it, has kept growing. It has no effect on the exit code. */
@@ -125,6 +128,11 @@ export function stepName(step: ReportedStep): string {
   return withOffCpu(step.detail === undefined ? name : `${name} (${step.detail})`, step);
 }
 
+/** Continues the title of the critical path. */
+export function extentOfPath({ criticalPath: steps, isPathCut }: CheckReport): string {
+  return isPathCut ? ` (only its last ${formatDuration(totalTime(steps))})` : '';
+}
+
 const maxEvidence = 100;
 
 /** For a report without findings. A trace with missing parts does not prove that there are no problems. */
@@ -154,7 +162,7 @@ interface CheckOptions {
   readonly checkedFromNs?: number | undefined;
   /**
    * For the report of `run`, which prints no prediction, and of the path only what has taken much of the run. That leaves `whatIf` empty,
-   * and also `criticalPath` if most of the run is not in the trace.
+   * and also `criticalPath` if that can't explain the run.
    */
   readonly isBrief?: boolean;
 }
@@ -162,9 +170,9 @@ interface CheckOptions {
 /** `damage`: why a part of the trace could not be read; null if all of it was. */
 export function createCheckReport(trace: Trace, damage: string | null, { checkedFromNs, isBrief = false }: CheckOptions = {}): CheckReport {
   const { excerpt } = trace.header;
-  const isMinorPart = excerpt !== null && 2 * (excerpt.toNs - excerpt.fromNs) < excerpt.runNs;
-  const steps = (isBrief && isMinorPart) || endsArbitrarily(trace) ? null : criticalPath(trace);
+  const steps = (isBrief && !mayExplainRun(trace)) || endsArbitrarily(trace) ? null : criticalPath(trace);
   const path = steps === null ? [] : condensePath(steps, (step, isShort) => detailOfStep(trace, step, isShort));
+  const [first] = steps ?? [];
   const stop = handledStopOf(trace);
   const outcome = isSimulated(trace.header)
     ? tellSimulation(trace)
@@ -205,6 +213,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
       ...(blockedNs && { blockedNs: Math.round(blockedNs) }),
       ...(detail && { detail }),
     })),
+    ...(first !== undefined && first.startNs > runStartOf(trace, first.thread) && { isPathCut: true }),
     ...(trace.header.imported && { imported: true }),
     whatIf: isBrief ? [] : predictLongestWaits(trace, path),
     ...reportComputed(trace, steps),

@@ -9,7 +9,15 @@ import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
-import { type CheckReport, failedRequestsText, invariantTexts, type ReportedStep, stepName, withoutFindings } from './checkReport.ts';
+import {
+  type CheckReport,
+  extentOfPath,
+  failedRequestsText,
+  invariantTexts,
+  type ReportedStep,
+  stepName,
+  withoutFindings,
+} from './checkReport.ts';
 import { computedLines } from './computedReport.ts';
 import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
@@ -47,7 +55,7 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
-    ...pathSection(criticalPath, style),
+    ...pathSection(criticalPath, `Critical path${extentOfPath(report)}`, style),
     ...textSection(predictions, style),
     ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(
@@ -76,7 +84,7 @@ function waitingSection({ waiting = [] }: CheckReport, isIdle: boolean, style: T
   return textSection(lines, style, isIdle ? 'May be idle' : 'Waiting now');
 }
 
-function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly string[] {
+function pathSection(path: readonly ReportedStep[], title: string, style: TextStyle): readonly string[] {
   const all = sumByLine(path);
   const rows = all
     .slice(0, maxPathLines)
@@ -91,7 +99,7 @@ function pathSection(path: readonly ReportedStep[], style: TextStyle): readonly 
   const rest = all.slice(maxPathLines);
   if (rest.length > 0) lines.push(style.colors.dim(`… and ${formatDuration(totalTime(rest))} in shorter steps`));
   const indentedLines = lines.map((line) => indent + line);
-  return textSection(indentedLines, style, 'Critical path');
+  return textSection(indentedLines, style, title);
 }
 
 export function predictionText({ waits, savedNs }: Prediction, place: string): string {

@@ -56,9 +56,10 @@ const columns: readonly Column[] = [
 ];
 
 export function reportComputed(trace: Trace, path?: StepList | null): ComputedReport {
-  if (needsProfile(trace, path)) return { profileOffer: 'This run mostly computes. Record it with --profile to see in which functions.' };
-  if (!hasCpuSamples(trace)) return {};
   const { excerpt } = trace.header;
+  const subject = excerpt === null ? 'This run' : 'This part of the run';
+  if (needsProfile(trace, path)) return { profileOffer: `${subject} mostly computes. Record it with --profile to see in which functions.` };
+  if (!hasCpuSamples(trace)) return {};
   const range = excerpt === null ? undefined : { fromNs: excerpt.fromNs, toNs: excerpt.toNs };
   const all = computedIn(samplesIn(trace, inAllThreads(trace, range)));
   const ns = Math.round(all.reduce((sum, each) => sum + each.ns, 0));

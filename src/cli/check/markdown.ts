@@ -7,6 +7,7 @@ import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../out
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
 import {
   type CheckReport,
+  extentOfPath,
   failedRequestsText,
   invariantTexts,
   type ReportedFinding,
@@ -70,7 +71,10 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
     .map((each) => predictionText(each, markdownPlace(each.place).trim()))
     .join('');
   const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
-  return joinBlocks(text, markdownSection('Longest steps of the critical path', stepList(report.criticalPath, spaceAfter(text))));
+  return joinBlocks(
+    text,
+    markdownSection(`Longest steps of the critical path${extentOfPath(report)}`, stepList(report.criticalPath, spaceAfter(text))),
+  );
 }
 
 function noteLists(report: CheckReport): readonly string[] {

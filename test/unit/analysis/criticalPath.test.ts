@@ -6,7 +6,7 @@ import { criticalPath, type PathEnd } from '../../../src/analysis/path/criticalP
 import { needsProfile } from '../../../src/analysis/path/needsProfile.ts';
 import { condensePath, longestParts, type PathPart } from '../../../src/analysis/path/pathParts.ts';
 import { savingIfHalved, waitsAtLine } from '../../../src/analysis/path/whatIf.ts';
-import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
+import { createCheckReport, extentOfPath } from '../../../src/cli/check/checkReport.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
@@ -55,19 +55,22 @@ describe('criticalPath', () => {
   });
 
   it.each([
-    ['most of the run', 400e6, true],
-    ['the smaller part of the run', 900e6, false],
-  ])('is in the report of run if the excerpt has %s, and CPU samples are offered either way', (_part, fromNs, hasPath) => {
-    const segments = segmentsFromText(`A: enter(f) await(f)${idle(901)}resume(f) a1${idle(600)}a2 exit(f) exit`);
-    const ended = { ...normalExit, atNs: 1503e6 };
+    ['most of the run', 400e6, 60, true],
+    ['a long callback', 900e6, 1, true],
+    ['only short callbacks of the smaller part of the run', 900e6, 60, false],
+  ])('is in the report of run if the excerpt has %s, and CPU samples are offered either way', (_part, fromNs, count, hasPath) => {
+    const work = `resume(f) a1${idle(600 / count)}await(f) `.repeat(count);
+    const segments = segmentsFromText(`A: enter(f) await(f)${idle(901)}${work}resume(f) exit(f) exit`);
+    const ended = { ...normalExit, atNs: 1505e6 };
     const trace = replay({ ...testManifest, ended, excerpt: { fromNs, toNs: ended.atNs, runNs: ended.atNs } }, segments);
     const [brief, whole] = [true, false].map((isBrief) => createCheckReport(trace, null, { isBrief }));
-    expect([brief.criticalPath.length > 0, brief.outcome.includes('of which'), whole.criticalPath.length > 0]).toEqual([
-      hasPath,
-      hasPath,
-      true,
-    ]);
-    expect(brief.profileOffer).toContain('mostly computes');
+    expect([brief.criticalPath.length > 0, brief.outcome.includes('of which')]).toEqual([hasPath, hasPath]);
+    expect([whole.criticalPath.length > 0, extentOfPath(whole)]).toEqual([true, expect.stringContaining('only its last')]);
+    expect(brief.profileOffer).toContain('This part of the run mostly computes');
+  });
+
+  it('is not called cut if it starts with the run', () => {
+    expect(extentOfPath(createCheckReport(traceFromText('A: a1 a2 exit', normalExit), null))).toBe('');
   });
 
   it('leads through messages to the thread that sent them', () => {
@@ -143,7 +146,8 @@ describe('criticalPath', () => {
 
   it('asks for no CPU samples if only a thread beside it computes', () => {
     const main = `A: spawn(B) init(t,Timeout) before(t) after(t) ${idle(1500)} before(t) after(t) exit`;
-    expect(needsProfile(traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(1000)} b2 exit`, { ...normalExit, atNs: 1506e6 }))).toBe(false);
+    const trace = traceFromText(`${main}\nB: ${idle(1)} b1 ${idle(1000)} b2 exit`, { ...normalExit, atNs: 1506e6 });
+    expect([needsProfile(trace), needsProfile(trace, null)]).toEqual([false, false]);
   });
 
   it('does not explain a killed run with a wait that was over', () => {
