@@ -42,8 +42,9 @@ function checkVersion() {
     throw new Error(
       `Each release needs a new version. package.json has ${version}, which must be the first section of CHANGELOG.md and no other.`,
     );
-  if (readFileSync(releaseList, 'utf8').includes(`\n| ${version} |`))
-    throw new Error(`Each release needs a new version. ${releaseList} lists ${version} as released.`);
+  // The rows of corrections also start with a version, but have no commit.
+  const released = Array.from(readFileSync(releaseList, 'utf8').matchAll(/^\| (\S+) \| `[\da-f]{7,}` \|/gm), ([, name]) => name);
+  if (released.includes(version)) throw new Error(`Each release needs a new version. ${releaseList} lists ${version} as released.`);
 }
 
 /** @type {() => void} */
