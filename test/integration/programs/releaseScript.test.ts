@@ -15,7 +15,7 @@ async function release(changelog: string, released = '1.0.0') {
   const files = {
     'package.json': '{ "version": "1.1.0", "type": "module" }',
     'CHANGELOG.md': changelog,
-    'docs/reference/compatibility.md': `| release | commit |\n| ${released} | abc |`,
+    'docs/reference/compatibility.md': `| release | commit |\n| ${released} | \`abc1234\` |\n\n| corrected in | subject |\n| 1.1.0 | \`why\` |`,
     'scripts/build.mjs': '',
     // Node.js stands in for zig, so `zig version` runs this file.
     'version.js': '',
