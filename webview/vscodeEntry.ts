@@ -167,6 +167,16 @@ function showError({ title, message, advice, retryLabel }: Omit<EditorMessage & 
   replaceChildren(root, errorState(title, message, advice, retry));
 }
 
+function showTrace(message: EditorMessage & { kind: 'opened' }): void {
+  const opening = open(message);
+  view = opening;
+  opening.catch((error: unknown) => {
+    // A view that is replaced while it starts loses its channel. That is no error of the new one.
+    if (view === opening)
+      showError({ title: t('The timeline could not be shown'), message: String(error), advice: '', retryLabel: t('Open again') });
+  });
+}
+
 function showProgress(): void {
   const progress = progressState();
   replaceChildren(root, progress.element);
@@ -176,10 +186,7 @@ function showProgress(): void {
 function handleMessage(message: EditorMessage): void {
   switch (message.kind) {
     case 'opened':
-      view = open(message);
-      view.catch((error: unknown) =>
-        showError({ title: t('The timeline could not be shown'), message: String(error), advice: '', retryLabel: t('Open again') }),
-      );
+      showTrace(message);
       return;
     case 'error':
       showError(message);

@@ -210,3 +210,17 @@ it('offers to record a field that has changed', async () => {
     expect.objectContaining({ label: 'handovers', description: 'state of a node, changed in this run' }),
   );
 });
+
+it('shows a trace that is opened again before its first view is ready', async () => {
+  await openRun('wrong');
+  await page.evaluate(() => {
+    const repeat = ({ data }) => {
+      if (data.kind !== 'opened') return;
+      removeEventListener('message', repeat);
+      dispatchEvent(new MessageEvent('message', { data }));
+    };
+    addEventListener('message', repeat);
+  });
+  await openRun('wrong');
+  expect(await page.getByText('could not be shown').count()).toBe(0);
+});

@@ -70,8 +70,8 @@ function strengthOf({ names, kind, messages, ports }: Group, births: Births): nu
     return isWeak && !kind.isStream ? strengths.weak : strengths.none;
   }
   if (hasCycle(unrelated.filter(isLetter))) return strengths.mutual;
-  const nodes = nodesOf(messages);
-  const hasPeers = nodes.some((a) => nodes.some((b) => a !== b && a.name === b.name && areSiblings(a, b, births)));
+  const byName = [...Map.groupBy(nodesOf(messages), ({ name }) => name).values()];
+  const hasPeers = byName.some((own) => own.some((node, at) => at > 0 && areSiblings(own[at - 1]!, node, births)));
   if (kind.isClass && isAsync && hasPeers && hasCycle(unrelated)) return strengths.weak;
   if (countRounds(unrelated) > 1) return strengths.twoRounds;
   const isPossible = kind.isClass ? countRounds(messages) > 0 || (isAsync && hasCycle(messages)) : countRounds(unrelated) > 0;
