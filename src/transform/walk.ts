@@ -120,8 +120,8 @@ export function openProbe(node: Node, text: string, walk: Walk, ...sites: readon
 }
 
 /** Plans `X` → `open X )`, inside the wrappers that were planned before. */
-export function wrapExpression(node: Node, open: string, sites: readonly number[], { wrappers }: Walk): void {
-  const [text, close] = node.type === 'SequenceExpression' ? [`${open}(`, '))'] : [open, ')'];
+export function wrapExpression(node: Node, open: string, sites: readonly number[], { wrappers }: Walk, moreArguments = ''): void {
+  const [text, close] = node.type === 'SequenceExpression' ? [`${open}(`, `)${moreArguments})`] : [open, `${moreArguments})`];
   wrappers.set(node, [...(wrappers.get(node) ?? []), { open: { text, sites }, close: { text: close, sites: [] } }]);
 }
 

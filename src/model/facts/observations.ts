@@ -1,7 +1,6 @@
 // Observations: facts that rules need, but that are not events on the timeline. Long because it has one row for each kind.
 // The writer and the reader derive from these rows.
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
-// Long because it has one row for each kind.
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';

@@ -1,5 +1,4 @@
 // What the coordinator of a simulated cluster and its threads say to each other, as lines of JSON. Bytes are texts in Latin-1. Long because it declares every message.
-// Long because it is one protocol.
 
 import type { FieldsOf } from '../facts/observations.ts';
 import type { NodeState } from '../trace/nodes.ts';
@@ -292,6 +291,7 @@ export interface TracerLink {
   offerEntry?: (message: InnerMessage, settle: (isLost: boolean) => void) => { readonly nth: number; readonly isHeld: boolean };
   /** See `RunRules.holdsNoCallsOfNodes`. */
   holdsCallsOfNodes?: boolean;
+  /** See `RunRules.presumesSenders`. */
   presumesSenders?: boolean;
   /** Blocks the thread until it has an input, such as the release of an entry. */
   waitForMessages?: () => void;

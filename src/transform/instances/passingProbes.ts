@@ -35,7 +35,10 @@ function isLeftAlone({ callee, arguments: [first] }: CallNode): boolean {
   return passesModule || root.type === 'Import' || (is(root, 'Identifier') && withoutDelivery.test(root.name));
 }
 
-/** `send(to, X)` → `send(a(site,traits,to), a(site,traits,X,"send"))`, and `ping()` → `c(a(site,traits,void 0,"ping"),ping())`. The probes of `push` and `shift` also get their array. */
+/**
+ * `send(to, X)` → `send(a(site,traits,to), a(site,traits,X,"send"))`, and `ping()` → `c(a(site,traits,void 0,"ping"),ping())`.
+ * The probes of `push` and `shift` also get their array.
+ */
 function probeCall(path: IndexedPath<CallNode>, walk: Walk): void {
   const { node } = path;
   if (node.callee.type === 'Super') return wrapExpression(node, `${G}.n.b(`, [], walk);
@@ -46,19 +49,19 @@ function probeCall(path: IndexedPath<CallNode>, walk: Walk): void {
   const queue = operandOf(is(node.callee, 'MemberExpression') ? node.callee.object : undefined, path) ?? '[]';
   const [probe, target] = traits & callTraits.queues ? ['A', `${queue},`] : ['a', ''];
   const values = node.arguments.filter(({ type }) => type !== 'SpreadElement');
-  const callee = escapeNonAscii(`,"${calleeOf(path, walk)}")`);
+  const callee = escapeNonAscii(`,"${calleeOf(path, walk)}"`);
   for (const value of values) {
     const isLast = value === values.at(-1);
     if (!isLast && (isFunction(value) || value.type.endsWith('Literal'))) continue;
-    const open = { text: `${G}.n.${probe}(\0,${traits | traitsOfArgument(unwrap(value))},${target}`, sites: [site] };
-    walk.wrappers.set(value, [...(walk.wrappers.get(value) ?? []), { open, close: { text: isLast ? callee : ')', sites: [] } }]);
+    const open = `${G}.n.${probe}(\0,${traits | traitsOfArgument(unwrap(value))},${target}`;
+    wrapExpression(value, open, [site], walk, isLast ? callee : '');
   }
   for (const value of values) probeEntry(unwrap(value), site, walk);
   probeSpread(path, site, target && `${traits},${queue}`, walk);
   if (values.length > 0) return;
   const takes = method === 'shift' || method === 'pop';
   if (canWrap(path))
-    wrapExpression(node, `${G}.n.${takes ? 't' : 'c'}(${G}.n.a(\0,${traits},void 0${callee},${takes ? `${queue},` : ''}`, [site], walk);
+    wrapExpression(node, `${G}.n.${takes ? 't' : 'c'}(${G}.n.a(\0,${traits},void 0${callee}),${takes ? `${queue},` : ''}`, [site], walk);
   else if (takes) probeQueueEnd(path, method === 'pop', site, walk);
 }
 

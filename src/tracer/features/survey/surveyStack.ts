@@ -125,7 +125,15 @@ export class SurveyStack {
       const isCopy = taken !== undefined && taken.candidate === cause?.candidate && isPassedOn(scalars, taken.scalars);
       const origin = isCopy ? sourceOf(taken) : (taken ?? (isOld ? sourceOf(cause) : undefined));
       call.visit = {
-        ...{ candidate, site, callSite, cause, origin, isBirth, isLater, port, scalars },
+        candidate,
+        site,
+        callSite,
+        cause,
+        origin,
+        isBirth,
+        isLater,
+        port,
+        scalars,
         isAsync: (call.facts.traits & isAsync) !== 0,
         hasContent: scalars.some(isWord),
         hasAnswered: candidate?.hasAnswered ?? false,
