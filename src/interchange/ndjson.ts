@@ -1,5 +1,6 @@
 // Exports a trace as newline-delimited JSON. docs/format.md describes the fields.
 
+import { readyFrom } from '../analysis/account/readiness.ts';
 import { callsOf, sourceOfCommand } from '../analysis/attribution/commandCalls.ts';
 import { ownerOf } from '../analysis/attribution/owners.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
@@ -125,7 +126,7 @@ function* waitLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   let aggregate = 0;
   for (let wait = 0; wait < waits.count; wait++) {
     yield `{"type":"wait","id":"w${wait}","task":"t${waits.task[wait]}","startNs":${text.time(waits.startNs.at(wait))}` +
-      `,"readyNs":${text.time(waits.readyNs.at(wait))},"endNs":${text.time(waits.endNs.at(wait))}` +
+      `,"readyNs":${text.time(readyFrom(trace, wait))},"endNs":${text.time(waits.endNs.at(wait))}` +
       `,"reason":"${waitReasons[waits.reason[wait]]}","source":${text.source(waits.source[wait])}` +
       `,"wokenBy":${text.event(waits.wokenBy[wait])},"awaited":${text.task(waits.awaited[wait])}` +
       `${aggregates.wait[aggregate] === wait ? aggregateFields(trace, aggregate++, text) : ''}}\n`;

@@ -104,7 +104,7 @@ export type AggregateMode = (typeof aggregateModes)[number];
 
 export const counterKinds = [
   'running', // fraction of time that an OS thread ran on a CPU; for a process or machine, the number of CPUs in use
-  'runnable', // like `running`, for the time in which a thread was ready but had no CPU
+  'runnable', // like `running`, for the time in which a thread was ready but had no CPU; for a machine, its steal time
   'memory', // resident set size of a process in bytes
   'heap', // used JavaScript heap of a thread in bytes
   'eventLoop', // event loop utilization of a thread: fraction of time that the loop was not idle

@@ -23,6 +23,7 @@ NAPI_MODULE_INIT() {
   export_function(env, exports, "takeTimes", take_times);
   export_function(env, exports, "watchContinues", watch_continues);
   export_function(env, exports, "sinceContinued", since_continued);
+  export_function(env, exports, "takeSleep", take_sleep);
   export_function(env, exports, "watchStops", watch_stops);
   export_function(env, exports, "startWatchdog", start_watchdog);
   export_function(env, exports, "wakeWatchdog", wake_watchdog);

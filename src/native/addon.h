@@ -33,6 +33,7 @@ napi_value refresh_times(napi_env env, napi_callback_info info);
 napi_value take_times(napi_env env, napi_callback_info info);
 napi_value watch_continues(napi_env env, napi_callback_info info);
 napi_value since_continued(napi_env env, napi_callback_info info);
+napi_value take_sleep(napi_env env, napi_callback_info info);
 napi_value watch_stops(napi_env env, napi_callback_info info);
 napi_value start_watchdog(napi_env env, napi_callback_info info);
 napi_value wake_watchdog(napi_env env, napi_callback_info info);

@@ -62,6 +62,11 @@ size_t describe_stack(napi_env env, void *isolate, const char *tracer_folder, co
     void *frame = v8.frame(stack, isolate, (unsigned)index);
     copy_text(env, v8.script(frame), script, sizeof script);
     use_slashes(strcpy(path, script));
+    // See `nodeLoader` in stackSamples.ts.
+    if (found == 0 && strcmp(path, "node:internal/bootstrap/realm") == 0) {
+      strcpy(package, "node:");
+      break;
+    }
     if (is_module_loader(path)) break;
     if (starts_with(path, tracer_folder)) continue;
     strcpy(callee, name);

@@ -55,6 +55,9 @@ void catch_continues(void);
 /** The `uv_hrtime` at which that has last happened, or 0. */
 uint64_t continued_ns(void);
 
+/** A clock that stands still while the machine sleeps. On macOS and Windows, `uv_hrtime` goes on. */
+uint64_t awake_ns(void);
+
 // memory.c
 
 /** A range of addresses whose pages can be replaced. It can be written to at any time, and takes no memory until then. */

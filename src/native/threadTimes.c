@@ -59,3 +59,20 @@ napi_value since_continued(napi_env env, napi_callback_info info) {
   uint64_t at_ns = continued_ns();
   return at_ns != 0 && napi_create_int64(env, (int64_t)(uv_hrtime() - at_ns), &result) == napi_ok ? result : NULL;
 }
+
+/** The two clocks have different resolutions, and time synchronization can change the rate of one by up to a tenth. */
+#define CLOCK_ERROR_NS(awake_ns) (500000000 + (awake_ns) / 8)
+
+/** takeSleep(): number | undefined */
+napi_value take_sleep(napi_env env, napi_callback_info info) {
+  (void)info;
+  static _Thread_local uint64_t last_ns, last_awake_ns;
+  // The awake time is read on both sides, so that a pause between two readings can't look like a sleep.
+  uint64_t before_ns = awake_ns(), now_ns = uv_hrtime();
+  int64_t awake = (int64_t)(awake_ns() - last_awake_ns), slept_ns = (int64_t)(now_ns - last_ns) - awake;
+  bool has_slept = last_ns != 0 && slept_ns > CLOCK_ERROR_NS(awake);
+  last_ns = now_ns;
+  last_awake_ns = before_ns;
+  napi_value result;
+  return has_slept && napi_create_int64(env, slept_ns, &result) == napi_ok ? result : NULL;
+}

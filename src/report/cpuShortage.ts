@@ -29,6 +29,7 @@ export function describeCauseOfShortage(trace: Trace): string {
   if (trace.header.merged !== undefined) return t('a machine lacked cores');
   const { cause, threads, cpus } = cpuShortageOf(trace);
   const cores = formatCount(Math.ceil(cpus));
+  if (cause === 'host') return t('the host of its virtual machine was busy');
   if (cause === 'quota') return t('the CPU quota of its container ({0}) was used up', String(Number(cpus.toFixed(2))));
   if (threads <= cpus) return cause === 'machine' ? t('the machine was busy') : t('its threads lacked cores, and had to share {0}', cores);
   return cause === 'machine'

@@ -67,7 +67,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   // A wrong result matters more than where the time went. A busy machine is no fact about the program, but too many threads are.
   return (
     headlineFor('result', trace, findings.filter(needsAction)) ??
-    (shortage !== null && shortage.cause !== 'machine' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
+    (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
     (handledStopOf(trace) === null
       ? explainDuration(trace, duration, durationNs, parts)

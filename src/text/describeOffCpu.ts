@@ -9,16 +9,17 @@ const minShare = 1 / 4;
 /** Shorter times cover only one or two samples, which mostly describe the time around them. */
 export const minSampledNs = 150e6;
 
-/** Appends the larger part to a text, if it is large: `sign ran (70% waiting for a CPU)`. */
-export function withOffCpu(text: string, { ns, cpuWaitNs = 0, blockedNs = 0 }: Timed): string {
-  const share = Math.max(cpuWaitNs, blockedNs) / ns;
+/** Appends the largest part to a text, if it is large: `sign ran (70% waiting for a CPU)`. */
+export function withOffCpu(text: string, { ns, cpuWaitNs = 0, blockedNs = 0, offCpuNs = 0 }: Timed): string {
+  const share = Math.max(cpuWaitNs, blockedNs, offCpuNs) / ns;
   if (ns < minSampledNs || share < minShare) return text;
+  if (offCpuNs > Math.max(cpuWaitNs, blockedNs)) return t('{0} ({1} not on a CPU)', text, formatPercent(share));
   return cpuWaitNs > blockedNs
     ? t('{0} ({1} waiting for a CPU)', text, formatPercent(share))
     : t('{0} ({1} blocked in a call)', text, formatPercent(share));
 }
 
 /** Such a time is not called running. */
-export function isMostlyOffCpu({ ns, cpuWaitNs = 0, blockedNs = 0 }: Timed): boolean {
-  return ns >= minSampledNs && Math.max(cpuWaitNs, blockedNs) > ns / 2;
+export function isMostlyOffCpu({ ns, cpuWaitNs = 0, blockedNs = 0, offCpuNs = 0 }: Timed): boolean {
+  return ns >= minSampledNs && Math.max(cpuWaitNs, blockedNs, offCpuNs) > ns / 2;
 }

@@ -1,6 +1,6 @@
 // Says why a thread could not run something else: with what it was busy and for which request or test, or what held it up.
 
-import { timeByState } from '../analysis/account/threadStates.ts';
+import { offCpuParts, timeByState } from '../analysis/account/threadStates.ts';
 import { exactNameOf } from '../analysis/activities/exactName.ts';
 import { busyTime } from '../analysis/blocks/blocks.ts';
 import { type BusyCode, busiestCode, sleepingCode } from '../analysis/path/busyCode.ts';
@@ -25,14 +25,16 @@ function describeBusyCode(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds
 
 /** Continues "its thread": `was busy with sign`. Null if no state has taken most of the time, or the thread was idle. */
 export function describeDelay(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): string | null {
-  const { running, cpuWait, blocked, stopped, tracer } = timeByState(trace, thread, fromNs, toNs);
+  const times = timeByState(trace, thread, fromNs, toNs);
+  const { running, cpuWait, blocked, offCpu, stopped, tracer } = times;
   const ns = toNs - fromNs;
   if (stopped > ns / 2) return t('was stopped');
   if (tracer > ns / 2) return t('worked for the tracer');
   const isBusy = busyTime(trace, thread, fromNs, toNs) > ns / 2;
   const code = isBusy ? describeBusyCode(trace, thread, fromNs, toNs) : sleepingCode(trace, thread, fromNs, toNs)?.name;
-  if (code) return withOffCpu(t('was busy with {0}', code), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
+  if (code) return withOffCpu(t('was busy with {0}', code), { ns, ...offCpuParts(times) });
   if (cpuWait > ns / 2) return t('waited for a CPU');
   if (blocked > ns / 2) return t('was blocked in a call');
+  if (offCpu > ns / 2) return t('was not on a CPU');
   return running > ns / 2 ? t('was busy') : null;
 }

@@ -77,6 +77,7 @@ const inOtherTests = {
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
+  'e2e/otherMachines.test.ts': ['nodeLoading'],
   'e2e/suspended.test.ts': ['processStopped'],
   'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],
   'e2e/workerEntry.test.ts': ['moduleEntry'],

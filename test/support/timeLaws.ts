@@ -1,13 +1,21 @@
 // The laws of the account of time, which hold for every trace.
 
-import { heldFrom, readyFrom } from '../../src/analysis/account/readiness.ts';
+import { heldFrom, readyFrom, readyLength } from '../../src/analysis/account/readiness.ts';
 import { threadStates, timeByState } from '../../src/analysis/account/threadStates.ts';
 import { pointOfTask, waitBefore } from '../../src/analysis/blocks/blocks.ts';
 import { findCauses } from '../../src/analysis/causes/findCauses.ts';
 import { minStepNs } from '../../src/analysis/causes/stepCollector.ts';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
+import { summarizeTrace } from '../../src/analysis/summary/summary.ts';
+import { summaryLines } from '../../src/cli/summary/summaryText.ts';
+import { colorsFor } from '../../src/cli/terminal/colors.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
+import { defaultRowOptions, layoutRows } from '../../src/layout/rows.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { threadLife } from '../../src/model/trace/threadLife.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { wholeScope } from '../../src/viewmodel/statistics/scope.ts';
+import { statisticsOf } from '../../src/viewmodel/statistics/statisticsOf.ts';
 
 const pieces = 7;
 const toleranceNs = 1000;
@@ -54,4 +62,26 @@ export function causeProblems(trace: Trace, maxWaits = 12): readonly string[] {
       ...(step.kind === 'waited' && isLaneReady && step.from.thread === thread ? [`wait ${wait} is ready only in its lane`] : []),
     ];
   });
+}
+
+/** The histogram, `info` and NDJSON have the ready times of the details, and `info` has the picture's share of running. */
+export function readerProblems(trace: Trace): readonly string[] {
+  const [index, summary] = [new TraceIndex(trace), summarizeTrace(trace)];
+  const lengths = Array.from({ length: trace.waits.count }, (_, wait) => readyLength(trace, wait));
+  const longestNs = lengths.reduce((most, ns, wait) => (trace.waits.endNs.at(wait) > 0 ? Math.max(most, ns) : most), 0);
+  const wait = lengths.indexOf(longestNs);
+  const pairs = {
+    histogram: [statisticsOf(index, wholeScope(trace)).eventLoopDelay.maxNs || 0, longestNs],
+    info: [summary.functions.reduce((sum, { readyNs }) => sum + readyNs, 0), lengths.reduce((sum, ns) => sum + ns, 0)],
+    NDJSON: longestNs < minStepNs ? [0, 0] : [exportedWait(trace, wait).readyNs, readyFrom(trace, wait)],
+  };
+  const problems = Object.entries(pairs).filter(([, [ns, expectedNs]]) => !(Math.abs(ns - expectedNs) <= toleranceNs));
+  const drawn = /"([\d.]+%)/.exec(JSON.stringify(layoutRows(index, defaultRowOptions).rows.find(({ kind }) => kind === 'thread')))?.[1];
+  const lines = summaryLines(summary, { colors: colorsFor({ isTTY: false }, {}), width: 200, showPath: String });
+  const isPrinted = drawn === undefined || trace.threads.length > 1 || lines.some((line) => line.endsWith(` ${drawn}`));
+  return [...problems.map(([reader, times]) => `${reader}: ${times.join(' instead of ')}`), ...(isPrinted ? [] : [`info lacks ${drawn}`])];
+}
+
+function exportedWait(trace: Trace, wait: number) {
+  return JSON.parse(exportNdjson(trace).find((line) => line.startsWith(`{"type":"wait","id":"w${wait}"`)));
 }

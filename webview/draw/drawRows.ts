@@ -59,10 +59,7 @@ function swatchesOf(ctx: CanvasRenderingContext2D, legend: Row['legend'], hue: n
   if (legend !== 'functions')
     return [
       [fill, t('running')],
-      [
-        hatchOf(ctx, theme, hue, 'faintLines'),
-        legend === 'threads' ? t('waiting for a CPU') : `${t('waiting for a CPU')}: ${t('not measured')}`,
-      ],
+      legend === 'threads' ? [hatchOf(ctx, theme, hue, 'faintLines'), t('waiting for a CPU')] : [waiting, t('not on a CPU')],
       [hatchOf(ctx, theme, hue, 'dots'), t('blocked in a call')],
       [idle, t('idle')],
     ];

@@ -2,12 +2,12 @@
 
 import type { Trace } from '../../model/trace/trace.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { processorsOf } from '../summary/machineUse.ts';
 import { findSeries, integralOf, sumSeries, timeGridFor } from '../time/counterTimes.ts';
+import { stealSeriesOf } from './periods.ts';
 
 export interface CpuShortage {
-  /** `threads`: the run had more of them at work than there are CPUs. `machine`: other programs took the CPUs. */
-  readonly cause: 'quota' | 'threads' | 'machine';
+  /** `threads`: the run had more of them at work than there are CPUs. `machine`: other programs took the CPUs. `host`: the host of the virtual machine did. */
+  readonly cause: 'quota' | 'threads' | 'machine' | 'host';
   /** Those that have waited much, including the threads of libuv and V8. */
   readonly threads: number;
   readonly cpus: number;
@@ -35,7 +35,14 @@ export const cpuShortageOf: (trace: Trace) => CpuShortage = oncePerTrace((trace)
   const waits = findSeries(trace, all, 'runnable', (lane) => parentKind(lane) === 'system').map((series) => integralOf(trace, series));
   const longestNs = waits.reduce((most, ns) => Math.max(most, ns), 0);
   const [cpus, threads] = [processorsOf(header), waits.filter((ns) => ns >= longestNs * minWait).length];
+  const stolenNs = [...stealSeriesOf(trace).values()].reduce((sum, series) => sum + integralOf(trace, series), 0);
+  if (stolenNs > waits.reduce((sum, ns) => sum + ns, 0)) return { cause: 'host', threads, cpus };
   const isUsedUp = use >= cpus * minUse;
   const isQuota = cpus === header.machine.controlGroup?.cpus && cpus < header.machine.cpus;
   return { cause: !isUsedUp ? 'machine' : isQuota ? 'quota' : 'threads', threads, cpus };
 });
+
+export function processorsOf(header: Trace['header']): number {
+  const { cpus, availableParallelism, controlGroup } = header.machine;
+  return Math.min(cpus, availableParallelism ?? cpus, controlGroup?.cpus ?? cpus);
+}

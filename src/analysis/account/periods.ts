@@ -1,8 +1,9 @@
 // Divides the life of a thread into periods within which all that is known about it, apart from its slices, stays the same.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import { samplingIntervalNs } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { LaneIndex, SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -10,12 +11,16 @@ import { counterKinds } from '../../model/vocabulary.ts';
 import { busyTimeUntil } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { findSeries, integralOf } from '../time/counterTimes.ts';
 import { splitByWork } from '../time/threadWork.ts';
 
 /** The mean shares of an interval in which an OS thread ran, and waited for a CPU. */
 export interface Sample extends TimeRange {
   readonly running: number;
-  readonly runnable: number;
+  /** Undefined if the thread has sampled itself, because it can only read its CPU time. */
+  readonly runnable: number | undefined;
+  /** The most that the host of a virtual machine can have taken from the thread. Linux reports only the sum of all threads. */
+  readonly maxStolenNs: Nanoseconds;
 }
 
 export interface Period extends TimeRange {
@@ -63,6 +68,19 @@ function rangeAt<Range extends TimeRange>(ranges: readonly Range[], atNs: Nanose
 
 const seriesByThread = oncePerTrace(({ counters }) => Map.groupBy(counters.series, ({ thread }) => thread));
 
+/** The series of steal time, by the lane of their machine. */
+export const stealSeriesOf: (trace: Trace) => ReadonlyMap<LaneIndex, number> = oncePerTrace((trace) => {
+  const { lanes, counters } = trace;
+  const found = findSeries(trace, [...counters.series.keys()], 'runnable', (lane) => lanes[lanes[lane].parent]?.kind === 'machine');
+  return new Map(found.map((series) => [lanes[counters.series[series].lane].parent, series]));
+});
+
+function stealSeriesOfThread(trace: Trace, thread: ThreadIndex): number | undefined {
+  let { lane } = trace.threads[thread];
+  while (trace.lanes[lane].parent >= 0) lane = trace.lanes[lane].parent;
+  return stealSeriesOf(trace).get(lane);
+}
+
 function samplesOf(trace: Trace, thread: ThreadIndex): readonly Sample[] {
   const { fromNs, value } = trace.counters;
   const [running, runnable] = (['running', 'runnable'] as const).map((wanted) => {
@@ -76,10 +94,16 @@ function samplesOf(trace: Trace, thread: ThreadIndex): readonly Sample[] {
     });
   });
   const limits = limitsOf([...running, ...runnable], { fromNs: 0, toNs: Infinity });
-  return limits.slice(1).map((toNs, at) => ({
-    fromNs: limits[at],
-    toNs,
-    running: rangeAt(running, limits[at])?.share ?? 0,
-    runnable: rangeAt(runnable, limits[at])?.share ?? 0,
-  }));
+  const steal = stealSeriesOfThread(trace, thread);
+  return limits.slice(1).map((toNs, at) => {
+    const ran = rangeAt(running, limits[at])?.share ?? 0;
+    return {
+      fromNs: limits[at],
+      toNs,
+      running: ran,
+      runnable: runnable.length === 0 ? undefined : (rangeAt(runnable, limits[at])?.share ?? 0),
+      // Only a thread that runs can lose its CPU. Linux adds the time when the CPU is back, which can be a sample later.
+      maxStolenNs: steal === undefined || ran === 0 ? 0 : integralOf(trace, steal, limits[at], toNs + samplingIntervalNs),
+    };
+  });
 }

@@ -11,6 +11,7 @@ import { blockOf, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitB
 import { dueTimeOf, unpolledFrom } from '../blocks/busyTurns.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { timeUntilEnd } from '../time/selfTime.ts';
 
 const maxSkippedBlocks = 64;
 const minStallNs = 10e6;
@@ -44,6 +45,12 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   // If the callback has taken longer than its delay, the task has waited for the code of the callback.
   const calledNs = slices.startNs.at(block);
   return calledNs - readyNs > endNs - calledNs ? readyNs : recordedNs;
+}
+
+/** How long the task of a wait was ready before it ran; 0 if unknown. */
+export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
+  const readyNs = readyFrom(trace, wait);
+  return Number.isNaN(readyNs) ? 0 : timeUntilEnd(trace, wait, readyNs);
 }
 
 /** The block with which the event loop has ended a wait, directly or through promises; −1 if other code has. */

@@ -6,11 +6,15 @@
 //     records   ████████████████········      busy 32 ms, free 16 ms
 //     samples   ran 10 ms, waited 14 ms
 //     account   running 10 ms, cpuWait 14 ms, blocked 8 ms, idle 16 ms
+//
+// The last 8 ms are blocked only because every other reason was measured. If the host of a virtual machine took that much from the
+// machine's CPUs, they are cpuWait. If only the CPU time is known, as outside Linux, all 22 ms are offCpu.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { nonzeroParts, type OffCpu } from '../../model/trace/offCpu.ts';
 import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -19,8 +23,11 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { atomicsTime } from './atomicsTime.ts';
 import { type Period, periodsOf, type Sample } from './periods.ts';
 
-/** `blocked`: asleep in a synchronous call. `stopped`: by a signal or a debugger. `unknown`: in a gap of the recording. */
-export const threadStates = ['running', 'cpuWait', 'blocked', 'stopped', 'tracer', 'idle', 'unknown'] as const;
+/**
+ * `blocked`: asleep in a synchronous call. `offCpu`: either `cpuWait` or `blocked`. `stopped`: by a signal, a debugger or the sleep of the
+ * machine. `unknown`: in a gap of the recording.
+ */
+export const threadStates = ['running', 'cpuWait', 'blocked', 'offCpu', 'stopped', 'tracer', 'idle', 'unknown'] as const;
 export type ThreadState = (typeof threadStates)[number];
 
 /** `unsampled` is no state, but the part of the time without samples. There, busy time counts as running, and free time as idle. */
@@ -28,7 +35,7 @@ export type StateTimes = Record<ThreadState | 'unsampled', Nanoseconds>;
 
 /** The fractions of the busy and of the free time of a sample. The rest of the first is running, and that of the second is idle. */
 interface Shares {
-  readonly busy: { readonly cpuWait: number; readonly blocked: number };
+  readonly busy: { readonly cpuWait: number; readonly blocked: number; readonly offCpu: number };
   readonly free: { readonly cpuWait: number; readonly running: number };
 }
 
@@ -39,8 +46,18 @@ interface Entry {
   readonly before: Readonly<StateTimes>;
 }
 
-const noTimes: Readonly<StateTimes> = { running: 0, cpuWait: 0, blocked: 0, stopped: 0, tracer: 0, idle: 0, unknown: 0, unsampled: 0 };
-const unsampled: Shares = { busy: { cpuWait: 0, blocked: 0 }, free: { cpuWait: 0, running: 0 } };
+const noTimes: Readonly<StateTimes> = {
+  running: 0,
+  cpuWait: 0,
+  blocked: 0,
+  offCpu: 0,
+  stopped: 0,
+  tracer: 0,
+  idle: 0,
+  unknown: 0,
+  unsampled: 0,
+};
+const unsampled: Shares = { busy: { cpuWait: 0, blocked: 0, offCpu: 0 }, free: { cpuWait: 0, running: 0 } };
 /** Linux adds the time of a running thread only with a tick of its clock, and the sampler rounds its shares. */
 const [kernelTickNs, rounding] = [10e6, 0.001];
 
@@ -72,6 +89,7 @@ function timesBetween(earlier: StateTimes, later: StateTimes): StateTimes {
     running: Math.max(0, later.running - earlier.running),
     cpuWait: Math.max(0, later.cpuWait - earlier.cpuWait),
     blocked: Math.max(0, later.blocked - earlier.blocked),
+    offCpu: Math.max(0, later.offCpu - earlier.offCpu),
     stopped: Math.max(0, later.stopped - earlier.stopped),
     tracer: Math.max(0, later.tracer - earlier.tracer),
     idle: Math.max(0, later.idle - earlier.idle),
@@ -83,6 +101,20 @@ function timesBetween(earlier: StateTimes, later: StateTimes): StateTimes {
 /** The time on a CPU, as far as it was measured. */
 export function cpuTime({ running, tracer }: StateTimes): Nanoseconds {
   return running + tracer;
+}
+
+/** The parts that a duration carries along to its text. */
+export function offCpuParts({ cpuWait, blocked, offCpu }: StateTimes): OffCpu {
+  return nonzeroParts(cpuWait, blocked, offCpu);
+}
+
+/** Whether the wait of a thread for a CPU was measured at any time. */
+export function isCpuWaitMeasured(trace: Trace, thread: ThreadIndex): boolean {
+  return accountOf(trace, thread).some(({ period }) => period.sample?.runnable !== undefined);
+}
+
+function accountOf(trace: Trace, thread: ThreadIndex): readonly Entry[] {
+  return entryOf(accounts(trace), thread, () => createAccount(trace, thread));
 }
 
 const accounts = oncePerTrace(() => new Map<ThreadIndex, readonly Entry[]>());
@@ -99,7 +131,7 @@ function createAccount(trace: Trace, thread: ThreadIndex): readonly Entry[] {
   });
 }
 
-/** Busy time in which the thread did not run was a wait for a CPU as far as there was one, and otherwise it slept. */
+/** Busy time in which the thread did not run was a wait for a CPU as far as one was measured. */
 function sharesOf(trace: Trace, thread: ThreadIndex, sample: Sample | undefined, periods: readonly Period[]): Shares {
   if (sample === undefined) return unsampled;
   let [allNs, busyNs, freeNs] = [0, 0, 0];
@@ -111,16 +143,29 @@ function sharesOf(trace: Trace, thread: ThreadIndex, sample: Sample | undefined,
     busyNs += ownBusyNs;
     freeNs += ns - ownBusyNs;
   }
-  const [ranNs, waitedNs] = [sample.running * allNs, sample.runnable * allNs];
+  const [ranNs, waitedNs] = [sample.running * allNs, (sample.runnable ?? 0) * allNs];
   const offCpuNs = Math.max(0, busyNs - ranNs);
   const busyWaitNs = Math.min(waitedNs, offCpuNs);
-  const sleptNs = offCpuNs - busyWaitNs > kernelTickNs + rounding * allNs ? offCpuNs - busyWaitNs : 0;
+  const rest = explainRest(sample, offCpuNs - busyWaitNs, kernelTickNs + rounding * allNs);
   const freeWaitNs = Math.min(waitedNs - busyWaitNs, freeNs);
   const freeRanNs = Math.min(Math.max(0, ranNs - busyNs), freeNs - freeWaitNs);
   return {
-    busy: { cpuWait: busyWaitNs / (busyNs || 1), blocked: sleptNs / (busyNs || 1) },
+    busy: {
+      cpuWait: (busyWaitNs + rest.cpuWait) / (busyNs || 1),
+      blocked: rest.blocked / (busyNs || 1),
+      offCpu: rest.offCpu / (busyNs || 1),
+    },
     free: { cpuWait: freeWaitNs / (freeNs || 1), running: freeRanNs / (freeNs || 1) },
   };
+}
+
+/** Divides the busy time in which a thread has neither run nor waited in the kernel's queue. `errorNs`: the accuracy of the sample. */
+function explainRest({ runnable, maxStolenNs }: Sample, ns: Nanoseconds, errorNs: Nanoseconds): Pick<StateTimes, keyof Shares['busy']> {
+  if (ns <= errorNs) return { cpuWait: 0, blocked: 0, offCpu: 0 };
+  if (runnable === undefined) return { cpuWait: 0, blocked: 0, offCpu: ns };
+  if (ns <= maxStolenNs + errorNs) return { cpuWait: ns, blocked: 0, offCpu: 0 };
+  // The thread has certainly slept, so the host may have taken the time from another one.
+  return { cpuWait: 0, blocked: ns - maxStolenNs, offCpu: maxStolenNs };
 }
 
 function busyUntil(trace: Trace, thread: ThreadIndex, period: Period, atNs: Nanoseconds): Nanoseconds {
@@ -132,7 +177,7 @@ function busyUntil(trace: Trace, thread: ThreadIndex, period: Period, atNs: Nano
 }
 
 function timesUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): StateTimes {
-  const account = entryOf(accounts(trace), thread, () => createAccount(trace, thread));
+  const account = accountOf(trace, thread);
   const entry = account[countBefore(account.length, (at) => account[at].period.fromNs < atNs) - 1];
   return entry === undefined ? noTimes : timesWith(trace, thread, entry, Math.min(atNs, entry.period.toNs));
 }
@@ -155,7 +200,8 @@ function timesWith(trace: Trace, thread: ThreadIndex, { period, shares: { busy, 
   }
   const asleep = 1 - free.cpuWait - free.running;
   const atomicsNs = Math.min(freeNs, atomicsTime(trace, thread, period.fromNs, atNs));
-  times.running += busyNs * (1 - busy.cpuWait - busy.blocked) + freeNs * free.running;
+  times.running += busyNs * (1 - busy.cpuWait - busy.blocked - busy.offCpu) + freeNs * free.running;
+  times.offCpu += busyNs * busy.offCpu;
   times.blocked += busyNs * busy.blocked + atomicsNs * asleep;
   times.idle += (freeNs - atomicsNs) * asleep;
   return times;

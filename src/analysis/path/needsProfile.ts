@@ -28,7 +28,7 @@ export function needsProfile(trace: Trace, path?: StepList | null): boolean {
   const times = threads.map(({ startNs, endNs }, thread) =>
     splitByWork(trace, thread, startNs, endNs || header.durationNs)
       .filter((piece) => piece.kind !== 'loading' || piece.location !== null)
-      .reduce((sum, piece) => sum + timeByState(trace, thread, piece.startNs, piece.endNs).running, 0),
+      .reduce((sum, piece) => sum + computedTime(trace, thread, piece.startNs, piece.endNs), 0),
   );
   const computesSince = (thread: ThreadIndex, fromNs: Nanoseconds): boolean =>
     times[thread] >= Math.max(minComputedNs, (runOf(trace, thread).durationNs - fromNs) * minComputedShare);
@@ -36,6 +36,12 @@ export function needsProfile(trace: Trace, path?: StepList | null): boolean {
   // Without the path, it is unknown whether the run has waited for another thread.
   if (path === null) return computesSince(0, loadedFrom(trace, 0));
   return times.reduce((sum, ns) => sum + ns, 0) >= minComputedNs && pathComputes(trace, path ?? quickPathOf(trace));
+}
+
+/** Where only a thread itself measures its CPU time, it can be without samples for long, and may have waited in a call then. */
+function computedTime(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
+  const { running, unsampled } = timeByState(trace, thread, fromNs, toNs);
+  return runOf(trace, thread).machine.unsampled === undefined ? running : Math.max(0, running - unsampled);
 }
 
 const quickPathOf = oncePerTrace((trace) => criticalPath(trace, { kind: 'run' }, quickBlocks));
@@ -51,7 +57,7 @@ function pathComputes(trace: Trace, path: StepList): boolean {
     if (last?.thread === thread && last.endNs === startNs) last.endNs = endNs;
     else computing.push({ thread, startNs, endNs });
   }
-  const ranNs = computing.reduce((sum, { thread, startNs, endNs }) => sum + timeByState(trace, thread, startNs, endNs).running, 0);
+  const ranNs = computing.reduce((sum, { thread, startNs, endNs }) => sum + computedTime(trace, thread, startNs, endNs), 0);
   // The end of a long path can be only milliseconds.
   return ranNs >= Math.max(path.isLong ? 0 : minComputedNs, totalNs * minComputedShare);
 }

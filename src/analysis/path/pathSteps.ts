@@ -9,7 +9,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { namesPause } from '../../model/words.ts';
-import { timeByState } from '../account/threadStates.ts';
+import { offCpuParts, timeByState } from '../account/threadStates.ts';
 import { threadName } from '../threadNames.ts';
 import { namingTaskOf } from './busyCode.ts';
 import { waiterOf } from './waiters.ts';
@@ -53,9 +53,7 @@ export interface StepLabel {
 
 /** A wait is no time of its thread, which may do anything meanwhile. */
 export function offCpuOfStep(trace: Trace, { what, thread, startNs, endNs }: PathStep): OffCpu {
-  if (what === 'waited') return {};
-  const { cpuWait, blocked } = timeByState(trace, thread, startNs, endNs);
-  return { ...(cpuWait > 0 && { cpuWaitNs: cpuWait }), ...(blocked > 0 && { blockedNs: blocked }) };
+  return what === 'waited' ? {} : offCpuParts(timeByState(trace, thread, startNs, endNs));
 }
 
 /** Adds an inner wait, unless its line says nothing about the program: in Node.js, in a library, or in a function like `sleep`. */

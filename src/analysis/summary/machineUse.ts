@@ -6,6 +6,7 @@ import { runOfLane } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { Lane } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { processorsOf } from '../account/cpuShortage.ts';
 import { findSeries, integralOf, sumSeries, type TimeGrid, timeGridFor } from '../time/counterTimes.ts';
 
 export interface MachineUse {
@@ -75,11 +76,6 @@ export function machineUse(trace: Run): MachineUse | null {
 /** The lane of a process, and the indexes of its counter series. */
 type ProcessSeries = readonly [process: number, own: readonly number[]];
 
-export function processorsOf(header: Run['header']): number {
-  const { cpus, availableParallelism, controlGroup } = header.machine;
-  return Math.min(cpus, availableParallelism ?? cpus, controlGroup?.cpus ?? cpus);
-}
-
 function usageOfProcess(trace: Run, process: number, own: readonly number[]): ProcessUse | null {
   const { name, pid } = trace.lanes[process];
   const isWhole = (lane: LaneIndex): boolean => trace.lanes[lane].parent === process;
@@ -114,13 +110,9 @@ function findPoolWarnings(trace: Run, processes: readonly ProcessSeries[], cpus:
   const parentOf = (lane: LaneIndex): Lane | undefined => lanes[lanes[lane].parent];
   const demandOf = (among: readonly number[], matches: (lane: LaneIndex, thread: ThreadIndex) => boolean): Float64Array =>
     sumSeries(trace, [...findSeries(trace, among, 'running', matches), ...findSeries(trace, among, 'runnable', matches)], times);
-  const runningBelow = (kind: 'machine' | 'process'): Float64Array =>
-    sumSeries(
-      trace,
-      findSeries(trace, all, 'running', (lane) => parentOf(lane)?.kind === kind),
-      times,
-    );
-  const usage: UsageOverTime = { times, minSteps, cpus, machine: runningBelow('machine'), own: runningBelow('process') };
+  const running = findSeries(trace, all, 'running', (lane) => parentOf(lane)?.kind === 'process');
+  const machine = demandOf(all, (lane) => parentOf(lane)?.kind === 'machine');
+  const usage: UsageOverTime = { times, minSteps, cpus, machine, own: sumSeries(trace, running, times) };
   const poolSizes = new Map(header.processes.toReversed().map(({ pid, threadPoolSize }) => [pid, threadPoolSize]));
   const warnings = processes.flatMap(([process, own]): PoolWarning[] => {
     const queuedSeries = findSeries(trace, own, 'poolQueued');

@@ -5,16 +5,20 @@ import type { TraceLevel } from '../../model/contract/levels.ts';
 import type { Trigger } from '../../model/contract/triggers.ts';
 import type { ImportOrigin } from '../../model/stored/imported.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { endingsOfRuns, type RunEnding, runOf, runsOf, startOfTriggeredRun } from '../../model/trace/runs.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type Transport, transports, type UnmatchedReason, unmatchedReasons } from '../../model/vocabulary.ts';
+import { type StateTimes, timeByState } from '../account/threadStates.ts';
 import { threadName } from '../threadNames.ts';
 import { recordedTime } from '../time/recordedTime.ts';
 import { unrecordedTime } from '../time/unrecordedWork.ts';
 import { type FunctionSummary, functionSummaries } from './functionSummary.ts';
 import { type MachineUse, machineUse } from './machineUse.ts';
 import { type NeverSettled, pendingFunctions } from './pendingFunctions.ts';
+import { totalsOfTrace } from './totalsOfTrace.ts';
 
 export type { FunctionSummary } from './functionSummary.ts';
 export type { MachineUse } from './machineUse.ts';
@@ -70,8 +74,10 @@ interface ThreadSummary {
   readonly name: string;
   readonly pid: number;
   readonly threadId: number;
-  /** At level `watch`, it includes the calls without records. */
+  /** The time in callbacks, on a CPU or not. At level `watch`, it includes the calls without records. */
   readonly runningNs: Nanoseconds;
+  /** The time in each state, as the timeline shows it. Absent for a run that was summed up without a trace. */
+  readonly statesNs?: StateTimes;
   /** Within the excerpt. */
   readonly lifetimeNs: Nanoseconds;
   /** The lifetime without gaps. */
@@ -124,6 +130,17 @@ export function summarize(totals: RunTotals): Summary {
     dropped: header.dropped,
     gaps: header.gaps,
   };
+}
+
+/** Like {@link summarize}, with the account of time. */
+export function summarizeTrace(trace: Trace, totals: RunTotals = totalsOfTrace(trace)): Summary {
+  const summary = summarize(totals);
+  const statesOf = (thread: ThreadIndex): StateTimes => {
+    const times = Object.entries(timeByState(trace, thread, 0, Infinity));
+    return Object.fromEntries(times.map(([state, ns]) => [state, Math.round(ns)])) as StateTimes;
+  };
+  const threads = summary.threads.map((own, thread) => (runOf(trace, thread).imported ? own : { ...own, statesNs: statesOf(thread) }));
+  return { ...summary, threads };
 }
 
 function countAll({ lanes, threads, counts, messages, header }: RunTotals): SummaryCounts {

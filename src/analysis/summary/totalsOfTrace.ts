@@ -1,4 +1,5 @@
-// Computes the totals of a run from its trace. The same totals can be computed without one, unless a debugger has stopped the run.
+// Computes the totals of a run from its trace. Replay can also sum them up without a trace, but then it knows neither the stops of a
+// debugger nor the account of time.
 
 import { isBackgroundIn } from '../../model/backgroundTask.ts';
 import { functionCodes, outcomeCode, spanCode, timerCodes } from '../../model/codes.ts';
@@ -7,7 +8,8 @@ import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { GroupTotals, PendingTotals, RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { readyLength, selfTimes, waitLength } from '../time/selfTime.ts';
+import { readyLength } from '../account/readiness.ts';
+import { selfTimes, waitLength } from '../time/selfTime.ts';
 
 export function totalsOfTrace(trace: Trace): RunTotals {
   const { header, strings, sources, lanes, threads, counters, messages } = trace;

@@ -1,5 +1,6 @@
 // Resamples counters at regular times so that several series can be added and compared.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -57,7 +58,8 @@ export function integralOf(
 ): number {
   const { firstSample, endSample, endNs } = counters.series[series];
   let sum = 0;
-  for (let sample = firstSample; sample < endSample; sample++) {
+  const skipped = countBefore(endSample - firstSample - 1, (at) => counters.fromNs.at(firstSample + at + 1) <= fromNs);
+  for (let sample = firstSample + skipped; sample < endSample && counters.fromNs.at(sample) < toNs; sample++) {
     const end = sample + 1 < endSample ? counters.fromNs.at(sample + 1) : endNs;
     sum += counters.value[sample] * Math.max(0, Math.min(end, toNs) - Math.max(counters.fromNs.at(sample), fromNs));
   }

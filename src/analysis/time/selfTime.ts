@@ -27,12 +27,8 @@ export function waitLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   return timeUntilEnd(trace, wait, trace.waits.startNs.at(wait));
 }
 
-/** How long a task was ready before it ran, by default since its waker; 0 if unknown. */
-export function readyLength(trace: Trace, wait: WaitIndex, readyNs: Nanoseconds = trace.waits.readyNs.at(wait)): Nanoseconds {
-  return Number.isNaN(readyNs) ? 0 : timeUntilEnd(trace, wait, readyNs);
-}
-
-function timeUntilEnd(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds): Nanoseconds {
+/** The part of {@link waitLength} from a moment on. */
+export function timeUntilEnd(trace: Trace, wait: WaitIndex, fromNs: Nanoseconds): Nanoseconds {
   const { waits, tasks } = trace;
   const thread = tasks.thread[waits.task[wait]];
   const end = waits.endNs.at(wait);

@@ -12,7 +12,7 @@ import { spansByThread } from '../spansByThread.ts';
 
 type Work =
   | { readonly kind: 'tracer'; readonly work: TracerWork }
-  /** It includes the top-level code of CommonJS modules. `name`: of the package or the file. Only a file has a location. `sinceNs`: the start of the whole load. */
+  /** It includes the top-level code of CommonJS modules. `name`: of the package or the file. Only a file has a location. The functions that start from `sinceNs` on are called by the load. */
   | { readonly kind: 'loading'; readonly name: string; readonly location: SourceLocation | null; readonly sinceNs: Nanoseconds }
   | { readonly kind: 'stopped' | 'rest' };
 
@@ -52,12 +52,14 @@ export function endOfLoading(trace: Trace, thread: ThreadIndex, fromNs: Nanoseco
 
 const piecesOf = oncePerTrace((trace) => {
   const pieces = new Map<ThreadIndex, readonly WorkPiece[]>();
-  for (const [thread, facts] of byThread(trace, observationsOf(trace, 'tracerWork', 'loading'))) {
+  for (const [thread, facts] of byThread(trace, observationsOf(trace, 'tracerWork', 'loading', 'nodeLoading'))) {
     const own: WorkPiece[] = [];
     const loads: WorkPiece[] = [];
     for (const fact of facts) {
       const { startNs } = fact;
       if (fact.kind === 'tracerWork') own.push({ kind: 'tracer', work: fact.work, startNs, endNs: fact.timeNs });
+      else if (fact.kind === 'nodeLoading')
+        loads.push({ kind: 'loading', name: 'Node.js internals', location: null, sinceNs: fact.endNs, startNs, endNs: fact.endNs });
       else {
         const location = fact.isPackage ? null : { file: fact.name, line: 1, column: 1 };
         loads.push({

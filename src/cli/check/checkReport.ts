@@ -204,13 +204,14 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     left: reportLeft(trace),
     ...reportOverlap(trace),
-    criticalPath: path.map(({ what, name, location, ns, cpuWaitNs, blockedNs, detail }) => ({
+    criticalPath: path.map(({ what, name, location, ns, cpuWaitNs, blockedNs, offCpuNs, detail }) => ({
       what,
       name,
       place: location,
       ns: Math.round(ns),
       ...(cpuWaitNs && { cpuWaitNs: Math.round(cpuWaitNs) }),
       ...(blockedNs && { blockedNs: Math.round(blockedNs) }),
+      ...(offCpuNs && { offCpuNs: Math.round(offCpuNs) }),
       ...(detail && { detail }),
     })),
     ...(first !== undefined && first.startNs > runStartOf(trace, first.thread) && { isPathCut: true }),

@@ -1,6 +1,6 @@
 // `trace-concurrency info`: shows what a trace contains.
 
-import { type Summary, summarize } from '../../analysis/summary/summary.ts';
+import { type Summary, summarize, summarizeTrace } from '../../analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
@@ -26,9 +26,9 @@ export const infoSubcommand: Subcommand = { help: infoHelp, options: { json: 'fl
 
 function info(parsed: ParsedOptions): void {
   const path = traceArgument(parsed.positionals);
-  const { totals, format, damage } = loadTotals(path, totalsOfTrace);
+  const { totals, trace, format, damage } = loadTotals(path, totalsOfTrace);
   warnOfDamage(path, damage);
-  const summary = summarize(totals);
+  const summary = trace === undefined ? summarize(totals) : summarizeTrace(trace, totals);
   const text = parsed.flags.has('json')
     ? summaryJson({ format, ...infoFields(path, totals, summary) })
     : infoLines(format, totals, summary).join('\n');

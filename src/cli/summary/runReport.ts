@@ -2,8 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
-import { summarize } from '../../analysis/summary/summary.ts';
-import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
+import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
@@ -67,7 +66,7 @@ export function reportRun(
     const fields = {
       trace: result.trace,
       html: page,
-      ...summarize(totalsOfTrace(trace)),
+      ...summarizeTrace(trace),
       level: levelInJson(header, options?.values.get('level')),
       gaps,
       hasVariables: header.hasVariables,

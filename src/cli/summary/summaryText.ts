@@ -1,5 +1,6 @@
 // Formats the summary of a run for a terminal.
 
+import { cpuTime } from '../../analysis/account/threadStates.ts';
 import type { FunctionSummary, MachineUse, NeverSettled, StallSummary, Summary, TransportSummary } from '../../analysis/summary/summary.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import { hasEndedWell } from '../../report/ending.ts';
@@ -71,13 +72,15 @@ function exitText({ ended, durationNs, imported, runs, isSimulated }: Summary, c
 }
 
 function threadSection({ threads, level, imported }: Summary, style: TextStyle): readonly string[] {
+  const hasStates = threads.some(({ statesNs }) => statesNs !== undefined);
+  const timeOf = ({ statesNs, runningNs }: Summary['threads'][number]): number => (statesNs === undefined ? runningNs : cpuTime(statesNs));
   const hasGaps = threads.some(({ recordedNs, lifetimeNs }) => recordedNs < lifetimeNs);
   const columns: Column[] = [
     { title: 'Threads', align: 'left', cut: 'end' },
     { title: 'pid', align: 'right' },
     { title: 'lifetime', align: 'right' },
     ...(hasGaps ? [{ title: 'recorded', align: 'right' } as const] : []),
-    { title: 'running', align: 'right' },
+    { title: hasStates ? 'running' : 'in callbacks', align: 'right' },
     { title: '', align: 'right' },
   ];
   const rows = threads.map((thread) => [
@@ -85,8 +88,8 @@ function threadSection({ threads, level, imported }: Summary, style: TextStyle):
     String(thread.pid),
     formatDuration(thread.lifetimeNs),
     ...(hasGaps ? [formatDuration(thread.recordedNs)] : []),
-    `${level === 'full' ? '' : '≥ '}${formatDuration(thread.runningNs)}`,
-    formatPercent(thread.recordedNs > 0 ? thread.runningNs / thread.recordedNs : 0),
+    `${level === 'full' ? '' : '≥ '}${formatDuration(timeOf(thread))}`,
+    formatPercent(thread.recordedNs > 0 ? timeOf(thread) / thread.recordedNs : 0),
   ]);
   // The last two columns are about running, which an imported trace does not know.
   const end = imported === undefined ? columns.length : -2;

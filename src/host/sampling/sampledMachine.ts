@@ -1,4 +1,4 @@
-// Samples how many CPUs of the machine are in use, by any process.
+// Samples how many CPUs of the machine are in use, by any process, and how many the host of a virtual machine keeps waiting.
 
 import { ProcFile } from './procFile.ts';
 import type { SeriesLog } from './seriesLog.ts';
@@ -6,6 +6,7 @@ import { toRecordedShare } from './timeShares.ts';
 
 interface ProcessorTimes {
   readonly busy: number;
+  readonly stolen: number;
   readonly all: number;
 }
 
@@ -15,6 +16,8 @@ export class SampledMachine {
   readonly #log: SeriesLog;
   #last: ProcessorTimes | null;
   #series = 0;
+  /** It starts with the first steal time, which most machines never have. */
+  #stealSeries = 0;
 
   /** @throws the Node.js system error if `/proc/stat` can't be read */
   constructor(proc: string, cpus: number, log: SeriesLog) {
@@ -31,12 +34,16 @@ export class SampledMachine {
     if (now === null || last === null || now.all <= last.all) return;
     this.#last = now;
     if (this.#series === 0) this.#series = this.#log.define('running', 0, 0, '');
-    this.#log.set(this.#series, toRecordedShare(((now.busy - last.busy) / (now.all - last.all)) * this.#cpus));
+    const cpusOf = (ticks: number): number => toRecordedShare((ticks / (now.all - last.all)) * this.#cpus);
+    this.#log.set(this.#series, cpusOf(now.busy - last.busy));
+    if (now.stolen > last.stolen) this.#stealSeries ||= this.#log.define('runnable', 0, 0, '');
+    if (this.#stealSeries !== 0) this.#log.set(this.#stealSeries, cpusOf(now.stolen - last.stolen));
   }
 
   close(): void {
     this.#stat.close();
     if (this.#series !== 0) this.#log.end(this.#series);
+    if (this.#stealSeries !== 0) this.#log.end(this.#stealSeries);
   }
 }
 
@@ -46,5 +53,6 @@ export function parseProcessorTimes(text: string): ProcessorTimes | null {
   if (fields === undefined || fields.length < 4) return null;
   // The fields after the eighth are guest time, which user time already includes.
   const all = fields.slice(0, 8).reduce((sum, ticks) => sum + ticks, 0);
-  return { busy: all - fields[3]! - (fields[4] ?? 0), all };
+  const stolen = fields[7] ?? 0;
+  return { busy: all - fields[3]! - (fields[4] ?? 0) - stolen, stolen, all };
 }

@@ -3,6 +3,7 @@
 import { join } from 'node:path';
 import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
+import { samplingIntervalNs } from '../../model/trace/counters.ts';
 import { maxIdleMs, type Pace } from '../launch/pace.ts';
 import { listSegments } from '../runFolder/runFolder.ts';
 import { SampledMachine } from './sampledMachine.ts';
@@ -23,7 +24,7 @@ export interface Sampling {
   readonly proc: string;
 }
 
-const intervalMs = 50;
+const intervalMs = samplingIntervalNs / 1e6;
 /** The first processes have started after about this time. */
 const firstDelayMs = 20;
 /** Maximum share of one CPU that sampling may use. The interval grows, up to {@link maxIntervalMs}, to stay below it. */

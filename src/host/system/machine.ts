@@ -62,7 +62,7 @@ export function describeLinux(read: ReadText, cpuCount: number): Partial<Machine
 
 function unsampledReason(name: string): string {
   const system = { darwin: 'macOS', win32: 'Windows' }[name] ?? name;
-  return `CPU usage of OS threads and waiting for a CPU can't be measured on ${system}. CPU and memory are those that each process reports between its callbacks.`;
+  return `Waiting for a CPU can't be measured on ${system}. CPU and memory are those that each thread reports between its callbacks.`;
 }
 
 const folder = '/sys/devices/system/cpu/cpu0/topology';

@@ -84,6 +84,8 @@ function collectEarly(): void {
 
 interface OpenedTotals {
   readonly totals: RunTotals;
+  /** Undefined for a long run. */
+  readonly trace: Trace | undefined;
   /** The version of the format in which the run is stored. */
   readonly format: number;
   /** Like {@link OpenedTrace.damage}. */
@@ -91,16 +93,20 @@ interface OpenedTotals {
 }
 
 /**
- * Like {@link loadTrace}, but only computes totals, in less than half of the time and a fraction of the memory. Also calls {@link keepHeapSmall}.
- * @param ofTrace - for a run that a debugger has stopped, which is loaded as a trace
+ * Like {@link loadTrace}, but only sums up a long run, in less than half of the time and a fraction of the memory. Also calls {@link keepHeapSmall}.
+ * @param ofTrace - for a short run, and for one that a debugger has stopped. These are loaded as a trace.
  */
 export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals): OpenedTotals {
   const run = readRecordedRun(path);
   keepHeapSmall(run);
-  const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest), onProgress: limitNewObjects });
   // A file that was packed from the folder of an earlier release has a later version than its manifest.
   const format = statSync(path).isDirectory() ? run.manifest.version : readVersion(openSource(path));
-  return { totals: totals.includesPauses ? ofTrace(replayRun(path, run)) : totals, format, damage: run.damage };
+  if (countRecords(run) > maxRecordsInUsualHeap || run.threads.length > maxThreadsInSmallHeap) {
+    const totals = totalsOf(run.manifest, run.threads, { live: isLive(path, run.manifest), onProgress: limitNewObjects });
+    if (!totals.includesPauses) return { totals, trace: undefined, format, damage: run.damage };
+  }
+  const trace = replayRun(path, run);
+  return { totals: ofTrace(trace), trace, format, damage: run.damage };
 }
 
 function isLive(path: string, { ended }: RunManifest): boolean {

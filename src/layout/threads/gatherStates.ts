@@ -15,27 +15,29 @@ export function gatherStates(trace: Trace, threads: readonly ThreadIndex[], capa
   const { stepNs } = window;
   const first = Math.floor(window.fromNs / stepNs);
   const count = Math.ceil(window.toNs / stepNs) - first;
-  const [running, blocked, cpuWait] = [new Float64Array(count), new Float64Array(count), new Float64Array(count)];
+  const [running, blocked, offCpu, cpuWait] = Array.from({ length: 4 }, () => new Float64Array(count));
   const isAffected = threads.some((thread) => {
     const times = timeByState(trace, thread, window.fromNs, window.toNs);
-    return times.blocked + times.cpuWait >= stepNs * minShare;
+    return times.blocked + times.offCpu + times.cpuWait >= stepNs * minShare;
   });
   for (const thread of isAffected ? threads : [])
     visitSteps(trace, thread, window, (step, times) => {
       running[step - first] += cpuTime(times);
       blocked[step - first] += times.blocked;
+      offCpu[step - first] += times.offCpu;
       cpuWait[step - first] += times.cpuWait;
     });
-  const columns = Array.from({ length: 5 }, () => new FloatColumn());
+  const columns = Array.from({ length: 6 }, () => new FloatColumn());
   const fullNs = stepNs * capacity;
   for (let at = 0; at < count; at++) {
-    if (blocked[at] + cpuWait[at] < fullNs * minShare) continue;
+    if (blocked[at] + offCpu[at] + cpuWait[at] < fullNs * minShare) continue;
     columns[0].push(offsetIn(window, (first + at) * stepNs));
     columns[1].push(offsetIn(window, (first + at + 1) * stepNs));
     columns[2].push(running[at] / fullNs);
     columns[3].push((running[at] + blocked[at]) / fullNs);
-    columns[4].push((running[at] + blocked[at] + cpuWait[at]) / fullNs);
+    columns[4].push((running[at] + blocked[at] + offCpu[at]) / fullNs);
+    columns[5].push((running[at] + blocked[at] + offCpu[at] + cpuWait[at]) / fullNs);
   }
   const [from, to, ...shares] = columns.map((column) => column.take());
-  return { from, to, running: shares[0], blocked: shares[1], cpuWait: shares[2] };
+  return { from, to, running: shares[0], blocked: shares[1], offCpu: shares[2], cpuWait: shares[3] };
 }

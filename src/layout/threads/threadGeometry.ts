@@ -22,6 +22,7 @@ export interface BusyColumns extends ShareColumns {
 export interface StateColumns extends Omit<ShareColumns, 'share'> {
   readonly running: Float32Array;
   readonly blocked: Float32Array;
+  readonly offCpu: Float32Array;
   readonly cpuWait: Float32Array;
 }
 

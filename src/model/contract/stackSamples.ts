@@ -22,6 +22,8 @@ export interface StackSample {
   readonly frames: readonly SampledFrame[];
   /** The one that user code or the event loop has called; empty if none is running. */
   readonly packageName: string;
+  /** Set while Node.js loads one of its own modules. */
+  readonly isLoadingNode?: true;
 }
 
 /** A stall of a main thread that lasted until the process was killed. */
@@ -40,6 +42,8 @@ export interface EndlessStall {
 export const samplesFileSuffix = '.stall';
 
 const fieldsPerFrame = 6;
+/** It stands in the place of the package, and no package can have this name. */
+const nodeLoader = 'node:';
 
 /** Ignores an incomplete last line. Runs in the traced program, and therefore uses no iterators. */
 export function parseSamples(text: string): readonly StackSample[] {
@@ -54,7 +58,8 @@ function parseSample(line: string): StackSample {
     const position = { script: fields[at]!, line: integer(at + 1), column: integer(at + 2) };
     frames.push({ ...position, name: fields[at + 3]!, callee: fields[at + 4]!, isCompiled: fields[at + 5] === '1' });
   }
-  return { fromNs: integer(0), toNs: integer(1), frames, packageName: fields[2 + frames.length * fieldsPerFrame] ?? '' };
+  const sample = { fromNs: integer(0), toNs: integer(1), frames, packageName: fields[2 + frames.length * fieldsPerFrame] ?? '' };
+  return sample.packageName === nodeLoader ? { ...sample, packageName: '', isLoadingNode: true } : sample;
 }
 
 /** The stack of the line with the most time in the range. Empty unless user code was on the stack for a third of the range. */

@@ -406,6 +406,8 @@ const rows = {
   },
   /** See `RecordedInstance.label`. The last one of an instance counts. */
   instanceLabel: { node: 'text', label: 'text' },
+  /** In this time, Node.js has loaded a part of itself on first use, as for `fetch`. Several of these can overlap. */
+  nodeLoading: { startNs: 'time', endNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

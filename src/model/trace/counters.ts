@@ -34,6 +34,12 @@ export interface CounterSeries {
 /** Name of the lane for a process's libuv thread pool. It shows the requests; its child lanes show the threads. */
 export const poolLaneName = 'libuv pool';
 
+/** The usual interval of the launcher's sampler. Within it, it is unknown when a thread ran. */
+export const samplingIntervalNs = 50e6;
+
+/** The `osThread` of the series in which a thread records its own CPU time. With 0, such a series is the CPU time of its process. */
+export const ownOsThread = 1;
+
 export const noCounters: CounterTable = { series: [], count: 0, fromNs: Times.of(new Float64Array(0)), value: new Float64Array(0) };
 
 /** Factors from the integers in records to values in their unit. */

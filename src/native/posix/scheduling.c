@@ -47,3 +47,13 @@ void catch_continues(void) {
 uint64_t continued_ns(void) {
   return last_continued_ns;
 }
+
+uint64_t awake_ns(void) {
+#ifdef __APPLE__
+  const clockid_t clock = CLOCK_UPTIME_RAW;
+#else
+  const clockid_t clock = CLOCK_MONOTONIC_RAW;
+#endif
+  struct timespec now;
+  return clock_gettime(clock, &now) == 0 ? (uint64_t)now.tv_sec * 1000000000 + (uint64_t)now.tv_nsec : uv_hrtime();
+}

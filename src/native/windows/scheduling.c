@@ -12,3 +12,8 @@ void catch_continues(void) {}
 uint64_t continued_ns(void) {
   return 0;
 }
+
+uint64_t awake_ns(void) {
+  ULONGLONG time;
+  return QueryUnbiasedInterruptTime(&time) ? time * 100 : uv_hrtime();
+}

@@ -1,7 +1,7 @@
 // Assigns counter series to processes and threads. They come from the launcher's sampler and from the threads themselves.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { isRate } from '../../model/trace/counters.ts';
+import { isRate, ownOsThread } from '../../model/trace/counters.ts';
 import type { CounterKind } from '../../model/vocabulary.ts';
 import type { KnownProcess } from '../processes/processes.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -71,19 +71,22 @@ function assignToThreads({ threads }: KnownProcess, own: readonly SeriesOfThread
   const ofProcess = new Set([0, ...osThreads]);
   // Rates that a thread records itself are known up to its last sample. Other values hold until the end of the thread.
   const reported = threads.map(({ replay }) =>
-    withoutFurtherEmpty(replay.counters.series).map((series) =>
-      toAssignedSeries(series, isRate(series.kind) ? series.lastNs : replay.state.nowNs),
+    withoutFurtherEmpty(replay.counters.series).map(
+      (series): SeriesOfThread => ({
+        of: series,
+        ...toAssignedSeries(series, isRate(series.kind) ? series.lastNs : replay.state.nowNs),
+      }),
     ),
   );
   const endNs = threads.reduce((last, { replay }) => Math.max(last, replay.state.nowNs), 0);
   // If the launcher could not sample a process, its main thread records the process's CPU time and memory.
-  const isOfProcess = ({ kind }: AssignedSeries): boolean => kind === 'running' || kind === 'memory';
+  const isOfProcess = ({ kind, of }: SeriesOfThread): boolean => (kind === 'running' && of.osThread !== ownOsThread) || kind === 'memory';
   return {
     whole: [...(byOsThread.get(0) ?? []), ...reported.flat().filter(isOfProcess)].map((one) => extendTo(endNs, one)),
-    threads: reported.map((series, thread) => [
-      ...(osThreads[thread] === 0 ? [] : (byOsThread.get(osThreads[thread]) ?? [])),
-      ...series.filter((one) => !isOfProcess(one)),
-    ]),
+    threads: reported.map((series, thread) => {
+      const sampled = osThreads[thread] === 0 ? [] : (byOsThread.get(osThreads[thread]) ?? []);
+      return [...sampled, ...series.filter((one) => !isOfProcess(one) && !sampled.some(({ kind }) => kind === one.kind))];
+    }),
     others: [...byOsThread].flatMap(([osThread, series]) => (ofProcess.has(osThread) ? [] : [{ name: series[0].of.name, series }])),
   };
 }

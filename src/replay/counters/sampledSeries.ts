@@ -8,7 +8,7 @@ export interface SampledSeries {
   readonly kind: CounterKind;
   /** 0 for the machine, and for a series that a thread recorded about itself. */
   readonly pid: number;
-  /** 0 for a whole process, and for a series that a thread recorded about itself. */
+  /** 0 for a whole process. In a series that a thread has recorded itself, 0 or `ownOsThread`. */
   readonly osThread: number;
   readonly name: string;
   /** By value: the time from which it holds. */

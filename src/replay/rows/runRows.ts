@@ -103,4 +103,9 @@ export class WaitRows extends GrowableColumns {
   end(row: number, endNs: number): void {
     this.endNs[row] = endNs;
   }
+
+  /** Gives a wait that has just ended the ready time that it lacked. */
+  addReadyTime(row: number, _task: number, readyNs: number): void {
+    this.readyNs[row] = readyNs;
+  }
 }

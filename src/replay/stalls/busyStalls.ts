@@ -3,13 +3,15 @@
 import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
-import { counterScale } from '../../model/trace/counters.ts';
+import { counterScale, samplingIntervalNs } from '../../model/trace/counters.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import { codeOf, spanKinds } from '../../model/vocabulary.ts';
 import type { SampledSeries } from '../counters/sampledSeries.ts';
 import type { SampledThread } from '../counters/sampledThreads.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import { createSpan } from '../thread/replayedSpan.ts';
+import { unionWithin } from './stops.ts';
 
 /** Minimum time that the thread must have been busy if something else had to wait. */
 const minBusyNs = 50e6;
@@ -20,28 +22,35 @@ const minShare = 1 / 4;
 const longNs = 150e6;
 /** Minimum length of a synchronous sleep, for example in `execSync`. Starting a process can take a shorter one. */
 const minSleepNs = 200e6;
-/** Interval of the sampler. Within it, it is unknown when the thread ran. */
-const sampleNs = 50e6;
 
 /** While a trace grows: returns the spans without the stalls that the samples do not cover yet, because these may still rule them out. */
 export function withoutUnsampledStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
   const sampledNs = sampled?.endNs ?? 0;
-  return spans.filter(({ kind, endNs }) => kind !== spanCode.stall || endNs + sampleNs <= sampledNs);
+  return spans.filter(({ kind, endNs }) => kind !== spanCode.stall || endNs + samplingIntervalNs <= sampledNs);
 }
 
 /**
- * Returns the spans without the stalls in which the thread was hardly busy, but was stopped or waited for a CPU. Adds the wait to the
- * others, and shortens them by the time that is neither. O(spans + stalls × (stops + log samples)).
+ * Returns the spans without the stalls in which the thread was hardly busy, but was stopped, loaded a part of Node.js or waited for a CPU.
+ * Adds the wait to the others, and shortens them by the time that is neither. O(spans + stalls × (stops + log samples)).
  */
-export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: SampledThread | undefined): readonly ReplayedSpan[] {
-  const stops = spans.filter(({ kind }) => kind === spanCode.stopped);
-  if (sampled === undefined && stops.length === 0) return spans;
+export function withoutIdleStalls(
+  spans: readonly ReplayedSpan[],
+  sampled: SampledThread | undefined,
+  nodeLoads: readonly TimeRange[] = [],
+): readonly ReplayedSpan[] {
+  const stops = spans.filter(({ kind }) => kind === spanCode.stopped).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs }));
+  const lost = unionWithin([...stops, ...nodeLoads], { fromNs: 0, toNs: Infinity });
+  if (sampled === undefined && lost.length === 0) return spans;
+  const waitedIn = ({ fromNs, toNs }: TimeRange): number =>
+    sampled === undefined ? 0 : timeWithin(sampled.runnable, fromNs, toNs, presumed);
   return spans.flatMap((span) => {
     if (span.kind !== spanCode.stall) return [span];
     const { startNs, endNs, delayed } = span;
-    const stoppedNs = stops.reduce((sum, stop) => sum + Math.max(0, Math.min(endNs, stop.endNs) - Math.max(startNs, stop.startNs)), 0);
-    const ns = endNs - startNs - stoppedNs;
-    const waitedNs = sampled === undefined ? 0 : Math.min(ns, timeWithin(sampled.runnable, startNs, endNs, presumed));
+    const whole = { fromNs: startNs, toNs: endNs };
+    const lostParts = unionWithin(lost, whole);
+    if (sampled === undefined && lostParts.length === 0) return [span];
+    const ns = lostParts.reduce((rest, { fromNs, toNs }) => rest - (toNs - fromNs), endNs - startNs);
+    const waitedNs = lostParts.reduce((rest, part) => rest - waitedIn(part), waitedIn(whole));
     const busyNs = sampled === undefined ? ns : busyTime(span, ns - waitedNs, sampled.running);
     const minimumNs = Math.max(delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, ns * minShare));
     return busyNs < minimumNs ? [] : [{ ...span, endNs: startNs + busyNs + waitedNs, waitedNs }];
@@ -51,7 +60,7 @@ export function withoutIdleStalls(spans: readonly ReplayedSpan[], sampled: Sampl
 /** Synchronous sleep counts only if it was long and something else had to wait. `ownNs`: the time in which the thread ran or slept. */
 function busyTime({ startNs, endNs, delayed }: ReplayedSpan, ownNs: number, running: SampledSeries): number {
   if (delayed >= 0 && ownNs >= minSleepNs) return ownNs;
-  return Math.min(ownNs, timeWithin(running, startNs - sampleNs, endNs + sampleNs, atMost));
+  return Math.min(ownNs, timeWithin(running, startNs - samplingIntervalNs, endNs + samplingIntervalNs, atMost));
 }
 
 /** The time that a thread was in a state within a part of an interval between two samples. `share` is undefined without samples. */

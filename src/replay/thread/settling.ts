@@ -48,6 +48,7 @@ export class Settling {
     const event = events.add(nowNs, eventCode.settle, task, this.#thread.sourceOf(task), explained);
     promises.settleEvent[promise] = event;
     promises.settledNs[promise] = nowNs;
+    if (owner < 0) this.#thread.lateTimer.onSettle(event);
     this.#explain(parentSettled);
     this.#unexplained = byRuntime ? promise : 0;
     if (owner >= 0 && tasks.settleEvent[owner] < 0) this.#settleOwner(promise, owner, event);

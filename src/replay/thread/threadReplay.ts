@@ -10,6 +10,7 @@ import type { Site } from '../../model/facts/sites.ts';
 import { recordedOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
 import type { TimeBound } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
@@ -124,6 +125,8 @@ export class ThreadReplay implements Records {
   readonly childExits: ChildExit[] = [];
   readonly spans: ReplayedSpan[] = [];
   readonly stops: Stop[] = [];
+  /** The times in which Node.js has loaded a part of itself. */
+  readonly nodeLoads: TimeRange[] = [];
   readonly activities: Activities = new Activities();
   /** Unique notes from the tracer about what it could not record. */
   readonly notes: Set<string> = new Set();
@@ -731,6 +734,8 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'loopWaits') return this.#reactions.loopWaits();
     if (observation?.kind === 'tracerWork' && time - observation.startNs >= minTracerSpanNs)
       this.spans.push(createSpan(spanCode.tracer, observation.startNs, time, this.state.texts.intern('Trace Concurrency'), -1));
+    if (observation?.kind === 'nodeLoading') this.nodeLoads.push({ fromNs: observation.startNs, toNs: observation.endNs });
+    if (observation?.kind === 'timerOverdue') this.state.lateTimer.start(observation.dueNs);
     if (observation?.kind === 'moduleEntry') this.state.entry = 'ahead';
     if (observation?.kind === 'heapSnapshot') this.hasHeapSnapshot = true;
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);

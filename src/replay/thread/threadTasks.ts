@@ -10,6 +10,7 @@ import type { RowReplacer } from '../rows/rowReplacer.ts';
 import type { RunRows, SliceRows, WaitRows } from '../rows/runRows.ts';
 import { type TaskRows, taskFlags } from '../rows/taskRows.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
+import { LateTimer } from './lateTimer.ts';
 import { TaskGroups } from './taskGroups.ts';
 import { type StackFrame, TaskStack } from './taskStack.ts';
 
@@ -33,6 +34,7 @@ export class ThreadTasks {
   readonly promises: PromiseRows = new PromiseRows();
   readonly aggregates: Aggregates = new Aggregates(this.promises);
   readonly stack: TaskStack;
+  readonly lateTimer: LateTimer = new LateTimer(this);
   /** Time of the last record that has one. */
   nowNs = 0;
   /** By task that waits in a `for await`: the {@link StackFrame.awaitCandidates}. */
@@ -148,7 +150,7 @@ export class ThreadTasks {
     this.waits.awaited[wait] = this.promises.owner[promise];
     const event = this.promises.settleEvent[promise];
     if (event < 0) return;
-    this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait], this.promises.settledNs[promise]);
+    this.waits.readyNs[wait] = Math.max(this.waits.startNs[wait], this.lateTimer.readyFrom(event, this.promises.settledNs[promise]));
     // For a combinator such as `Promise.all`, the waker is the deciding member.
     const decider = this.aggregates.has(promise) ? this.events.causeOf(event) : -1;
     this.waits.wokenBy[wait] = decider < 0 ? event : decider;

@@ -38,11 +38,18 @@ export class SummedWaits extends WaitRows {
 
   /** The values of the row stay readable until the next wait starts. */
   override end(row: number, endNs: number): void {
+    super.end(row, endNs);
     const task = this.task[row];
     const readyNs = this.#add(row, endNs);
     this.#tasks.endWait(task, this.source[row]);
     if (endNs - readyNs > 0 && callbackKinds.has(this.#tasks.kind[task])) this.delays.push(readyNs, endNs);
     this.forget(row);
+  }
+
+  override addReadyTime(row: number, task: number, readyNs: number): void {
+    super.addReadyTime(row, task, readyNs);
+    this.#tasks.addWait(task, 0, this.endNs[row] - readyNs);
+    this.delays.push(readyNs, this.endNs[row]);
   }
 
   /** Removes an open wait, which stays counted. */

@@ -64,6 +64,8 @@ export interface ThreadTimes {
   watchContinues(): void;
   /** The time since the process last got SIGCONT; undefined if it never did. */
   sinceContinued(): number | undefined;
+  /** How much of the time since the thread's last call the machine has slept; undefined if it has not, or if the clock stood still too. */
+  takeSleep(): number | undefined;
 }
 
 export type Addon = Mapping & Watchdog & TurnCounter & StopWatcher & ThreadTimes;

@@ -1,4 +1,4 @@
-// Records which package or ES module is being loaded, without a frame on the stack of the modules.
+// Records which package, ES module or part of Node.js is being loaded, without a frame on the stack of the modules.
 
 import { dirname } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -9,8 +9,10 @@ import { guarded } from '../base/guard.ts';
 import { defineProperty, getOwnPropertyDescriptor } from '../base/intrinsics.ts';
 import { Module } from '../base/nodeModules.ts';
 import { util } from '../base/nodeUtil.ts';
+import { observe } from '../base/patch.ts';
 import { dataProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import type { LostTime } from '../tasks/lostTime.ts';
 import type { Feature } from './feature.ts';
 
 const part = 'loading';
@@ -32,11 +34,12 @@ interface Owner {
 export const moduleLoads: Feature = {
   name: part,
   level: 'watch',
-  start({ recorder, contract, isSimulated }) {
+  start({ recorder, contract, isSimulated, stallDetector }) {
     // A debugger would step into the accessors.
     if (isSimulated || contract.isDebugged) return;
     const loads = new Loads(recorder, dirname(contract.preload));
     beforeEachLoad((module) => loads.enter(module));
+    observeFirstFetch(recorder, stallDetector.lostTime);
     return {
       moduleLoaded: (name) => loads.link(name),
       afterActivity: () => recorder.clock.keepingReading(() => loads.endLinking()),
@@ -44,6 +47,23 @@ export const moduleLoads: Feature = {
     };
   },
 };
+
+/**
+ * Node.js says that it has loaded one of its modules, but not when it began. The samples of a stall show that for every module, but they
+ * need the addon and the main thread. `fetch` has by far the most to load, so its first call is timed in every thread.
+ */
+function observeFirstFetch(recorder: Recorder, lostTime: LostTime): void {
+  const { moduleLoadList: loaded = [] } = process as { readonly moduleLoadList?: readonly string[] };
+  let calls = 0;
+  let before = { count: 0, timeNs: 0 };
+  observe(part, globalThis, 'fetch', {
+    raisesLimit: true,
+    before() {
+      if (++calls === 1) before = { count: loaded.length, timeNs: recorder.now() };
+    },
+    after: () => calls === 1 && loaded.length > before.count && lostTime.recordLoading(before.timeNs),
+  });
+}
 
 /** Node.js reads `module.load` right before it calls it. A wrapper would be on the stack of every required module. Assigning another method ends this. */
 function beforeEachLoad(listener: (module: object) => void): void {

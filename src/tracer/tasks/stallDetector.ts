@@ -110,7 +110,7 @@ export class StallDetector {
 
   /** Only the time that the thread has spent itself starts a closer look or saves a trace. */
   record(time: number, start: number, blockedNs: number): void {
-    const ownNs = blockedNs - this.lostTime.endTurn(start);
+    const ownNs = blockedNs - this.lostTime.endTurn(start, blockedNs);
     this.#recorder.begin().span(time, stall, time - start, blockedNs, '');
     this.listener?.onStall(start, start + blockedNs);
     this.#recorder.triggers.onStall(start, blockedNs, ownNs);

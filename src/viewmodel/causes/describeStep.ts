@@ -1,6 +1,6 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
-import { timeByState } from '../../analysis/account/threadStates.ts';
+import { offCpuParts, timeByState } from '../../analysis/account/threadStates.ts';
 import { isAccept } from '../../analysis/blocks/arrivals.ts';
 import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
@@ -77,12 +77,13 @@ function wordingOf(index: TraceIndex, step: ChainStep): Wording {
 }
 
 function runText(index: TraceIndex, slice: SliceIndex, { from, to }: ChainStep): string {
-  const { cpuWait, blocked, stopped, tracer } = timeByState(index.trace, to.thread, from.atNs, to.atNs);
+  const times = timeByState(index.trace, to.thread, from.atNs, to.atNs);
+  const { cpuWait, stopped, tracer } = times;
   const [name, ns] = [codeName(index, slice), unheldTime(index.trace, to.thread, from.atNs, to.atNs)];
   // The time of a debugger is no part of the step.
   if (stopped - (to.atNs - from.atNs - ns) > ns / 2) return t('{0} was held up by a stop of its process', name);
   if (tracer > (ns - cpuWait) / 2) return t('{0} was held up by work of the tracer itself', name);
-  return withOffCpu(t('{0} ran', name), { ns, cpuWaitNs: cpuWait, blockedNs: blocked });
+  return withOffCpu(t('{0} ran', name), { ns, ...offCpuParts(times) });
 }
 
 function resumeText(index: TraceIndex, slice: SliceIndex): string {

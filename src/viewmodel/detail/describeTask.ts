@@ -1,10 +1,10 @@
 // Describes a task, a slice or a wait.
 
-import { readyFrom } from '../../analysis/account/readiness.ts';
+import { readyLength } from '../../analysis/account/readiness.ts';
 import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
-import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
@@ -78,7 +78,7 @@ export function describeWait(index: TraceIndex, wait: WaitIndex): Description {
     const fromNs = waits.startNs.at(wait);
     return describePause(index, index.trace.tasks.thread[task], task, fromNs, fromNs + durationOf(index.waits, wait));
   }
-  const ready = readyLength(index.trace, wait, readyFrom(index.trace, wait));
+  const ready = readyLength(index.trace, wait);
   const durationNs = waitLength(index.trace, wait);
   const duration = formatDuration(durationNs);
   const facts: Facts = [
@@ -125,7 +125,7 @@ function waitedText(index: TraceIndex, task: TaskIndex): string {
   let ready = 0;
   for (const wait of waitsOf(index.trace, task)) {
     waited += waitLength(index.trace, wait);
-    ready += readyLength(index.trace, wait, readyFrom(index.trace, wait));
+    ready += readyLength(index.trace, wait);
   }
   return ready > 0 ? t('{0}, including {1} ready', formatDuration(waited), formatDuration(ready)) : formatDuration(waited);
 }

@@ -1,9 +1,9 @@
 // Builds the history of a task and the chain of causes of a wait, one line per step.
 
-import { readyFrom } from '../../analysis/account/readiness.ts';
+import { readyFrom, readyLength } from '../../analysis/account/readiness.ts';
 import { type CauseHop, findWaitCauses } from '../../analysis/blocks/waitCauses.ts';
 import { traceHas } from '../../analysis/coverage.ts';
-import { readyLength, waitLength } from '../../analysis/time/selfTime.ts';
+import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
@@ -67,7 +67,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   const { waits, tasks } = index.trace;
   const isPause = isDebuggerWait(index, wait);
   const readyNs = readyFrom(index.trace, wait);
-  const ready = readyLength(index.trace, wait, readyNs);
+  const ready = readyLength(index.trace, wait);
   const duration = isPause ? '' : formatDuration(waitLength(index.trace, wait) - ready);
   const open = Number.isNaN(waits.endNs.at(wait));
   const lines: Line[] = [
@@ -92,7 +92,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): History {
   for (const hop of hops) {
     const time =
       hop.kind === 'wait'
-        ? formatDuration(waitLength(index.trace, hop.wait) - readyLength(index.trace, hop.wait, readyFrom(index.trace, hop.wait)))
+        ? formatDuration(waitLength(index.trace, hop.wait) - readyLength(index.trace, hop.wait))
         : hop.otherThread
           ? t('{0} earlier', formatDuration(end - hop.timeNs))
           : '';

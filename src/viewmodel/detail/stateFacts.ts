@@ -1,6 +1,6 @@
 // The states of a thread within a time, as facts of its details.
 
-import { type ThreadState, threadStates, timeByState } from '../../analysis/account/threadStates.ts';
+import { isCpuWaitMeasured, type ThreadState, threadStates, timeByState } from '../../analysis/account/threadStates.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
@@ -16,6 +16,7 @@ const labels: Readonly<Record<ThreadState, string>> = {
   running: translatable('running'),
   cpuWait: translatable('waiting for a CPU'),
   blocked: translatable('blocked in a call'),
+  offCpu: translatable('not on a CPU'),
   stopped: translatable('stopped'),
   tracer: translatable('working for the tracer'),
   idle: translatable('idle'),
@@ -55,7 +56,7 @@ function sharesOf(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: 
   const isMeasured = times.unsampled <= totalNs / 2;
   return threadStates.flatMap((state): StateShare[] => {
     const [label, ns] = [t(labels[state]), times[state]];
-    if (state === 'cpuWait' && !isMeasured) return [{ label, ns: null, share: t('not measured') }];
+    if (state === 'cpuWait' && !(isMeasured && isCpuWaitMeasured(trace, thread))) return [{ label, ns: null, share: t('not measured') }];
     const bound = state === 'running' && !isMeasured && !threadHas(trace, thread, 'level full') && { bound: '≥ ' as const };
     return ns > 0 && (state === 'running' || ns >= totalNs * minShare) ? [{ label, ns, share: formatPercent(ns / totalNs), ...bound }] : [];
   });

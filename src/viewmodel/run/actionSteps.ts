@@ -13,6 +13,7 @@ export class ActionSteps implements Iterable<ActionStep> {
   readonly #toNs = new PagedColumn(Float64Array);
   readonly #cpuWaitNs = new PagedColumn(Float64Array);
   readonly #blockedNs = new PagedColumn(Float64Array);
+  readonly #offCpuNs = new PagedColumn(Float64Array);
   /** Index into {@link #actions}. */
   readonly #action = new PagedColumn(Int32Array);
   readonly #hue = new PagedColumn(Uint16Array);
@@ -35,11 +36,12 @@ export class ActionSteps implements Iterable<ActionStep> {
     return index === undefined ? undefined : this.at(index);
   }
 
-  push({ fromNs, toNs, cpuWaitNs = 0, blockedNs = 0, action, hue, select, waiter = -1, presumesTimer }: ActionStep): void {
+  push({ fromNs, toNs, cpuWaitNs = 0, blockedNs = 0, offCpuNs = 0, action, hue, select, waiter = -1, presumesTimer }: ActionStep): void {
     this.#fromNs.push(fromNs);
     this.#toNs.push(toNs);
     this.#cpuWaitNs.push(cpuWaitNs);
     this.#blockedNs.push(blockedNs);
+    this.#offCpuNs.push(offCpuNs);
     this.#action.push(entryOf(this.#indexOfAction, action, () => this.#actions.push(action) - 1));
     this.#hue.push(hue);
     this.#itemKind.push(itemKinds.indexOf(select.kind));
@@ -56,6 +58,7 @@ export class ActionSteps implements Iterable<ActionStep> {
       toNs: this.#toNs.at(index),
       cpuWaitNs: this.#cpuWaitNs.at(index),
       blockedNs: this.#blockedNs.at(index),
+      offCpuNs: this.#offCpuNs.at(index),
       action: this.#actions[this.#action.at(index)],
       hue: this.#hue.at(index),
       select: { kind: itemKinds[this.#itemKind.at(index)], index: this.#itemIndex.at(index) },

@@ -34,7 +34,7 @@ export function totalsByAction(
 }
 
 function addStep(sums: PartSums<ActionTotal>, step: ActionStep, ns: Nanoseconds): void {
-  const { action, hue, select, cpuWaitNs, blockedNs } = step;
+  const { action, hue, select, cpuWaitNs, blockedNs, offCpuNs } = step;
   const part = ns / (step.toNs - step.fromNs);
   sums.add(action.id, {
     action,
@@ -43,6 +43,7 @@ function addStep(sums: PartSums<ActionTotal>, step: ActionStep, ns: Nanoseconds)
     select,
     ...(cpuWaitNs && { cpuWaitNs: cpuWaitNs * part }),
     ...(blockedNs && { blockedNs: blockedNs * part }),
+    ...(offCpuNs && { offCpuNs: offCpuNs * part }),
   });
 }
 

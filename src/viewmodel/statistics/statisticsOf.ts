@@ -1,5 +1,7 @@
 // The statistics of a scope: functions, message latencies, event loop delays and transports.
 
+import { readyFrom } from '../../analysis/account/readiness.ts';
+import { timeUntilEnd } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
@@ -52,12 +54,16 @@ function latencies(index: TraceIndex, messages: Uint32Array): Distribution {
 /** The time that each task that resumed in the time range had waited for its thread. */
 function readyTimes(index: TraceIndex, scope: Scope): Distribution {
   const { waits, tasks } = index.trace;
-  const delayOf = (wait: number): number => waits.endNs.at(wait) - waits.readyNs.at(wait);
+  const delays: number[] = [];
   const found = new IntegerColumn();
   visitOverlapping(index.waits, waits.count, scope, (wait) => {
-    if (waits.endNs.at(wait) <= scope.toNs && delayOf(wait) >= 0 && scope.lanes.has(tasks.lane[waits.task[wait]])) found.push(wait);
+    if (!(waits.endNs.at(wait) <= scope.toNs) || !scope.lanes.has(tasks.lane[waits.task[wait]])) return;
+    const readyNs = readyFrom(index.trace, wait);
+    if (Number.isNaN(readyNs)) return;
+    found.push(wait);
+    delays.push(timeUntilEnd(index.trace, wait, readyNs));
   });
-  return distributionOf(new Float64Array(found.take()).map(delayOf), (at) => ({ kind: 'wait', index: found.at(at) }));
+  return distributionOf(new Float64Array(delays), (at) => ({ kind: 'wait', index: found.at(at) }));
 }
 
 function transportStatistics(index: TraceIndex, messages: Uint32Array): Statistics['transports'] {

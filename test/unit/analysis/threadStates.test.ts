@@ -12,7 +12,9 @@ import { layoutTile } from '../../../src/layout/tile.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { spanCode } from '../../../src/model/codes.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
+import { ownOsThread } from '../../../src/model/trace/counters.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
+import { counterKinds } from '../../../src/model/vocabulary.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { describeStep } from '../../../src/viewmodel/causes/describeStep.ts';
@@ -24,7 +26,7 @@ import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 import { stateProblems } from '../../support/timeLaws.ts';
 
 const ms = 1e6;
-const { busyTurn, processStopped, timerOverdue } = observationTypes;
+const { busyTurn, nodeLoading, processStopped, timerOverdue } = observationTypes;
 /** Pairs of a length in milliseconds and a share. */
 type Shares = readonly (readonly [ms: number, share: number])[];
 const perMs = (shares: Shares) => shares.flatMap(([length, share]) => Array(length).fill(share * 1e4));
@@ -34,11 +36,12 @@ interface Run {
   readonly runnable?: Shares;
   /** Further threads of the process with the same samples. */
   readonly others?: number;
+  readonly stolen?: Shares;
   readonly machine?: object;
 }
 
 /** A run of 2 s. Its top-level code starts the timers 2 and 3. */
-function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2000, 0]], others = 0, machine }: Run = {}) {
+function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2000, 0]], others = 0, stolen, machine }: Run = {}) {
   const thread = segmentOf({ osThread: 1 }, (records) => {
     records.string('Timeout');
     records.sourceFile('/app/app.ts', [site('call', 'setTimeout', 1)]);
@@ -51,6 +54,7 @@ function runOf(write: (records: RecordWriter) => void, { running, runnable = [[2
   });
   const series = Object.entries({ running: running ?? [], runnable }).map(([kind, shares]) => ({ kind, pid: 1, values: perMs(shares) }));
   const samples = [
+    ...(stolen ? [{ kind: 'runnable', pid: 0, osThread: 0, values: perMs(stolen) }] : []),
     ...series.map((each) => ({ ...each, osThread: 0, values: each.values.map((value) => value * (others + 1)) })),
     ...Array.from({ length: others + 1 }, (_, at) => series.map((each) => ({ ...each, osThread: at + 1 }))).flat(),
   ];
@@ -246,5 +250,71 @@ describe('a timer that is late', () => {
       '1.00 s',
     ]);
     expect(createCheckReport(trace, null).criticalPath).toContainEqual(expect.objectContaining({ what: 'ready', cpuWaitNs: 1000 * ms }));
+  });
+});
+
+describe('steal time', () => {
+  it('is a wait for a CPU if it explains what a callback lacks', () => {
+    const trace = runOf(busy, { running: [[2000, 0.5]], stolen: [[2000, 0.6]] });
+    expect(statesOf(trace)).toEqual({ running: 1000, cpuWait: 1000 });
+    expect(createCheckReport(trace, null).outcome).toContain('the host of its virtual machine was busy');
+  });
+
+  it('leaves a part unexplained if the thread has also slept', () => {
+    const trace = runOf(busy, { running: [[2000, 0.1]], stolen: [[2000, 0.2]] });
+    expect(statesOf(trace)).toEqual({ running: 200, blocked: 1400, offCpu: 400 });
+  });
+
+  it('is not taken from a thread that has not run', () => {
+    expect(statesOf(runOf(busy, { running: [[2000, 0]], stolen: [[2000, 1]] }))).toEqual({ blocked: 2000 });
+  });
+});
+
+describe('a thread that samples its own CPU time', () => {
+  const machine = { unsampled: 'another system' };
+  const ranFor = (share: number) => (records: RecordWriter) => {
+    records.series(0, counterKinds.indexOf('running'), 0, ownOsThread, '');
+    busy(records);
+    records.sample(2000 * ms, 1, share * 1e4);
+    records.span(2000 * ms, spanCode.stall, 2000 * ms, 2000 * ms, '');
+  };
+
+  it('is not on a CPU for the rest of a callback, and is told neither to profile nor to split its work', () => {
+    const trace = runOf(ranFor(0.01), { machine });
+    const report = createCheckReport(trace, null);
+    expect(statesOf(trace)).toEqual({ running: 20, offCpu: 1980 });
+    expect(report.profileOffer).toBeUndefined();
+    expect(report.criticalPath).toMatchObject([{ offCpuNs: 1980 * ms }]);
+    expect(report.findings[0].suggestion).toContain('mostly not on a CPU');
+  });
+
+  it('is said to compute only if it has measured that', () => {
+    expect(createCheckReport(runOf(ranFor(1), { machine }), null).profileOffer).toContain('mostly computes');
+    expect(createCheckReport(runOf(busy, { machine }), null).profileOffer).toBeUndefined();
+  });
+
+  it('gets the states from the samples of the launcher, if there are any', () => {
+    expect(statesOf(runOf(ranFor(0.01), { running: [[2000, 0]] }))).toEqual({ blocked: 2000 });
+  });
+});
+
+describe('the time in which Node.js loads a part of itself', () => {
+  const loadedFor = (lengthMs: number) =>
+    runOf((records) => {
+      callback(records, 0, 2000);
+      // Both the call of fetch and the samples of the stack can report it.
+      for (const startNs of [ms, 50 * ms])
+        records.observation(2000 * ms, nodeLoading.code, 0, nodeLoading.fields.encode({ startNs, endNs: (1 + lengthMs) * ms }));
+      records.span(2000 * ms, spanCode.stall, 2000 * ms, 2000 * ms, '');
+    });
+
+  it('is loading, and not a stall of the caller', () => {
+    const { findings, criticalPath } = createCheckReport(loadedFor(1980), null);
+    expect(findings).toEqual([]);
+    expect(criticalPath).toContainEqual(expect.objectContaining({ what: 'loaded', name: 'Node.js internals', ns: 1980 * ms }));
+  });
+
+  it('leaves the rest of a real stall', () => {
+    expect(spansOf(loadedFor(500), spanCode.stall)).toEqual([[0, 1500]]);
   });
 });

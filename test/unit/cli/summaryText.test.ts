@@ -16,7 +16,18 @@ const summary: Summary = {
   excerpt: null,
   counts: { machines: 1, processes: 2, threads: 1, tasks: 1318, slices: 1, waits: 1, events: 12043, messages: 412, records: 1 },
   ended: { code: 3, signal: null },
-  threads: [{ name: 'server.ts', pid: 4711, threadId: 0, runningNs: 3.2e8, lifetimeNs: 1.4e9, recordedNs: 1.4e9, exitCode: 3 }],
+  threads: [
+    {
+      name: 'server.ts',
+      pid: 4711,
+      threadId: 0,
+      runningNs: 9e8,
+      statesNs: { running: 3e8, tracer: 2e7, cpuWait: 5.8e8 },
+      lifetimeNs: 1.4e9,
+      recordedNs: 1.4e9,
+      exitCode: 3,
+    },
+  ],
   functions: [
     {
       name: 'fetchPage',

@@ -33,6 +33,7 @@ function stallWith({ waitedMs = 0, asleepMs = 0, continuedMs = undefined as numb
   const recorder = { clock, observe, begin: () => ({ span }), triggers, lookCloser: () => effects.push('look') } as never;
   const addon = {
     watchContinues() {},
+    takeSleep() {},
     takeTimes: (buffer) => new Float64Array(buffer).set([waitedMs * 1e6, asleepMs * 1e6]),
     sinceContinued: () => continuedMs && (2000 - continuedMs) * 1e6,
   };

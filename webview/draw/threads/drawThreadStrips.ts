@@ -129,14 +129,14 @@ function drawStates(
   theme: Theme,
 ): Uint8Array {
   const fullHeight = barHeightOf(scale, row);
-  const [running, blocked, cpuWait] = [states.running, states.blocked, states.cpuWait].map((share) => {
+  const [running, blocked, offCpu, cpuWait] = [states.running, states.blocked, states.offCpu, states.cpuWait].map((share) => {
     const heights = new Uint8Array(shares.length);
     fillHeights(heights, sharesByPixel({ ...states, share }, scale, shares), fullHeight);
     return heights;
   });
   const layers = [
     [cpuWait, hatchOf(ctx, theme, hue, 'faintLines')],
-    [blocked, theme.hues[hue].waiting],
+    [offCpu, theme.hues[hue].waiting],
     [blocked, hatchOf(ctx, theme, hue, 'dots')],
   ] as const;
   for (const [heights, style] of layers) {

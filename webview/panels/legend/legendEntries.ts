@@ -45,6 +45,10 @@ function threadEntries(): readonly LegendEntry[] {
       meaning: t('Dotted: blocked in a call, such as execSync or Atomics.wait.'),
       threads: [{ ...strip([1]), states: states([1, 0, 0, 1], [1, 1, 1, 1], [1, 1, 1, 1]) }],
     },
+    {
+      meaning: t('Pale: not on a CPU. It is unknown whether the thread waited for one or was blocked in a call.'),
+      threads: [{ ...strip([1]), states: states([1, 0, 0, 1], [1, 0, 0, 1], [1, 1, 1, 1], [1, 1, 1, 1]) }],
+    },
     { meaning: t('The process was stopped, for example by Ctrl+Z.'), ...span('stopped') },
     {
       meaning: t(

@@ -60,9 +60,14 @@ export function strip(busy: readonly number[] = [], user: readonly number[] = bu
   };
 }
 
-export function states(running: readonly number[], blocked: readonly number[], cpuWait: readonly number[]): ThreadStrip['states'] {
+export function states(
+  running: readonly number[],
+  blocked: readonly number[],
+  cpuWait: readonly number[],
+  offCpu: readonly number[] = blocked,
+): ThreadStrip['states'] {
   const { from, to } = columns(running);
-  return { from, to, running: f32(...running), blocked: f32(...blocked), cpuWait: f32(...cpuWait) };
+  return { from, to, running: f32(...running), blocked: f32(...blocked), offCpu: f32(...offCpu), cpuWait: f32(...cpuWait) };
 }
 
 function columns(shares: readonly number[]): BusyColumns {

@@ -6,6 +6,7 @@ import { runsOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { timeByState } from '../../account/threadStates.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { runHas, threadHas, traceHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
@@ -19,6 +20,8 @@ interface Stall {
   readonly durationNs: Nanoseconds;
   /** The part in which the thread waited for a CPU. */
   readonly waitedNs: Nanoseconds;
+  /** The part in which it was blocked in a call, or not on a CPU for an unknown reason. */
+  readonly asleepNs: Nanoseconds;
   /** −1 if no task is known to have run. */
   readonly task: TaskIndex;
   /** Whether something else is known to have waited. */
@@ -31,6 +34,8 @@ export interface StallGroup extends Omit<Found, 'message' | 'related'> {
   readonly totalNs: Nanoseconds;
   /** The part of `totalNs` in which the thread waited for a CPU, because the machine was busy. */
   readonly waitedNs: Nanoseconds;
+  /** Whether the thread was blocked in a call, or not on a CPU for an unknown reason, for most of `totalNs`. */
+  readonly isOffCpu: boolean;
   /** Empty if no stack was sampled. */
   readonly frames: readonly StallFrame[];
   /** The package that ran for most of the longest stall; empty if there is none. */
@@ -78,10 +83,13 @@ function stallsOf(trace: Trace): readonly Stall[] {
   for (let span = 0; span < spans.count; span++) {
     if (spans.kind[span] !== spanCode.stall || endlessStarts.has(spans.startNs.at(span))) continue;
     const durationNs = spans.endNs.at(span) - spans.startNs.at(span);
+    const { cpuWait, blocked, offCpu } = timeByState(trace, spans.thread[span], spans.startNs.at(span), spans.endNs.at(span));
     stalls.push({
       span,
       durationNs,
-      waitedNs: spans.waitedNs[span],
+      // Only the account includes steal time.
+      waitedNs: Math.max(spans.waitedNs[span], cpuWait),
+      asleepNs: blocked + offCpu,
       task: spans.task[span],
       delays: spans.delayed[span] >= 0 || startsRequest(span) || servers.has(spans.thread[span]),
     });
@@ -121,6 +129,7 @@ export function findStalls(trace: Trace): readonly StallGroup[] {
     longestNs: stalls[0].durationNs,
     totalNs: stalls.reduce((sum, { durationNs }) => sum + durationNs, 0),
     waitedNs: stalls.reduce((sum, { waitedNs }) => sum + waitedNs, 0),
+    isOffCpu: stalls.reduce((lead, { asleepNs, durationNs }) => lead + asleepNs - durationNs / 2, 0) > 0,
     evidence: stalls.map(({ span }) => ({ kind: 'span', index: span })),
   }));
 }

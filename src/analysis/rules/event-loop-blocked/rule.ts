@@ -29,7 +29,7 @@ export const eventLoopBlocked: Rule = {
   help: [
     `Code ran for a long time without a break. Meanwhile, its thread could not run timers, handle requests or continue other async functions. The finding shows the line that took the most time, its callers, and code that had to wait. If an installed package ran for most of the time, the finding names it. If several of your functions have shared the time, it says so, and \`--profile\` gives the part of each. It also shows an endless loop, if you stop the program. If such a loop only awaits settled promises, or is a chain of ticks, it shows the line that repeats and the timers that could not run. A loop of awaits that ends by itself is a stall like any other. If it runs before the first callback of the program, it is information, and only if it lasts ${thresholds.minStartNs.text} while a timer is pending.`,
     'Use the asynchronous version of a `…Sync` function, move computations to a worker thread, or split them with `await setImmediate()` from `node:timers/promises`.',
-    `Stalls under ${thresholds.minStallNs.text} do not count, nor does time in which the thread was stopped or waited for a CPU. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
+    `Stalls under ${thresholds.minStallNs.text} do not count, nor does time in which the thread was stopped or waited for a CPU, or in which Node.js loaded a part of itself, as it does for the first \`fetch\`. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
   ].join('\n\n'),
   severity: 'warning',
   thresholds,
@@ -44,7 +44,7 @@ export const eventLoopBlocked: Rule = {
             ...found,
             message: messageOf(found),
             related: relatedOf(trace, found),
-            ...adviceFor(found.frames[0]),
+            ...adviceFor(found),
             ...(found.packageName !== '' && {
               suggestion: translatableText(
                 'Give {0} less to do at once, cache its results, or call it in a worker thread.',
@@ -92,8 +92,12 @@ function subjectOf(name: string, top: StallFrame | undefined): TranslatableText 
   return top === undefined ? translatableText('Unknown code') : translatableText('Code in {0}', baseName(top.location.file));
 }
 
-function adviceFor(top: StallFrame | undefined): Pick<Found, 'suggestion'> {
-  if (!top?.callee.endsWith('Sync')) return {};
+const offCpuSuggestion = translatableText(
+  'The thread was mostly not on a CPU. Look for a synchronous call that waits, such as execSync, or for too many busy threads.',
+);
+
+function adviceFor({ frames: [top], isOffCpu }: StallGroup): Pick<Found, 'suggestion'> {
+  if (!top?.callee.endsWith('Sync')) return isOffCpu ? { suggestion: offCpuSuggestion } : {};
   return { suggestion: translatableText('Use the asynchronous version of {0}, or move the call to a worker thread.', top.callee) };
 }
 

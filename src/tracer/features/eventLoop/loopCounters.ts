@@ -1,9 +1,9 @@
-// Samples counters inside the traced thread: event loop utilization, heap size and, outside Linux, CPU and memory of the process.
+// Samples counters inside the traced thread: event loop utilization, heap size, CPU time and, outside Linux, CPU and memory of the process.
 
 import { performance } from 'node:perf_hooks';
 import { getHeapStatistics } from 'node:v8';
 import { isMainThread } from 'node:worker_threads';
-import { counterScale } from '../../../model/trace/counters.ts';
+import { counterScale, ownOsThread } from '../../../model/trace/counters.ts';
 import { type CounterKind, codeOf, counterKinds } from '../../../model/vocabulary.ts';
 import { guarded } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -13,13 +13,15 @@ import type { Feature } from '../../sources/feature.ts';
 const elapsedMs: () => number = performance.now.bind(performance);
 const { nodeTiming } = performance;
 const cpuUsage: typeof process.cpuUsage = process.cpuUsage.bind(process);
+/** Node.js has it from version 22.19 on. */
+const threadCpuUsage: typeof process.threadCpuUsage | undefined = process.threadCpuUsage?.bind(process);
 const residentMemory: () => number = process.memoryUsage.rss.bind(process.memoryUsage);
 
 /** Minimum interval between two samples, which keeps their cost negligible. */
 const minIntervalNs = 100e6;
 const minExternalChangeBytes = 8e6;
 
-type Series = readonly [kind: CounterKind, value: (passedNs: number) => number];
+type Series = readonly [kind: CounterKind, value: (passedNs: number) => number, osThread?: number];
 
 /**
  * Reads only statistics that Node.js keeps anyway, without timers, handles or observers that the program could see. Samples are
@@ -31,7 +33,6 @@ export class LoopCounters {
   #lastNs: number;
   #idleMs = 0;
   #activeMs = 0;
-  #cpuMicros = 0;
   #externalBytes = 0;
 
   constructor(recorder: Recorder, platform: NodeJS.Platform) {
@@ -43,16 +44,16 @@ export class LoopCounters {
       ['eventLoop', () => this.#eventLoopUtilization()],
       ['heap', () => this.#heapBytes()],
       ...(platform === 'linux' || !isMainThread ? [] : this.#processSeries()),
+      // Readers prefer the samples of the launcher, which also tell why a thread was not on a CPU. A run may have none.
+      ...(threadCpuUsage === undefined ? [] : [['running', utilizationOf(threadCpuUsage), ownOsThread] as const]),
     ];
-    for (const [kind] of this.#series) recorder.begin().series(this.#lastNs, codeOf(counterKinds, kind), 0, 0, '');
+    for (const [kind, , osThread = 0] of this.#series) recorder.begin().series(this.#lastNs, codeOf(counterKinds, kind), 0, osThread, '');
   }
 
   /** CPU and memory of the process. Not used on Linux, where the launcher samples them more often, from outside. */
   #processSeries(): readonly Series[] {
-    const { user, system } = cpuUsage();
-    this.#cpuMicros = user + system;
     return [
-      ['running', (passedNs) => this.#cpuUtilization(passedNs)],
+      ['running', utilizationOf(cpuUsage)],
       ['memory', residentMemory],
     ];
   }
@@ -99,13 +100,17 @@ export class LoopCounters {
     this.#idleMs = idle;
     return total > 0 ? busy / total / counterScale.part : 0;
   }
+}
 
-  #cpuUtilization(passedNs: number): number {
-    const { user, system } = cpuUsage();
-    const used = user + system - this.#cpuMicros;
-    this.#cpuMicros = user + system;
-    return (used * 1000) / passedNs / counterScale.part;
-  }
+/** The result returns the mean use of CPUs since its last call. */
+function utilizationOf(readUsage: () => NodeJS.CpuUsage): (passedNs: number) => number {
+  let last = readUsage();
+  return (passedNs) => {
+    const now = readUsage();
+    const usedMicros = now.user + now.system - last.user - last.system;
+    last = now;
+    return (usedMicros * 1000) / passedNs / counterScale.part;
+  };
 }
 
 export const loopCounters: Feature = {
@@ -119,8 +124,8 @@ export const loopCounters: Feature = {
         recorder.beforeBuffering = () => guarded('counters', () => counters.sampleAtLastReading());
       },
       afterActivity: () => counters.sample(),
-      // At level `watch`, only this sample shows the work of the last callbacks. Outside of Linux, nothing else shows their CPU time.
-      beforeEnd: () => (!recorder.hasFullDetail || process.platform !== 'linux') && counters.sample(),
+      // Only this sample shows the CPU time of the last callbacks and, at level `watch`, their work.
+      beforeEnd: () => counters.sample(),
     };
   },
 };

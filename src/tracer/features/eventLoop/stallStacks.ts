@@ -43,6 +43,9 @@ function sampleStalls({ addon: watchdog, contract, recorder, stacks, stallDetect
       const record = (site: number, callee: string): void => recorder.observe('stallFrame', site, { stallNs: startNs, callee });
       guarded('the event loop', () => {
         const samples = parseSamples(watchdog.takeSamples());
+        samples.forEach(({ fromNs, toNs, isLoadingNode }) => {
+          if (isLoadingNode && toNs > startNs) recorder.observe('nodeLoading', 0, { startNs: Math.max(startNs, fromNs), endNs: toNs });
+        });
         const library = busiestPackage(samples, startNs, endNs);
         if (library !== null) recorder.observe('stallPackage', 0, { stallNs: startNs, name: library.name, ns: Math.round(library.ns) });
         const otherNs = Math.round(timeBesideBusiest(samples, startNs, endNs));

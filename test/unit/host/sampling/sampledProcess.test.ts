@@ -105,6 +105,17 @@ describe('SampledProcess', () => {
     machine.close();
     expect(counters().map(({ pid, value }) => [pid, ...value])).toEqual([[0, 20_000]]);
   });
+
+  it('SampledMachine records steal time as CPUs that wait', () => {
+    const { proc, log, counters } = setUp();
+    const machine = new SampledMachine(proc.folder, 8, log);
+    log.commit(passNs);
+    proc.machine(10, 25, 5);
+    machine.sample();
+    log.commit(passNs * 2);
+    machine.close();
+    expect(Object.fromEntries(counters().map(({ kind, value }) => [kind, value]))).toEqual({ running: [20_000], runnable: [10_000] });
+  });
 });
 
 describe('estimateShares', () => {
@@ -153,7 +164,7 @@ describe('parseSchedstat and parseProcessorTimes', () => {
     expect(parseProcessorTimes(text)).toBeNull();
   });
 
-  it('parseProcessorTimes counts all ticks except idle and I/O wait as busy', () => {
-    expect(parseProcessorTimes('cpu  1 2 4 8 16 32 64 128 256 512\n')).toEqual({ busy: 1 + 2 + 4 + 32 + 64 + 128, all: 255 });
+  it('parseProcessorTimes counts all ticks except idle, I/O wait and steal as busy', () => {
+    expect(parseProcessorTimes('cpu  1 2 4 8 16 32 64 128 256 512\n')).toEqual({ busy: 1 + 2 + 4 + 32 + 64, stolen: 128, all: 255 });
   });
 });

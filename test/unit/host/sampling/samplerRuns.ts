@@ -17,8 +17,8 @@ export class SimulatedProc {
   }
 
   /** Sets the busy and idle ticks since boot. */
-  machine(busy: number, idle: number): void {
-    writeFileSync(join(this.folder, 'stat'), `cpu  ${busy} 0 0 ${idle} 0 0 0 0 0 0\ncpu0 1 2 3\n`);
+  machine(busy: number, idle: number, stolen = 0): void {
+    writeFileSync(join(this.folder, 'stat'), `cpu  ${busy} 0 0 ${idle} 0 0 0 ${stolen} 0 0\ncpu0 1 2 3\n`);
   }
 
   thread(pid: number, id: number, name: string, ranNs: number, waitedNs: number, state = 'S'): void {
