@@ -48,6 +48,8 @@ export interface Row {
   readonly task: TaskIndex;
   /** Set if the row was chosen for this one call or activity. */
   readonly item?: RowItem;
+  /** In the swim-lanes: the `itemKey` of each call on the row. */
+  readonly callKeys?: readonly number[];
 }
 
 export type RowItem = { readonly kind: 'task'; readonly index: TaskIndex } | { readonly kind: 'span'; readonly index: SpanIndex };
@@ -148,6 +150,8 @@ export interface Tile {
   /** Where tasks were rejected. Each pixel of a function with a rejection has at least one. */
   readonly failures: { readonly at: Float32Array; readonly row: Uint32Array; readonly task: Uint32Array };
   readonly waitLabels?: readonly WaitLabel[];
+  /** In the swim-lanes: how long a call has run without a break. */
+  readonly runLabels?: readonly WaitLabel[];
   readonly charts: readonly ConcurrencyChart[];
   /** A tile for each pinned row, wherever it is in the list. */
   readonly pinned?: readonly Tile[];

@@ -1,8 +1,9 @@
-// Chooses the color of each thread. Threads of one family share it, and it doesn't change while the trace grows.
+// Chooses the color of each thread. Threads of one family share it, and it is the same in the next run.
 
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { familyKey } from '../analysis/threadNames.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
+import { eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 
 /** The color of code of Node.js and libraries. All lower hues are for threads. */
@@ -29,10 +30,12 @@ export const huesOf: (trace: Trace) => Uint8Array = oncePerTrace((trace) => {
   return hues;
 });
 
-/** In the order in which threads started, because the order of lanes and threads differs between a live trace and its file. */
+/** In the order in which the program has created the threads. They start in any order, so a live view can change a color while they do. */
 function huesOfFamilies(trace: Trace): ReadonlyMap<string, number> {
-  const byStart = [...trace.threads.keys()].sort((a, b) => trace.threads[a].startNs - trace.threads[b].startNs);
-  const keys = new Set([0, ...byStart].map((thread) => familyKey(trace, thread)));
+  const { cause, timeNs } = trace.events;
+  const createdNs = trace.threads.map((thread) => timeNs.at(cause[eventAt(thread, 1)]) || thread.startNs);
+  const byCreation = [...trace.threads.keys()].sort((a, b) => createdNs[a] - createdNs[b]);
+  const keys = new Set([0, ...byCreation].map((thread) => familyKey(trace, thread)));
   return new Map(Array.from(keys, (key, ordinal) => [key, hueOfFamily(ordinal)]));
 }
 

@@ -21,6 +21,9 @@ export const defaultRowOptions: RowOptions = {
   hideUnmatched: false,
 };
 
+/** A view that an earlier release has stored keeps the overview, to which its options refer. */
+export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall' };
+
 /**
  * O(lanes + rows), plus packing the visible groups.
  * @param earlier - the list that the view shows, whose rows should stay where they are

@@ -3,7 +3,7 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
 import { gatherFailures } from './calls/gatherFailures.ts';
-import { labelWaits } from './calls/labelWaits.ts';
+import { labelRuns, labelWaits } from './calls/labelWaits.ts';
 import { gatherCounters } from './counters/gatherCounters.ts';
 import type { Tile, TileRequest } from './geometry.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
@@ -42,10 +42,13 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
   const slices = new SliceColumns(window);
   const strips = new StripColumns(window);
   const waits = new WaitColumns(window);
+  // Beside a long fold, a pixel is far less than the window divided by any number of columns. Such a run has few slices.
+  const fine = layout.own?.swimLanes?.folds.length ? { ...window, stepNs: Math.max(1, request.nsPerPixel) } : window;
   for (let row = window.firstRow; row < window.endRow; row++) {
     const { lane, rowInGroup, hue, task } = layout.rows[row];
     const isLastOfLane = layout.rows[row + 1]?.lane !== lane;
-    gatherRow({ index, isLastOfLane, content: layout.contents[row], lane, task, rowInGroup, hue, row, window, slices, strips, waits });
+    const [content, calls] = [layout.contents[row], layout.own?.calls.get(row)];
+    gatherRow({ index, isLastOfLane, content, calls, lane, task, rowInGroup, hue, row, window: fine, slices, strips, waits });
   }
   const shown = slices.take();
   const shownWaits = waits.take();
@@ -54,12 +57,13 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     request,
     originNs: window.originNs,
     slices: shown,
-    calls: gatherCalls(index, layout, window, shown),
+    calls: gatherCalls(index, layout, fine, shown),
     failures: gatherFailures(index, layout, window),
     charts: gatherCharts(index, layout, window),
     strips: strips.take(),
     waits: shownWaits,
-    waitLabels: labelWaits(index.trace, layout, window, shownWaits),
+    waitLabels: labelWaits(index.trace, layout, fine, shownWaits),
+    ...(layout.own?.swimLanes && { runLabels: labelRuns(index.trace, layout, fine, shown) }),
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
     messages,
@@ -94,7 +98,7 @@ function gatherCalls(index: TraceIndex, layout: RowLayout, window: TileWindow, s
     if (layout.rows[row].kind !== 'tasks' && layout.contents[row] !== 'runtime') return;
     const nested = index.sliceTracks.atDepth(index, tasks.thread[slices.task[slice]], slices.depth[slice] + 1);
     if (nested === undefined) return;
-    const startNs = Math.max(window.fromNs, slices.startNs.at(slice));
+    const startNs = Math.max(window.fromNs, slices.startNs.at(slice), layout.own?.calls.get(row)?.fromNs ?? 0);
     const endNs = Math.min(window.toNs, endOf(index.slices, slice));
     const add = (item: number, from: number, to: number): void => {
       // A recursive call can be on the same row, where it must not look like a pause of its function.

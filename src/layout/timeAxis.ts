@@ -2,6 +2,7 @@
 
 import type { Nanoseconds } from '../model/units.ts';
 import { formatTick } from '../text/format.ts';
+import { type Fold, foldAt, foldTime } from './folds.ts';
 
 interface Tick {
   readonly at: Nanoseconds;
@@ -23,14 +24,17 @@ const longSteps: readonly number[] = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 90
 
 /**
  * Ticks at round times within [fromNs, toNs], at most `maxTicks` + 1, and at least a nanosecond apart.
- * Times are strictly increasing, and all labels differ. O(maxTicks).
+ * Times are strictly increasing, and all labels differ. A fold has no ticks. O(maxTicks).
  */
-export function timeAxis(fromNs: Nanoseconds, toNs: Nanoseconds, maxTicks: number): TimeAxis {
-  const stepNs = stepFor((toNs - fromNs) / Math.max(1, maxTicks));
+export function timeAxis(fromNs: Nanoseconds, toNs: Nanoseconds, maxTicks: number, folds: readonly Fold[] = []): TimeAxis {
+  const stepNs = stepFor((foldTime(folds, toNs) - foldTime(folds, fromNs)) / Math.max(1, maxTicks));
   const largest = Math.max(Math.abs(fromNs), Math.abs(toNs));
   const ticks: Tick[] = [];
-  for (let k = Math.ceil(fromNs / stepNs); k * stepNs <= toNs; k++)
-    ticks.push({ at: k * stepNs, label: formatTick(k * stepNs, stepNs, largest) });
+  for (let k = Math.ceil(fromNs / stepNs); k * stepNs <= toNs; k++) {
+    const fold = foldAt(folds, k * stepNs);
+    if (fold !== undefined) k = Math.floor(fold.toNs / stepNs);
+    else ticks.push({ at: k * stepNs, label: formatTick(k * stepNs, stepNs, largest) });
+  }
   return { stepNs, ticks };
 }
 

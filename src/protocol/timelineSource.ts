@@ -8,7 +8,7 @@ import type { Finding } from '../analysis/findings/finding.ts';
 import type { Histories } from '../analysis/left/history.ts';
 import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
 import type { Row, RowItem, Tile, TileRequest } from '../layout/geometry.ts';
-import { maxPinnedRows, type RowOptions, type RowSubject } from '../layout/rows/rowLayout.ts';
+import { maxPinnedRows, type RowOptions, type RowSubject, type SwimLanes } from '../layout/rows/rowLayout.ts';
 import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
 import type { RunExcerpt } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
@@ -151,6 +151,9 @@ const isRowOptions: Check<RowOptions> = shape({
   filter: text(10_000),
   hideUnmatched: isBoolean,
   subject: optional(isRowSubject),
+  swimLanes: optional(oneOf(['ifSmall', 'always'] as const)),
+  swimLaneArea: optional(isArea),
+  showsClocks: optional(isBoolean),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });
@@ -264,6 +267,8 @@ export interface Overview {
 export interface RowList {
   readonly generation: number;
   readonly rows: readonly Row[];
+  /** Null unless the rows are swim-lanes. */
+  readonly swimLanes: SwimLanes | null;
 }
 
 export interface Minimap {

@@ -98,7 +98,14 @@ function mapLanes({ subject: _, ...options }: RowOptions, map: (lane: number) =>
     return lane === undefined ? [] : [key - laneOfKey(key) + lane];
   };
   const convert = (keys: readonly number[]): number[] => [...new Set(keys.flatMap(mapKey))];
-  return { ...options, toggled: convert(options.toggled), oneTaskPerRow: convert(options.oneTaskPerRow), pinned: convert(options.pinned) };
+  const area = options.swimLaneArea;
+  return {
+    ...options,
+    ...(area?.rows && { swimLaneArea: { ...area, rows: convert(area.rows) } }),
+    toggled: convert(options.toggled),
+    oneTaskPerRow: convert(options.oneTaskPerRow),
+    pinned: convert(options.pinned),
+  };
 }
 
 /** Pids are unique only in a run. */

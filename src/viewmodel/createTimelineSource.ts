@@ -28,9 +28,9 @@ import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
-import { overviewOf, withKnownFacts } from './overview.ts';
+import { overviewOf, rowListOf } from './overview.ts';
 import { activityOfItem } from './own/activityOfItem.ts';
-import { layoutOwnLanes } from './own/ownLanes.ts';
+import { layoutOwnLanes, layoutSwimLanes } from './own/ownLanes.ts';
 import { leftListOf } from './run/leftList.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';
 import { summarizeLane } from './statistics/laneSummary.ts';
@@ -66,7 +66,9 @@ export function createTimelineSource(
     const same = shown?.numbering === numbering ? shown : undefined;
     const earlier = same?.isGrowing && !isGrowing ? withoutHysteresis(same.layout) : same?.layout;
     const layout =
-      layoutOwnLanes(current().index, options, earlier) ?? filterRows(current(), layoutRows(current().index, options, earlier));
+      layoutOwnLanes(current().index, options, earlier) ??
+      layoutSwimLanes(current().index, current().origin, options, earlier) ??
+      filterRows(current(), layoutRows(current().index, options, earlier));
     shown = { numbering, layout, isGrowing };
     return shown.layout;
   };
@@ -86,7 +88,7 @@ export function createTimelineSource(
     whenComplete: async () => false,
     load: async () => null,
     overview: async () => overviewOf(current().index.trace, current().origin),
-    rows: async (options) => ({ rows: withKnownFacts(current().origin, showRows(options)), generation: ++generation }),
+    rows: async (options) => rowListOf(current().origin, showRows(options), ++generation),
     tile: async (request) => layoutTile(current().index, layout(), request, matches()),
     firstTile: async () => firstTileOf(current().index, current().origin, layout()),
     minimap: async (columns) => minimapOf(current().index, columns),

@@ -3,7 +3,7 @@
 import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
 import type { Tile } from '../layout/geometry.ts';
 import type { RowLayout, ViewHeight } from '../layout/rows/rowLayout.ts';
-import { defaultRowOptions, layoutRows } from '../layout/rows.ts';
+import { layoutRows, newViewOptions } from '../layout/rows.ts';
 import { layoutTile } from '../layout/tile.ts';
 import { spanOf } from '../layout/timeWindow.ts';
 import { TraceIndex } from '../layout/traceIndex.ts';
@@ -11,8 +11,9 @@ import type { RecordedRun } from '../model/stored/recordedRun.ts';
 import { divideRun, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../protocol/firstAnswers.ts';
 import { maxRecordsAtOnce, recordsPerThread, replayFirstPart } from './firstPart.ts';
-import { minimapOf, workStartOf } from './minimap.ts';
-import { overviewOf, type TraceOrigin, withKnownFacts } from './overview.ts';
+import { minimapOf, viewStartOf } from './minimap.ts';
+import { overviewOf, rowListOf, type TraceOrigin } from './overview.ts';
+import { layoutSwimLanes } from './own/ownLanes.ts';
 
 /** In CSS pixels: a usual width of the lanes, and the greatest height of the window. */
 const tileSizes: Readonly<Record<ViewHeight, { readonly width: number; readonly height: number }>> = {
@@ -34,11 +35,12 @@ export function computeFirstAnswers(run: RecordedRun): ReadonlyMap<ViewHeight, F
 }
 
 export function firstAnswersOf(index: TraceIndex, origin: TraceOrigin, viewHeight: ViewHeight): FirstAnswers {
-  const layout = layoutRows(index, { ...defaultRowOptions, viewHeight });
+  const options = { ...newViewOptions, viewHeight };
+  const layout = layoutSwimLanes(index, origin, options) ?? layoutRows(index, options);
   return {
     overview: overviewOf(index.trace, origin),
     minimap: minimapOf(index, minimapColumns),
-    list: { rows: withKnownFacts(origin, layout), generation: 1 },
+    list: rowListOf(origin, layout, 1),
     tile: firstTileOf(index, origin, layout),
     maxHeight: tileSizes[viewHeight].height,
   };
@@ -47,7 +49,7 @@ export function firstAnswersOf(index: TraceIndex, origin: TraceOrigin, viewHeigh
 export function firstTileOf(index: TraceIndex, origin: TraceOrigin, layout: RowLayout): Tile {
   const { viewHeight } = layout.options;
   const { width, height } = tileSizes[viewHeight ?? 'normal'];
-  const window = firstWindow(overviewOf(index.trace, origin), workStartOf(index.trace));
+  const window = firstWindow(overviewOf(index.trace, origin), viewStartOf(index));
   const endRow = layout.rows.findLastIndex(({ y }) => y <= height) + 1;
   return layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
 }

@@ -1,6 +1,6 @@
 // Finds the position of an item on the timeline: its time range, its row, and the collapsed lanes that hide the row.
 
-import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask } from '../layout/rows.ts';
+import { type RowLayout, rowOfLane, rowOfSpan, rowOfTask, rowOfThread } from '../layout/rows.ts';
 import { endOfSpan } from '../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { endOf } from '../layout/tracks/track.ts';
@@ -25,7 +25,9 @@ export function locateSelection(index: TraceIndex, layout: RowLayout, selection:
   const anchorRow = task < 0 ? rowOfLane(layout, lane) : rowOfTask(index, layout, task);
   const line = selection.kind === 'message' ? layout.own?.messages.find(({ message }) => message === selection.index) : undefined;
   const row = selection.kind === 'span' ? rowOfSpan(index, layout, selection.index) : line ? Math.max(line.fromRow, line.toRow) : anchorRow;
-  return { fromNs, toNs, row: lanes.length > 0 ? -1 : row, lanes };
+  // In the swim-lanes, the strip of a thread has all its code that has no lane.
+  const strip = layout.own?.swimLanes && task >= 0 ? rowOfThread(index, layout, index.trace.tasks.thread[task]) : -1;
+  return { fromNs, toNs, row: lanes.length > 0 ? -1 : row < 0 ? strip : row, lanes };
 }
 
 /** The time range of an item; empty for an event. */

@@ -7,10 +7,11 @@ import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { isUserCall } from '../model/userCode.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
+import { rowsOfSmallRun } from './swimLanes/swimLaneRows.ts';
 
 /** O(columns × threads × log slices). */
 export function minimapOf(index: TraceIndex, columns: number): Minimap {
-  return { series: busyByProcess(index, columns), workStartNs: workStartOf(index.trace) };
+  return { series: busyByProcess(index, columns), workStartNs: viewStartOf(index) };
 }
 
 /** The average number of running threads of each process, in each of `columns` equal parts of the run; 0 in parts that are not loaded. */
@@ -47,4 +48,10 @@ export function workStartOf(trace: Trace): Nanoseconds {
   for (let task = 0; task < Math.min(trace.tasks.count, maxTasks); task++)
     if (trace.tasks.createdNs.at(task) < startNs && isUserCall(trace, task)) startNs = trace.tasks.createdNs.at(task);
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
+}
+
+/** Like {@link workStartOf}, but a small run begins with its first lane, which can be top-level code. */
+export function viewStartOf(index: TraceIndex): Nanoseconds {
+  const starts = rowsOfSmallRun(index)?.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.fromNs] : [])) ?? [];
+  return starts.length > 0 ? Math.min(...starts) : workStartOf(index.trace);
 }

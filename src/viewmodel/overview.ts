@@ -9,7 +9,7 @@ import { isSimulated } from '../model/stored/machine.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
-import type { Overview } from '../protocol/timelineSource.ts';
+import type { Overview, RowList } from '../protocol/timelineSource.ts';
 import { endingOf } from '../report/ending.ts';
 import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
@@ -91,6 +91,7 @@ function firstCallOf({ lanes, tasks }: Trace, name: string): TimeRange | null {
 }
 
 /** The first part of a trace doesn't show how busy its threads were. */
-export function withKnownFacts({ isPartial }: TraceOrigin, { rows }: RowLayout): RowLayout['rows'] {
-  return isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
+export function rowListOf({ isPartial }: TraceOrigin, { rows, own }: RowLayout, generation: number): RowList {
+  const known = isPartial ? rows.map((row) => (row.kind === 'thread' ? { ...row, facts: '…' } : row)) : rows;
+  return { rows: known, generation, swimLanes: own?.swimLanes ?? null };
 }

@@ -3,7 +3,9 @@
 import type { Theme } from '../theme/theme.ts';
 import { drawBreaks } from './drawBreaks.ts';
 import { type Scale, xOf } from './scale.ts';
+import { foldTags } from './swimLanes/drawFolds.ts';
 import { setFont, textWidth } from './text.ts';
+import { tagPadding } from './threads/tags.ts';
 
 const breakHeight = 12;
 
@@ -30,6 +32,9 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
   const cursor = cursorX >= 0 && cursorX <= scale.width ? data.cursor : null;
   const box = cursor && cursorBox(ctx, cursor, scale);
   const breakXs = (data.breaks ?? []).map((timeNs) => xOf(scale, timeNs)).filter((x) => x >= 0 && x <= scale.width);
+  const folded = foldTags(ctx, scale);
+  ctx.fillStyle = theme.foreground;
+  for (const { text, left } of folded) ctx.fillText(text, left + tagPadding, scale.height / 2);
   for (const { timeNs, label } of data.ticks) {
     const x = Math.round(xOf(scale, timeNs));
     ctx.fillStyle = theme.gridLine;
@@ -37,7 +42,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
     ctx.fillStyle = theme.dim;
     // Omits a label that doesn't fit, because a truncated time would be misleading.
     const right = x + 4 + textWidth(ctx, label);
-    const isCovered = box !== null && right > box.left && x < box.left + box.width;
+    const isCovered = [box, ...folded].some((other) => other !== null && right > other.left && x < other.left + other.width);
     const isBroken = breakXs.some((breakX) => breakX > x - 2 && breakX < right + 4);
     if (right <= scale.width && !isCovered && !isBroken) ctx.fillText(label, x + 4, scale.height / 2);
   }

@@ -28,14 +28,14 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
   // Between the strips of threads, grid lines would look like messages.
   const lastStrip = background.rows.slice(first, last).findLastIndex(({ kind }) => kind === 'thread');
   const gridTop = lastStrip < 0 ? 0 : yOf(scale, first + lastStrip + 1);
-  for (const timeNs of background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), gridTop, 1, scale.height);
+  for (const timeNs of scale.folds ? [] : background.grid) ctx.fillRect(Math.round(xOf(scale, timeNs)), gridTop, 1, scale.height);
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   for (let at = first; at < last; at++) {
     const { kind, rowInGroup, startsBlock, note, legend, height } = background.rows[at];
     const isSeparated = kind !== 'thread' && rowInGroup === 0 && background.rows[at - 1]?.kind !== 'heading';
     ctx.fillStyle = startsBlock ? theme.gridLine : theme.rowLine;
-    if (isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
+    if (scale.folds ? startsBlock : isSeparated) ctx.fillRect(0, yOf(scale, at) - 1, scale.width, 1);
     ctx.fillStyle = theme.dim;
     if (note !== undefined) ctx.fillText(fitText(ctx, note, scale.width - 2 * padding), padding, middleOf(scale, at));
     // The labels of a strip lie on the legend if the strip is slim or the heading is low.

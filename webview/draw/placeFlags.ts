@@ -22,12 +22,12 @@ export interface FlagPlace {
 /** For each flag, its place; null if its evidence is out of sight, or if earlier flags have taken the room around it. */
 export function placeFlags(
   flags: readonly NumberedFinding['flag'][],
-  rows: readonly Pick<Row, 'key' | 'kind'>[],
+  rows: readonly Pick<Row, 'key' | 'kind' | 'callKeys'>[],
   scale: Scale,
 ): (FlagPlace | null)[] {
   const { first, end } = visibleRowRange(scale);
   const rowOfKey = new Map<number, number>();
-  for (let row = end - 1; row >= first; row--) rowOfKey.set(rows[row].key, row);
+  for (let row = end - 1; row >= first; row--) for (const key of rows[row].callKeys ?? [rows[row].key]) rowOfKey.set(key, row);
   const placed: FlagPlace[] = [];
   const radius = flagSize / 2;
   return flags.map(({ fromNs, toNs, rowKeys }) => {

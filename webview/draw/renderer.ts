@@ -12,6 +12,7 @@ import { drawWaits } from './drawWaits.ts';
 import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
 import { heightOf, yOf } from './scale.ts';
+import { drawSwimLanes } from './swimLanes/drawSwimLanes.ts';
 import { drawLabels } from './threads/drawLabels.ts';
 import { drawMarks } from './threads/drawMarks.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
@@ -57,33 +58,42 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       drawRows(sceneContext, background, scale, theme, scene.hasChain);
       tags = [];
       if (tile === null) return;
-      const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
-      // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
-      if (!areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
-      drawThreadTints(sceneContext, tile, scale, theme);
-      if (areSparse(messages, scale)) drawMessages(sceneContext, messages, scale, theme);
-      drawLifeLines(sceneContext, tile, scale, theme);
-      const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
-      drawThreadColumns(sceneContext, { ...tile, threads }, scale, theme);
-      drawCounters(sceneContext, tile, scale, theme);
-      drawCounterScales(sceneContext, background.rows, scale, theme);
-      drawCharts(sceneContext, tile, scale, theme);
-      drawWaits(sceneContext, tile, scale, theme);
-      drawStrips(sceneContext, tile, scale, theme);
-      drawSlices(sceneContext, tile, scale, theme);
-      drawSpans(sceneContext, tile, scale, theme);
-      drawSelectedMessages(sceneContext, messages, selectedMessages, theme);
-      const labels = drawLabels(sceneContext, tile, scale, theme);
-      drawMessageLabels(sceneContext, messages, labels, scale, theme);
-      drawMarks(sceneContext, tile, scale, theme);
-      drawMatches(sceneContext, tile, scale, theme);
-      const matching = new Set(tile.matchingMessages);
-      if (matching.size <= maxMatchingLines) drawSelectedMessages(sceneContext, messages, matching, theme);
+      const labels = scale.folds
+        ? drawSwimLanes(sceneContext, tile, selectedMessages, scale, theme)
+        : drawTile(sceneContext, tile, scene, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
       tags = labels;
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme, tags),
   };
+}
+
+/** Returns the names of marks and measures that it has drawn. */
+function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): readonly Tag[] {
+  const { background, selectedMessages } = scene;
+  const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
+  // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
+  if (!areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);
+  drawThreadTints(ctx, tile, scale, theme);
+  if (areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);
+  drawLifeLines(ctx, tile, scale, theme);
+  const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
+  drawThreadColumns(ctx, { ...tile, threads }, scale, theme);
+  drawCounters(ctx, tile, scale, theme);
+  drawCounterScales(ctx, background.rows, scale, theme);
+  drawCharts(ctx, tile, scale, theme);
+  drawWaits(ctx, tile, scale, theme);
+  drawStrips(ctx, tile, scale, theme);
+  drawSlices(ctx, tile, scale, theme);
+  drawSpans(ctx, tile, scale, theme);
+  drawSelectedMessages(ctx, messages, selectedMessages, theme);
+  const labels = drawLabels(ctx, tile, scale, theme);
+  drawMessageLabels(ctx, messages, labels, scale, theme);
+  drawMarks(ctx, tile, scale, theme);
+  drawMatches(ctx, tile, scale, theme);
+  const matching = new Set(tile.matchingMessages);
+  if (matching.size <= maxMatchingLines) drawSelectedMessages(ctx, messages, matching, theme);
+  return labels;
 }
 
 export function context2d(canvas: HTMLCanvasElement, settings: CanvasRenderingContext2DSettings): CanvasRenderingContext2D {

@@ -3,6 +3,7 @@
 //   time:  fromNs ──────────── fromNs + width × nsPerPixel      rows:  row r is at rows[r].y − scrollTop
 //   x:     0 ───────────────── width
 
+import { type Fold, foldTime, unfoldTime } from '../../src/layout/folds.ts';
 import type { Row } from '../../src/layout/geometry.ts';
 import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
@@ -18,14 +19,16 @@ export interface Scale {
   readonly rows: readonly RowBox[];
   /** The upper edges of the pinned rows that stick to the top or bottom, where they cover other rows. */
   readonly stuck?: ReadonlyMap<number, CssPixels> | undefined;
+  /** Set for swim-lanes. `nsPerPixel` holds outside of them. */
+  readonly folds?: readonly Fold[] | undefined;
 }
 
-export function xOf(scale: Scale, timeNs: Nanoseconds): CssPixels {
-  return (timeNs - scale.fromNs) / scale.nsPerPixel;
+export function xOf({ folds, fromNs, nsPerPixel }: Scale, timeNs: Nanoseconds): CssPixels {
+  return (folds === undefined ? timeNs - fromNs : foldTime(folds, timeNs) - foldTime(folds, fromNs)) / nsPerPixel;
 }
 
-export function timeAt(scale: Scale, x: CssPixels): Nanoseconds {
-  return scale.fromNs + x * scale.nsPerPixel;
+export function timeAt({ folds = [], fromNs, nsPerPixel }: Scale, x: CssPixels): Nanoseconds {
+  return unfoldTime(folds, foldTime(folds, fromNs) + x * nsPerPixel);
 }
 
 export function totalHeight(rows: readonly RowBox[]): CssPixels {

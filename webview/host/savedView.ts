@@ -77,7 +77,7 @@ export function restoreView(saved: SavedView, { startedAt, numbering }: Overview
   const { subject, ...rowOptions } = { ...defaultRowOptions, ...saved.rowOptions };
   // The debugger says itself where it has stopped.
   if (saved.numbering === numbering) return { ...saved, rowOptions: { ...rowOptions, ...(subject?.kind === 'span' && { subject }) } };
-  return { ...saved, ...noIndexes, rowOptions: { ...rowOptions, toggled: [], oneTaskPerRow: [], pinned: [] } };
+  return { ...saved, ...noIndexes, rowOptions: { ...rowOptions, toggled: [], oneTaskPerRow: [], pinned: [], swimLaneArea: undefined } };
 }
 
 /** A new view of a live trace follows the latest events; a restored one does so only if it did before. */

@@ -32,11 +32,13 @@ const pictureCommands = [
   'panel',
   'legend',
   'search',
+  'fold',
+  'clocks',
 ] as const;
 /** These do the same in both views. */
 const pageCommands = ['nextFinding', 'previousFinding', 'pause', 'lookCloser', 'messages', 'share', 'compare', 'theme', 'help'] as const;
 
-export type DiagramCommandId = (typeof pictureCommands)[number] | 'play' | 'fold' | 'output' | 'clocks' | 'axis';
+export type DiagramCommandId = (typeof pictureCommands)[number] | 'play' | 'output' | 'axis';
 
 export type TimelineCommandId =
   | (typeof pictureCommands)[number]
@@ -58,6 +60,7 @@ export type TimelineCommandId =
   | 'hideIdle'
   | 'table'
   | 'ownLanes'
+  | 'swimLanes'
   | 'measure'
   | 'note';
 
@@ -110,6 +113,7 @@ export const commands: readonly Command[] = [
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'] },
   { id: 'table', title: translatable('Show or hide the table of requests'), group: 'View', keys: ['q'] },
   { id: 'ownLanes', title: translatable('Show only the selected request or test'), group: 'View', keys: ['z'] },
+  { id: 'swimLanes', title: translatable('Switch between swim-lanes and overview'), group: 'View', keys: ['b'] },
   { id: 'messages', title: translatable('Switch between timeline and messages'), group: 'View', keys: ['t', 'Shift+t'] },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'] },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['Shift+l'] },
@@ -120,9 +124,9 @@ export const commands: readonly Command[] = [
   { id: 'help', title: translatable('Keyboard shortcuts'), group: 'View', keys: ['?', 'F1'] },
   { id: 'search', title: translatable('Search'), group: 'Search', keys: ['/', 'Mod+f'] },
   { id: 'play', title: translatable('Play or pause'), group: 'Messages', keys: ['Shift+p'] },
-  { id: 'fold', title: translatable('Fold or unfold routine messages'), group: 'Messages', keys: ['Shift+f'] },
+  { id: 'fold', title: translatable('Fold or unfold idle time or routine messages'), group: 'View', keys: ['Shift+f'] },
   { id: 'output', title: translatable('Show or hide what the nodes print'), group: 'Messages', keys: ['Shift+o'] },
-  { id: 'clocks', title: translatable('Show or hide the vector clock of each event'), group: 'Messages', keys: ['Shift+v'] },
+  { id: 'clocks', title: translatable('Show or hide the vector clock of each event'), group: 'View', keys: ['Shift+v'] },
   { id: 'axis', title: translatable('Switch between logical and real time'), group: 'Messages', keys: ['Shift+r'] },
 ];
 

@@ -5,16 +5,22 @@ import { hitSpan, hitTest, hitThread } from '../../src/layout/hitTest.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
 import { tileOfRow } from '../draw/stickyRows.ts';
+import { foldTile } from '../draw/swimLanes/foldTile.ts';
 import { distanceToSegment, messagePaths } from '../draw/threads/messagePaths.ts';
 
 /** CSS pixels around an item in which the pointer still hits it. */
 const tolerance = 4;
 
-export function pickAt(whole: Tile, scale: Scale, x: number, y: number): Selection | null {
-  const row = rowAt(scale, y);
-  const tile = tileOfRow(whole, row);
+export function pickAt(whole: Tile, screen: Scale, x: number, y: number): Selection | null {
+  const row = rowAt(screen, y);
+  const { tile, scale } = foldTile(tileOfRow(whole, row), screen);
   const point = { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel };
   const outside = Math.abs(y - middleOf(scale, row)) - barHeightOf(scale, row) / 2;
+  if (screen.folds !== undefined) {
+    // Arrows lie on top of the swim-lanes, but a short slice at their end must stay within reach.
+    const hit = outside <= tolerance ? hitTest(tile, point) : null;
+    return hit?.kind === 'slice' && outside <= 0 ? hit : (pickMessage(tile, scale, x, y) ?? hit);
+  }
   if (!tile.threads.some((strip) => strip.row === row)) return hitTest(tile, point) ?? pickMessage(tile, scale, x, y);
   // Marks are on the upper edge of a strip, spans just outside of it, and messages in the gaps.
   if (outside <= 0) return (y > middleOf(scale, row) ? hitThread(tile, point) : null) ?? hitTest(tile, point);

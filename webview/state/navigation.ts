@@ -1,5 +1,6 @@
 // Navigation on the timeline: zoom, pan, fit and scroll, with undo.
 
+import { type Fold, foldTime, foldWindow, unfoldWindow } from '../../src/layout/folds.ts';
 import {
   blendWindows,
   clampWindow,
@@ -15,7 +16,7 @@ import { rowAt } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
 import { createUndoSteps, type UndoStep } from './undoSteps.ts';
-import type { Store, ViewState } from './viewState.ts';
+import { foldsOf, type Store, type ViewState } from './viewState.ts';
 
 export interface Navigation {
   /** The time range that can be shown. */
@@ -69,6 +70,10 @@ export function createNavigation(
     onUserMove();
     animateTo(clampWindow(window, bounds));
   };
+  const folds = (): readonly Fold[] => foldsOf(store.get()) ?? [];
+  /** Gestures move the picture, so they work in folded time. */
+  const showFolded = (change: (window: TimeWindow, bounds: TimeWindow) => TimeWindow): void =>
+    show(unfoldWindow(folds(), change(foldWindow(folds(), target()), foldWindow(folds(), bounds))));
   const restore = (step: UndoStep | null): UndoStep | null => {
     if (step !== null) goWithoutStep(step.window);
     return step;
@@ -85,9 +90,12 @@ export function createNavigation(
       bounds = wholeRun(newDurationNs);
       if (window !== null) jumpTo(clampWindow(window, bounds));
     },
-    zoom: (factor, atNs) => show(zoomAround(target(), atNs ?? (target().fromNs + target().toNs) / 2, factor, bounds)),
-    pan: (fraction) => show(panBy(target(), spanOf(target()) * fraction, bounds)),
-    panByTime: (byNs) => show(panBy(target(), byNs, bounds)),
+    zoom: (factor, atNs) =>
+      showFolded((window, all) =>
+        zoomAround(window, atNs === undefined ? (window.fromNs + window.toNs) / 2 : foldTime(folds(), atNs), factor, all),
+      ),
+    pan: (fraction) => showFolded((window, all) => panBy(window, spanOf(window) * fraction, all)),
+    panByTime: (byNs) => showFolded((window, all) => panBy(window, byNs, all)),
     show,
     goTo,
     goToSelection: goWithoutStep,

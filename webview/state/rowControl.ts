@@ -20,6 +20,8 @@ export interface RowControl {
   setFilter(change: Partial<Pick<RowOptions, 'filter' | 'hideUnmatched'>>, prepare?: PrepareRows): Promise<void>;
   /** Shows the own lanes of an item, from their top. Null shows all rows again, as far down as they were. */
   setSubject(subject: RowSubject | null): Promise<void>;
+  /** Also leaves the own lanes of an item. */
+  setSwimLanes(change: Partial<Pick<RowOptions, 'swimLanes' | 'swimLaneArea' | 'showsClocks' | 'filter'>>): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[], prepare?: PrepareRows): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */
@@ -37,12 +39,12 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     pending++;
     store.update({ rowOptions });
     try {
-      const { rows, generation } = await source.rows(rowOptions);
-      const activate = await prepare?.({ rows, generation });
+      const list = await source.rows(rowOptions);
+      const activate = await prepare?.(list);
       // The rows of a later change replace these.
       if (store.get().rowOptions !== rowOptions) return;
       activate?.();
-      store.update({ rows, generation, ...(rowOptions.subject !== subject && { scrollTop: rowOptions.subject ? 0 : earlierScrollTop }) });
+      store.update({ ...list, ...(rowOptions.subject !== subject && { scrollTop: rowOptions.subject ? 0 : earlierScrollTop }) });
     } finally {
       pending--;
     }
@@ -65,6 +67,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     // The matches of a new filter are in all rows.
     setFilter: (change, prepare) => apply({ ...(change.filter ? withSubject(options(), null) : options()), ...change }, prepare),
     setSubject: (subject) => apply(withSubject(options(), subject)),
+    setSwimLanes: (change) => apply({ ...withSubject(options(), null), ...change }),
     expand: (lanes, prepare) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }, prepare),
     get pending() {
       return pending > 0;

@@ -1,6 +1,8 @@
 // The state of a view, and an observable store for it.
 
+import type { Fold } from '../../src/layout/folds.ts';
 import type { Row } from '../../src/layout/geometry.ts';
+import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
@@ -20,6 +22,10 @@ export interface ViewState {
   readonly rows: readonly Row[];
   /** Generation of `rows`. Row indexes are only valid within one generation. */
   readonly generation: number;
+  /** Null unless `rows` are swim-lanes. */
+  readonly swimLanes: SwimLanes | null;
+  /** The starts of the folds that the user has opened. */
+  readonly unfolded: readonly Nanoseconds[];
   readonly selection: Selection | null;
   /** Position of the selection; null until it has been fetched. */
   readonly position: TimelinePosition | null;
@@ -60,6 +66,11 @@ export interface AskedQuestion {
 
 export function shownAnswer({ answers, detail, range }: ViewState): AskedQuestion | null {
   return detail === null && range === null ? (answers.at(-1) ?? null) : null;
+}
+
+/** The folds that are closed. One that fills the whole view hides nothing, and has an ordinary axis. */
+export function foldsOf({ swimLanes, unfolded, window }: ViewState): readonly Fold[] | undefined {
+  return swimLanes?.folds.filter(({ fromNs, toNs }) => !unfolded.includes(fromNs) && (fromNs > window.fromNs || toNs < window.toNs));
 }
 
 /** Where the user is, and what is selected. Undo, the saved view of a tab and a shared view all keep this. */

@@ -1,4 +1,4 @@
-// The buttons above the labels: one leads from the own lanes of an item back to all lanes, and one opens the table.
+// The buttons above the labels: they switch between the lists of rows, show clocks, and open the table.
 
 import { type TableKind, tableKinds } from '../../src/protocol/activityTable.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
@@ -15,7 +15,7 @@ interface Corner {
   show(overview: Overview): void;
 }
 
-export function createCorner({ store, ownLanes, onError }: ViewContext, { commands, table }: ViewPanels): Corner {
+export function createCorner({ store, ownLanes, onError }: ViewContext, { commands, table, runCommand }: ViewPanels): Corner {
   const withKey = (title: string, command: CommandId): string => {
     const key = commands.find(({ id }) => id === command)?.keys[0];
     return key === undefined ? title : `${title} (${keyLabel(key)})`;
@@ -42,11 +42,21 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
   table.onToggle((isOpen) => {
     opener.ariaExpanded = String(isOpen);
   });
-  store.subscribe(({ rowOptions }, before) => {
-    if (rowOptions !== before.rowOptions) back.hidden = rowOptions.subject === undefined;
+  const commandButton = (id: CommandId, label: string): HTMLButtonElement => {
+    const tooltip = withKey(t(commands.find((command) => command.id === id)!.title), id);
+    return button({ class: 'outlined', title: tooltip, hidden: true }, () => runCommand(id), label);
+  };
+  const [lanes, clocks] = [commandButton('swimLanes', ''), commandButton('clocks', t('Clocks'))];
+  store.subscribe(({ rowOptions, rows, swimLanes }, before) => {
+    if (rowOptions === before.rowOptions && rows === before.rows) return;
+    back.hidden = rowOptions.subject === undefined;
+    lanes.hidden = !back.hidden;
+    lanes.textContent = swimLanes === null ? t('Swim-lanes') : t('Overview');
+    clocks.hidden = swimLanes === null;
+    clocks.ariaPressed = String(rowOptions.showsClocks === true);
   });
   return {
-    element: element('div', { class: 'corner' }, back, opener),
+    element: element('div', { class: 'corner' }, back, lanes, clocks, opener),
     show({ activities }) {
       kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
       opener.hidden = kind === undefined;

@@ -84,6 +84,7 @@ function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates 
     setViewHeight: (height) => enqueue(() => rowControl.setViewHeight(height)),
     setFilter: (change, prepare) => enqueue(() => rowControl.setFilter(change, prepare)),
     setSubject: (subject) => enqueue(() => rowControl.setSubject(subject)),
+    setSwimLanes: (change) => enqueue(() => rowControl.setSwimLanes(change)),
     expand: rowControl.expand,
     get pending() {
       return rowControl.pending;

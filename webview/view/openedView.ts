@@ -2,7 +2,7 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
-import { defaultRowOptions } from '../../src/layout/rows.ts';
+import { defaultRowOptions, newViewOptions } from '../../src/layout/rows.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../../src/protocol/firstAnswers.ts';
 import type { Minimap, Overview, RowList, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { ViewHost } from '../host/host.ts';
@@ -41,7 +41,7 @@ export const emptyView: OpenedView = {
     gaps: [],
   },
   minimap: { series: [], workStartNs: 0 },
-  list: { rows: [], generation: 0 },
+  list: { rows: [], generation: 0, swimLanes: null },
   rowOptions: defaultRowOptions,
   savedView: null,
   generation: 0,
@@ -51,7 +51,7 @@ export const emptyView: OpenedView = {
 export async function openView(source: TimelineSource, host: ViewHost): Promise<OpenedView> {
   const { live } = host;
   if (host.savedView === null) {
-    const rowOptions = { ...defaultRowOptions, viewHeight: currentViewHeight() };
+    const rowOptions = { ...newViewOptions, viewHeight: currentViewHeight() };
     // Sent together, because each round trip may have to wait for a busy source.
     const [generation, all, tile] = await Promise.all([
       live?.advance() ?? 0,
@@ -66,13 +66,13 @@ export async function openView(source: TimelineSource, host: ViewHost): Promise<
   await source.whenComplete();
   const overview = await source.overview();
   const savedView = restoreView(host.savedView, overview);
-  const rowOptions = { ...(savedView?.rowOptions ?? defaultRowOptions), viewHeight: currentViewHeight() };
+  const rowOptions = { ...(savedView?.rowOptions ?? newViewOptions), viewHeight: currentViewHeight() };
   return { ...(await fetchInitialData(source, rowOptions)), rowOptions, savedView, generation };
 }
 
 /** Opens a new view without waiting for its source. */
 export function openFromAnswers(source: TimelineSource, { overview, minimap, list, tile }: FirstAnswers): OpenedView {
-  const rowOptions = { ...defaultRowOptions, viewHeight: currentViewHeight() };
+  const rowOptions = { ...newViewOptions, viewHeight: currentViewHeight() };
   // Later requests refer to these rows. They also report it if the source fails.
   source.rows(rowOptions).catch(() => undefined);
   return { overview, minimap, list, tile, rowOptions, savedView: null, generation: 0 };
@@ -92,8 +92,8 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     window: savedView?.window ?? firstWindow(overview, minimap.workStartNs),
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
-    rows: list.rows,
-    generation: list.generation,
+    ...list,
+    unfolded: [],
     ...nothingSelected,
     reference: savedView?.reference ?? null,
     story: null,
@@ -114,6 +114,7 @@ export function onlyPointerMoved(now: ViewState, before: ViewState): boolean {
     now.window === before.window &&
     now.scrollTop === before.scrollTop &&
     now.rows === before.rows &&
+    now.unfolded === before.unfolded &&
     now.story === before.story &&
     now.detail === before.detail &&
     now.causes === before.causes &&

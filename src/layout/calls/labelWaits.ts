@@ -1,8 +1,8 @@
-// Names the waits of a tile that have room for a label: what was awaited, and for how long.
+// Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
-import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
@@ -13,7 +13,7 @@ import type { RowLayout } from '../rows.ts';
 import type { TileWindow } from '../tiles/tileWindow.ts';
 import { barLabels } from './callInputs.ts';
 
-const minWidth = 70;
+const minWidth = 36;
 const minHeight = 14;
 
 /** O(waits of the tile). */
@@ -31,16 +31,30 @@ export function labelWaits(trace: Trace, { rows }: RowLayout, { stepNs }: TileWi
   return labels;
 }
 
+/** The lengths of the slices in swim-lanes. */
+export function labelRuns(trace: Trace, { own }: RowLayout, { stepNs }: TileWindow, shown: Tile['slices']): readonly WaitLabel[] {
+  const { startNs, endNs } = trace.slices;
+  return Array.from(shown.slice).flatMap((slice, at) => {
+    const [from, to, row, hue] = [shown.from[at], shown.to[at], shown.row[at], shown.hue[at]];
+    const ns = endNs.at(slice) - Math.max(startNs.at(slice), own?.calls.get(row)?.fromNs ?? 0);
+    return ns >= minWidth * stepNs ? [{ from, to, row, hue, texts: [formatDuration(ns)] }] : [];
+  });
+}
+
 /** @param minNs - a shorter wait is only one of many in its bar */
 function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[] {
   const { waits } = trace;
   const source = sourceLocation(trace, waits.source[wait]);
   const ns = waits.endNs.at(wait) - waits.startNs.at(wait);
-  if (source === null || ns < minNs || waitReasons[waits.reason[wait]] !== 'await') return [];
+  const reason = waitReasons[waits.reason[wait]];
+  if (source === null || ns < minNs || !['await', 'for await', 'Atomics.wait'].includes(reason)) return [];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
-  const target = awaitedCall(trace, wait) ?? shortLocation(source);
+  const { awaitedName } = factsAt(trace, waits.source[wait]);
+  const target = awaitedCall(trace, wait) ?? (awaitedName === undefined ? shortLocation(source) : `${awaitedName}()`);
   const duration = formatDuration(waitLength(trace, wait));
-  return [`await ${target}  ${duration}`, `await ${target}`, duration];
+  return reason === 'await'
+    ? [`await ${target}  ${duration}`, `await ${target}`, target, duration]
+    : [`${reason}  ${duration}`, reason, duration];
 }
 
 /** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */

@@ -70,6 +70,12 @@ export function addSlimThreadRow(builder: RowBuilder, index: TraceIndex, thread:
   builder.add({ ...threadRow(index, thread), ...(builder.options.viewHeight === 'low' ? sizes.slim : sizes.small) }, 'nothing');
 }
 
+/** The head of a band of swim-lanes. Its label has one line, and so room for only one word about the thread. */
+export function addBandHead(builder: RowBuilder, index: TraceIndex, thread: ThreadIndex, size: RowSize): void {
+  const subtitle = index.trace.threads[thread].threadId !== 0 ? t('worker') : thread === 0 ? t('main thread') : t('process');
+  builder.add({ ...threadRow(index, thread), ...size, subtitle, startsBlock: true }, 'nothing');
+}
+
 /** Imported and simulated threads have no states. */
 function legendOf({ header }: Trace): Pick<Row, 'legend'> {
   if (header.imported !== undefined || isSimulated(header)) return {};

@@ -4,33 +4,51 @@ import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/in
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Row, RowItem } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import { addSlimThreadRow } from './addThreadRows.ts';
-import { compactSize, normalSize, RowBuilder } from './rowBuilder.ts';
+import { addBandHead, addSlimThreadRow } from './addThreadRows.ts';
+import { compactSize, normalSize, RowBuilder, type RowSize } from './rowBuilder.ts';
 import { itemKey } from './rowKey.ts';
-import type { RowLayout, RowOptions } from './rowLayout.ts';
+import type { LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHeight } from './rowLayout.ts';
 
 export type ChosenRow =
   | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string }
   | { readonly kind: 'thread'; readonly thread: ThreadIndex }
-  | ({ readonly kind: 'item'; readonly item: RowItem } & Pick<Row, 'label' | 'facts' | 'level' | 'location' | 'startsBlock'>);
+  | ({ readonly kind: 'item'; readonly item: RowItem; readonly calls?: LaneCalls } & Pick<
+      Row,
+      'label' | 'facts' | 'level' | 'location' | 'startsBlock'
+    >);
 
 export interface ChosenRows {
   readonly rows: readonly ChosenRow[];
   /** An end without a row is on the strip of its thread, if that is shown. */
-  readonly messages: readonly { readonly message: MessageIndex; readonly from: RowItem | null; readonly to: RowItem | null }[];
+  readonly messages: readonly {
+    readonly message: MessageIndex;
+    readonly from: RowItem | null;
+    readonly to: RowItem | null;
+    readonly name?: string;
+  }[];
+  /** Set if each thread is a band with its calls. */
+  readonly swimLanes?: SwimLanes;
 }
+
+/** The usual height of the lanes in a view, and the heights that a swim-lane can have. There are few, so that a live run rarely changes it. */
+const viewPixels: Readonly<Record<ViewHeight, number>> = { low: 380, normal: 640, tall: 1300 };
+const laneHeights = [30, 24, 20, 17];
 
 /** O(lanes + rows + messages). `earlier` passes its choices on, for the time when all rows are shown again. */
 export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options: RowOptions, earlier?: RowLayout): RowLayout {
   const { trace } = index;
   const builder = new RowBuilder(index, options, earlier?.choices);
   const rowsOf = { task: new Map<number, number>(), span: new Map<number, number>() };
+  const calls = new Map<number, LaneCalls>();
+  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows.length, options.viewHeight);
   for (const row of chosen.rows) {
-    if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
+    if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
+ else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
     else if (row.kind === 'heading') builder.add({ lane: -1, startsBlock: true, height: 18, barTop: 0, barHeight: 18, ...row }, 'nothing');
     else {
-      addItemRow(builder, index, row);
-      rowsOf[row.item.kind].set(row.item.index, builder.rows.length - 1);
+      for (const each of row.calls?.tasks ?? [row.item.index]) rowsOf[row.item.kind].set(each, builder.rows.length);
+      if (row.calls !== undefined) calls.set(builder.rows.length, row.calls);
+      addItemRow(builder, index, row, sizes?.lane ?? (options.viewHeight === 'low' ? compactSize : normalSize));
     }
   }
   // The builder has noted the last row of each function and route, which shows only one of its calls.
@@ -38,20 +56,36 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const rowOfEnd = (item: RowItem | null, event: EventIndex): number =>
     event < 0 ? -1 : ((item && rowsOf[item.kind].get(item.index)) ?? rowOfLane[trace.threads[threadOfEvent(trace, event)].lane]);
   const messages = chosen.messages
-    .map(({ message, from, to }) => ({
+    .map(({ message, from, to, ...named }) => ({
+      ...named,
       message,
       fromRow: rowOfEnd(from, trace.messages.send[message]),
       toRow: rowOfEnd(to, trace.messages.receive[message]),
     }))
     .filter(({ fromRow, toRow }) => fromRow >= 0 || toRow >= 0);
   const { rows, contents, hiddenBy } = builder;
-  const own = { rowOfTask: rowsOf.task, rowOfSpan: rowsOf.span, messages };
+  const own = { rowOfTask: rowsOf.task, rowOfSpan: rowsOf.span, messages, calls, swimLanes: chosen.swimLanes };
   return { rows, contents, hiddenBy, rowOfLane, options, choices: earlier?.choices ?? builder.choices, own };
 }
 
-function addItemRow(builder: RowBuilder, { trace }: TraceIndex, row: Extract<ChosenRow, { kind: 'item' }>): void {
+function swimLaneSizes(rows: number, viewHeight: ViewHeight = 'normal'): Readonly<Record<'strip' | 'lane', RowSize>> {
+  const height = laneHeights.find((each) => each * rows <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
+  const [stripHeight, barHeight] = [Math.min(height, 26), Math.max(14, Math.round(height * 0.66))];
+  return {
+    strip: { height: stripHeight, barTop: (stripHeight - 6) >> 1, barHeight: 6 },
+    lane: { height, barTop: (height - barHeight) >> 1, barHeight },
+  };
+}
+
+function addItemRow(
+  builder: RowBuilder,
+  { trace }: TraceIndex,
+  { calls, ...row }: Extract<ChosenRow, { kind: 'item' }>,
+  size: RowSize,
+): void {
   const { item } = row;
-  const shared = { ...row, ...(builder.options.viewHeight === 'low' ? compactSize : normalSize), key: itemKey(item) };
+  const callKeys = calls?.tasks.map((index) => itemKey({ kind: 'task', index }));
+  const shared = { ...row, ...size, key: itemKey(item), ...(callKeys && { callKeys }) };
   if (item.kind === 'task') builder.add({ ...shared, kind: 'tasks', lane: trace.tasks.lane[item.index], task: item.index }, 'oneTask');
   else builder.add({ ...shared, kind: 'activity', lane: trace.spans.lane[item.index] }, 'nothing');
 }

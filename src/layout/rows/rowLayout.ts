@@ -1,7 +1,10 @@
 // The row list as the layout sees it, and the options from which it is built.
 
+import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, MessageIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import type { Grouping } from '../calls/taskGroup.ts';
+import type { Fold } from '../folds.ts';
 import type { Row, RowItem } from '../geometry.ts';
 import type { Callers } from './callTree.ts';
 import type { LaneMap } from './laneMap.ts';
@@ -28,6 +31,12 @@ export interface StoredRowOptions {
   readonly viewHeight?: ViewHeight;
   /** Replaces all rows by the own lanes of an item: the waterfall of an activity, or the calls around a task in which a debugger has stopped. */
   readonly subject?: RowItem | undefined;
+  /** When swim-lanes replace the overview. A subject and a filter come first. */
+  readonly swimLanes?: 'ifSmall' | 'always' | undefined;
+  /** Limits them to the calls in a time, on the rows of the overview with these keys. */
+  readonly swimLaneArea?: (TimeRange & { readonly rows: readonly number[] | null }) | undefined;
+  /** Whether their arrows have vector clocks. */
+  readonly showsClocks?: boolean | undefined;
 }
 
 /** The lanes of a race belong to an answer, which is not stored. */
@@ -61,7 +70,25 @@ export interface OwnRows {
   readonly rowOfTask: ReadonlyMap<TaskIndex, number>;
   readonly rowOfSpan: ReadonlyMap<SpanIndex, number>;
   /** A row is −1 if that end is unknown. */
-  readonly messages: readonly { readonly message: MessageIndex; readonly fromRow: number; readonly toRow: number }[];
+  readonly messages: readonly {
+    readonly message: MessageIndex;
+    readonly fromRow: number;
+    readonly toRow: number;
+    readonly name?: string;
+  }[];
+  /** By row of the swim-lanes. */
+  readonly calls: ReadonlyMap<number, LaneCalls>;
+  readonly swimLanes: SwimLanes | undefined;
+}
+
+/** The calls that share a lane, in order of time. Top-level code is drawn from `fromNs` on, without the start of its thread. */
+export interface LaneCalls {
+  readonly tasks: readonly TaskIndex[];
+  readonly fromNs: Nanoseconds;
+}
+
+export interface SwimLanes {
+  readonly folds: readonly Fold[];
 }
 
 /** What the next row list of a growing trace needs to keep its rows in place. */

@@ -41,6 +41,7 @@ export function gatherMessages(index: TraceIndex, layout: RowLayout, window: Til
     count: Uint32Array.from(lines, ({ count }) => count),
     message: Uint32Array.from(lines, ({ message }) => message),
     labels: slowest.map(({ message }) => labelOf(index, message)),
+    ...(layout.own?.swimLanes && { captions: lines.map(({ message }) => captionOf(layout, message)) }),
     omitted,
   };
 }
@@ -49,6 +50,10 @@ function ownLines({ messages }: TraceIndex, own: OwnRows, window: TileWindow): R
   return own.messages
     .filter(({ message }) => messages.startOf(message) <= window.toNs && messages.endOf(message) >= window.fromNs)
     .map((line) => ({ ...line, count: 1 }));
+}
+
+function captionOf({ own }: RowLayout, message: MessageIndex): NonNullable<MessageLines['captions']>[number] {
+  return { send: nameOf(own?.messages.find((line) => line.message === message)?.name ?? ''), receive: '' };
 }
 
 function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): RouteTraffic[] {

@@ -1,10 +1,12 @@
 // Collects the slices and waits of one row of a tile.
 
 import { readyFrom } from '../../analysis/account/readiness.ts';
+import { functionCodes } from '../../model/codes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
 import { tracksOfTask } from '../calls/taskTracks.ts';
 import type { Row } from '../geometry.ts';
+import type { LaneCalls } from '../rows/rowLayout.ts';
 import type { RowContent } from '../rows.ts';
 import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -16,6 +18,7 @@ import type { TileWindow } from './tileWindow.ts';
 export interface RowTarget extends Pick<Row, 'lane' | 'task' | 'rowInGroup'> {
   readonly index: TraceIndex;
   readonly content: RowContent;
+  readonly calls: LaneCalls | undefined;
   readonly hue: number;
   readonly row: number;
   readonly isLastOfLane: boolean;
@@ -39,9 +42,12 @@ export function gatherRow(target: RowTarget): void {
     return track && gatherSlices(target, track);
   }
   if (content === 'oneTask') {
-    const { slices, waits } = tracksOfTask(index, target.task);
-    gatherSlices(target, slices);
-    gatherWaits(target, waits);
+    for (const task of target.calls?.tasks ?? [target.task]) {
+      const { slices, waits } = tracksOfTask(index, task);
+      gatherSlices(target, slices);
+      // In a swim-lane, the time until a callback is called would cover the calls before it.
+      if (target.calls === undefined || functionCodes.has(index.trace.tasks.kind[task])) gatherWaits(target, waits);
+    }
     return;
   }
   const group = index.groups.get(lane);
@@ -55,9 +61,10 @@ export function gatherRow(target: RowTarget): void {
 
 function gatherSlices(target: RowTarget, track: Track): void {
   const { row, window, slices, strips, hue } = target;
+  const firstNs = target.calls?.fromNs ?? -Infinity;
   walkTrack(track, window.fromNs, window.toNs, window.stepNs, {
     single(slice, from, to) {
-      slices.add(row, hue, from, to, slice);
+      if (to >= firstNs) slices.add(row, hue, Math.max(from, firstNs), to, slice);
     },
     merged(from, to, weight, longest, count) {
       strips.add(row, hue, from, to, weight / (to - from || 1), longest, count);

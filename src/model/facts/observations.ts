@@ -408,6 +408,8 @@ const rows = {
   instanceLabel: { node: 'text', label: 'text' },
   /** In this time, Node.js has loaded a part of itself on first use, as for `fetch`. Several of these can overlap. */
   nodeLoading: { startNs: 'time', endNs: 'time' },
+  /** The thread has started with an ES module, and began to read its last static import at `atNs`. None of them had run by then. */
+  importsRead: { atNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

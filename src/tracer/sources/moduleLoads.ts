@@ -94,8 +94,10 @@ class Loads {
   #linked: { readonly owner: Owner; readonly startNs: number; endNs: number } | undefined;
   /** The top-level code of this package is the program itself, as that of a compiler is. */
   #mainPackage: string | undefined;
-  /** Only in a worker, until it has loaded its first file. */
-  #awaitsEntry = !isMainThread;
+  /** Until the thread has loaded its first file. */
+  #awaitsEntry = true;
+  /** While the imports of an entry that is an ES module are read: when the last one was. */
+  #importedNs: number | undefined;
 
   constructor(recorder: Recorder, bundles: string) {
     this.#recorder = recorder;
@@ -127,8 +129,10 @@ class Loads {
    * and compiling the first. Otherwise the program may have run.
    */
   link(url: string): void {
+    if (this.#importedNs !== undefined && url.startsWith('node:') && isStaticImport()) this.#importedNs = this.#recorder.now();
     if (!url.startsWith('file:') || this.#current() !== undefined) return;
-    if (this.#awaitsEntry) this.#recorder.observe('moduleEntry', 0, {});
+    const isEntry = this.#awaitsEntry;
+    if (isEntry && !isMainThread) this.#recorder.observe('moduleEntry', 0, {});
     this.#awaitsEntry = false;
     const owner = ownerOf(attempt(() => fileURLToPath(url)) ?? url);
     const nowNs = this.#recorder.now();
@@ -136,15 +140,19 @@ class Loads {
     const isSame = linked?.owner.name === owner.name;
     if (linked !== undefined && ((isSame && nowNs - linked.endNs < maxUncheckedNs) || isStaticImport())) {
       linked.endNs = nowNs;
+      this.#importedNs &&= nowNs;
       if (isSame) return;
-    }
-    this.endLinking();
+      this.#record(linked.owner, linked.startNs, nowNs);
+    } else this.endLinking();
+    if (isEntry) this.#importedNs = nowNs;
     this.#linked = { owner, startNs: nowNs, endNs: nowNs };
   }
 
   endLinking(): void {
     if (this.#linked !== undefined) this.#record(this.#linked.owner, this.#linked.startNs, this.#linked.endNs);
     this.#linked = undefined;
+    if (this.#importedNs !== undefined) this.#recorder.observe('importsRead', 0, { atNs: Math.round(this.#importedNs) }, true);
+    this.#importedNs = undefined;
   }
 
   end(): void {

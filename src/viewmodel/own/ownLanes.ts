@@ -1,8 +1,11 @@
-// Lays out the own lanes of an item, which replace all other rows.
+// Lays out the own lanes of an item or the swim-lanes, which replace all other rows.
 
 import { layoutChosenRows } from '../../layout/rows/ownRows.ts';
-import type { RowLayout, RowOptions } from '../../layout/rows.ts';
+import { layoutRows, type RowLayout, type RowOptions } from '../../layout/rows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { TraceOrigin } from '../overview.ts';
+import { statisticsScopeOf, wholeScope } from '../statistics/scope.ts';
+import { rowsOfSmallRun, swimLaneRows } from '../swimLanes/swimLaneRows.ts';
 import { tableKindOf } from '../table/tableSpans.ts';
 import { raceRows } from './raceRows.ts';
 import { stopRows } from './stopRows.ts';
@@ -17,4 +20,17 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
     return layoutChosenRows(index, stopRows(index, subject.index), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
   return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index), options, earlier) : null;
+}
+
+/** Null if the overview is to be shown. A live run that has outgrown its swim-lanes does not return to them. */
+export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options: RowOptions, earlier?: RowLayout): RowLayout | null {
+  const { swimLanes, swimLaneArea: area, filter } = options;
+  if (swimLanes === undefined || filter !== '') return null;
+  if (swimLanes === 'always') {
+    const scope = area === undefined ? wholeScope(index.trace) : statisticsScopeOf(index.trace, layoutRows(index, options, earlier), area);
+    return layoutChosenRows(index, swimLaneRows(index, scope), options, earlier);
+  }
+  const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
+  const rows = origin.isPartial || hasOutgrown ? null : rowsOfSmallRun(index);
+  return rows && layoutChosenRows(index, rows, options, earlier);
 }

@@ -3,7 +3,7 @@
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
-import { rowKey } from '../../layout/rows/rowKey.ts';
+import { itemKey, rowKey } from '../../layout/rows/rowKey.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Column, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
@@ -55,7 +55,8 @@ function endOfThread({ threads, header }: Trace, thread: ThreadIndex): Nanosecon
 function rowKeysOf(trace: Trace, row: Evidence): number[] {
   const { lane, thread } = ownerOf(trace, row);
   const own = [lane, trace.threads[thread].lane].filter((each) => each >= 0).map((each) => rowKey('own', each));
-  return [...own, rowKey('band', lanesOfThreads(trace)[thread].band)];
+  const task = row.kind === 'task' ? row.index : (trace[`${row.kind}s`].task as Column<number>)[row.index];
+  return [...(task < 0 ? [] : [itemKey({ kind: 'task', index: task })]), ...own, rowKey('band', lanesOfThreads(trace)[thread].band)];
 }
 
 /** `lane` is −1 for what is drawn on the thread itself. */

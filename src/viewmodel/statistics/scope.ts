@@ -26,6 +26,7 @@ export function wholeScope({ lanes, laneOrder }: Trace): Scope {
 /** A collapsed row stands for the rows that it hides, and an activity for its thread. Rows without code, such as CPU, stand for all. */
 export function statisticsScopeOf(trace: Trace, layout: RowLayout, { fromNs, toNs, rows }: Area): Scope {
   const keys = new Set(rows);
+  for (const { key, lane, callKeys } of layout.rows) if (callKeys !== undefined && keys.has(key)) keys.add(lane);
   const chosen = new Set<LaneIndex>();
   trace.lanes.forEach(({ kind, thread }, lane) => {
     if (!keys.has(lane) && !keys.has(layout.rows[layout.rowOfLane[lane]]?.key)) return;

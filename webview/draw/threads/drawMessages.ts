@@ -49,6 +49,19 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
   }
 }
 
+/** In the swim-lanes, each arrow is strong, and has a dot on the call that sends. */
+export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, theme: Theme): void {
+  ctx.lineWidth = 1.5;
+  for (const path of paths) {
+    setColor(ctx, theme.hues[lines.hue[path.line]].fill);
+    drawPath(ctx, path, true);
+    drawHead(ctx, path.segments.at(-1)!, 1.5 * headLength);
+    ctx.beginPath();
+    if (lines.fromRow[path.line] >= 0) ctx.arc(path.segments[0].x0, path.segments[0].y0, 2.5, 0, 2 * Math.PI);
+    ctx.fill();
+  }
+}
+
 /** Starts and ends of threads order events as messages do. Their lines are gray and dotted. */
 export function drawLifeLines(ctx: CanvasRenderingContext2D, { lifeLines, originNs }: Tile, scale: Scale, theme: Theme): void {
   ctx.lineWidth = 1;
@@ -88,10 +101,10 @@ function drawPath(ctx: CanvasRenderingContext2D, { segments, width }: MessagePat
   if (hasHead) drawHead(ctx, segments.at(-1)!);
 }
 
-function drawHead(ctx: CanvasRenderingContext2D, { x0, y0, x1, y1 }: Segment): void {
+function drawHead(ctx: CanvasRenderingContext2D, { x0, y0, x1, y1 }: Segment, length: number = headLength): void {
   const angle = Math.atan2(y1 - y0, x1 - x0);
   ctx.beginPath();
   ctx.moveTo(x1, y1);
-  for (const side of [angle - 0.45, angle + 0.45]) ctx.lineTo(x1 - headLength * Math.cos(side), y1 - headLength * Math.sin(side));
+  for (const side of [angle - 0.45, angle + 0.45]) ctx.lineTo(x1 - length * Math.cos(side), y1 - length * Math.sin(side));
   ctx.fill();
 }

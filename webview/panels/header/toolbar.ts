@@ -17,7 +17,7 @@ const mainCommands: readonly (readonly [CommandId, string])[] = [
 const menuGroups: readonly (readonly CommandId[])[] = [
   ['measure', 'note'],
   ['fitAll', 'fitSelection', 'undo', 'redo'],
-  ['table', 'hideIdle', 'panel', 'legend', 'theme'],
+  ['swimLanes', 'fold', 'table', 'hideIdle', 'panel', 'legend', 'theme'],
 ];
 
 const hostTitles: Readonly<Record<HostCommand, string>> = {

@@ -47,7 +47,7 @@ export function createLabels(actions: LabelActions): Labels {
       const inputs = [state.rows, state.rowOptions, selected, scale.scrollTop, scale.height, document.activeElement];
       if (inputs.some((input, at) => input !== placedFor[at])) placeItems(state, selected, scale);
       placedFor = inputs;
-      const isEmpty = tile && findEmptyRows(tile, scale);
+      const isEmpty = scale.folds ? () => false : tile && findEmptyRows(tile, scale);
       if (isEmpty !== null)
         for (const item of items.values()) item.classList.toggle('empty', isEmpty(state.rows, Number(item.dataset.row)));
     },

@@ -22,6 +22,7 @@ import {
   stepToFinding,
   toggleReference,
 } from './selectionCommands.ts';
+import { swimLaneCommands } from './swimLaneCommands.ts';
 
 export interface ViewTools {
   measure(): void;
@@ -88,6 +89,7 @@ export function createRunCommand(dependencies: CommandDependencies): (id: Comman
     why: () => askWhy(dependencies),
     clear: () => tools().clearRuler() || clear(dependencies),
     ...rowCommands(dependencies),
+    ...swimLaneCommands(dependencies),
     follow: dependencies.toggleFollow,
     pause: dependencies.togglePause,
     lookCloser: () => tools().lookCloser(),
@@ -124,10 +126,10 @@ function chooseNextTheme({ appearance, announcer }: CommandDependencies): void {
 }
 
 /** The time that stays in place when zooming by key: at the pointer, else at the selection if it is visible, else in the middle. */
-function zoomCenter({ cursorNs, position, window }: ViewState): number {
+function zoomCenter({ cursorNs, position, window }: ViewState): number | undefined {
   if (cursorNs !== null) return cursorNs;
   const selected = position === null ? null : (position.fromNs + position.toNs) / 2;
-  return selected !== null && selected >= window.fromNs && selected <= window.toNs ? selected : (window.fromNs + window.toNs) / 2;
+  return selected !== null && selected >= window.fromNs && selected <= window.toNs ? selected : undefined;
 }
 
 function fitSelection({ range, position }: ViewState, navigation: Navigation): void {

@@ -19,8 +19,8 @@ export function causeShapes(shown: Shown, scale: Scale): CauseShapes {
     const row = stripOf(rows, point);
     return { x: xOf(scale, point.atNs), y: barTopOf(scale, row) + barHeightOf(scale, row) };
   };
-  // At a stop of the debugger, the row of a call is right below the strip.
-  const hasRoom = shown.rowOptions.subject?.kind !== 'task';
+  // In the swim-lanes and at a stop of the debugger, the row of a call is right below the strip.
+  const hasRoom = shown.rowOptions.subject?.kind !== 'task' && scale.folds === undefined;
   const markers = pair?.items ?? (causes === null ? [] : [{ name: reference === null ? '' : 'A', point: causes.point }]);
   return {
     boxes: causes === null || pair !== null ? [] : boxesOf(causes.order, rows, scale),
@@ -54,7 +54,7 @@ function boxesOf(order: readonly ThreadOrder[], rows: Shown['rows'], scale: Scal
       if (row < 0 || concurrent === 0 || right < left) return [];
       const height = (barHeightOf(scale, row) + 4) / threads.length;
       const events = translateCount(concurrent, 'event', 'events');
-      const texts = threads.length > 1 ? [] : [t('no order: {0}', events), events];
+      const texts = threads.length > 1 ? [] : [t('{0} concurrent with the selection', events), t('concurrent: {0}', events), events];
       return [{ x: left, y: barTopOf(scale, row) - 2 + at * height, width: Math.max(2, right - left), height, texts }];
     }),
   );

@@ -1,5 +1,6 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
+import { foldWindow } from '../../../src/layout/folds.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { spanOf } from '../../../src/layout/timeWindow.ts';
 import type { Standstill } from '../../../src/model/trace/standstills.ts';
@@ -11,7 +12,7 @@ import { stickRows } from '../../draw/stickyRows.ts';
 import { createLabels, type LabelActions } from '../../panels/labels/labels.ts';
 import { stripOf } from '../../state/causeTrail.ts';
 import type { Viewport } from '../../state/tileStore.ts';
-import type { Store, ViewState } from '../../state/viewState.ts';
+import { foldsOf, type Store, type ViewState } from '../../state/viewState.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';
 import { causeShapes } from './causeShapes.ts';
@@ -53,7 +54,17 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
   const scale = (): Scale => {
     const { window, scrollTop, rows, rowOptions } = store.get();
     const stuck = stickRows(rows, rowOptions.pinned, scrollTop, height);
-    return { fromNs: window.fromNs, nsPerPixel: spanOf(window) / width, width, height, scrollTop, rows, stuck };
+    const folds = foldsOf(store.get());
+    return {
+      fromNs: window.fromNs,
+      nsPerPixel: spanOf(foldWindow(folds ?? [], window)) / width,
+      width,
+      height,
+      scrollTop,
+      rows,
+      stuck,
+      folds,
+    };
   };
 
   return {

@@ -1,5 +1,6 @@
 // The timeline area: the lanes with their tiles, the hover card and the pointer gestures.
 
+import { type Fold, foldAt } from '../../../src/layout/folds.ts';
 import { rowAt, timeAt } from '../../draw/scale.ts';
 import { pickAt } from '../../input/pick.ts';
 import { listenToPointer } from '../../input/pointer.ts';
@@ -55,6 +56,11 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
     return tile === null ? null : pickAt(tile, lanes.scale(), x, y);
   };
 
+  const foldUnder = (x: number): Fold | undefined => foldAt(lanes.scale().folds ?? [], timeAt(lanes.scale(), x));
+  const unfold = (fold: Fold | undefined): void => fold && store.update({ unfolded: [...store.get().unfolded, fold.fromNs] });
+  lanes.axis.addEventListener('click', ({ offsetX }) => unfold(foldUnder(offsetX)));
+  lanes.axis.addEventListener('pointermove', ({ offsetX }) => lanes.axis.classList.toggle('on-fold', foldUnder(offsetX) !== undefined));
+
   let pointerX = 0;
   const followPointer = (): void => {
     if (store.get().cursorNs !== null) store.update({ cursorNs: timeAt(lanes.scale(), pointerX) });
@@ -81,7 +87,8 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
       hovering.leave();
       const pick = pickNow(x, y);
       selected = null;
-      if (pick === null && !withShift) selecting.clear();
+      if (foldUnder(x) !== undefined && pick?.kind !== 'message') unfold(foldUnder(x));
+      else if (pick === null && !withShift) selecting.clear();
       else if (pick !== null) {
         // An arrow spans several rows; everything else belongs to the row that was clicked.
         const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };

@@ -1,0 +1,42 @@
+// Folded time: a time axis on which some stretches are shortened. Only positions use it, so every duration stays true.
+//
+//     time     0 ──── 1 ════════════════ 9 ──── 10      the fold from 1 to 9 is shown as 0.5
+//     folded   0 ──── 1 ═ 1.5 ──── 2.5
+
+import type { Nanoseconds } from '../model/units.ts';
+import { spanOf, type TimeWindow } from './timeWindow.ts';
+
+export interface Fold extends TimeWindow {
+  readonly kind: 'starting' | 'waiting';
+  /** Its length in folded time. */
+  readonly shownNs: Nanoseconds;
+}
+
+/** `folds` are in order of time, and don't overlap. */
+export function foldTime(folds: readonly Fold[], timeNs: Nanoseconds): Nanoseconds {
+  let foldedNs = timeNs;
+  for (const fold of folds) foldedNs -= (spanOf(fold) - fold.shownNs) * clampShare((timeNs - fold.fromNs) / spanOf(fold));
+  return foldedNs;
+}
+
+export function unfoldTime(folds: readonly Fold[], foldedNs: Nanoseconds): Nanoseconds {
+  let timeNs = foldedNs;
+  for (const fold of folds) timeNs += (spanOf(fold) - fold.shownNs) * clampShare((timeNs - fold.fromNs) / fold.shownNs);
+  return timeNs;
+}
+
+export function foldWindow(folds: readonly Fold[], { fromNs, toNs }: TimeWindow): TimeWindow {
+  return { fromNs: foldTime(folds, fromNs), toNs: foldTime(folds, toNs) };
+}
+
+export function unfoldWindow(folds: readonly Fold[], { fromNs, toNs }: TimeWindow): TimeWindow {
+  return { fromNs: unfoldTime(folds, fromNs), toNs: unfoldTime(folds, toNs) };
+}
+
+export function foldAt(folds: readonly Fold[], timeNs: Nanoseconds): Fold | undefined {
+  return folds.find(({ fromNs, toNs }) => timeNs >= fromNs && timeNs < toNs);
+}
+
+function clampShare(share: number): number {
+  return Math.min(1, Math.max(0, share));
+}

@@ -1,0 +1,99 @@
+// Finds the calls at both ends of each message. An end stays on the strip of its thread if its call is unknown.
+//
+//     await once(cook, 'message')     [callback of the port: receive] [promise job] [serve resumes]   [next callback]
+//
+// Node.js runs the jobs of a callback before the next callback. So the first call that runs until then has got the message.
+
+import { exchangeOf } from '../../analysis/activities/httpExchanges.ts';
+import { findAncestor } from '../../analysis/ancestors.ts';
+import { sendBehind } from '../../analysis/attribution/remoteOwners.ts';
+import { startsOf } from '../../analysis/attribution/startedSpans.ts';
+import { arrivalsIn } from '../../analysis/blocks/arrivals.ts';
+import { blockOf, nextInBlock, pointOfEvent } from '../../analysis/blocks/blocks.ts';
+import { graphOf } from '../../analysis/nodes/graphOf.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { transportCode } from '../../model/codes.ts';
+import type { EventIndex, MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { labelOfMessage } from '../../model/trace/messageLabels.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { taskCodesOf } from '../../model/vocabulary.ts';
+import { transportLabel } from '../labels.ts';
+
+/** An end is −1 if no call is known to be there. */
+export interface CallArrow {
+  readonly message: MessageIndex;
+  readonly name: string;
+  readonly from: TaskIndex;
+  readonly to: TaskIndex;
+}
+
+const callbackCodes = taskCodesOf('callback');
+
+/** The names of the messages that the Messages view draws, and of the data in a pipe between two traced processes. */
+export const arrowNamesOf: (trace: Trace) => ReadonlyMap<MessageIndex, string> = oncePerTrace((trace) => {
+  const { messages, names } = graphOf(trace);
+  const { transport, send, receive, name } = trace.messages;
+  const found = new Map<MessageIndex, string>();
+  for (let at = 0; at < messages.count; at++) {
+    const [row, { text, aside }] = [messages.row[at], names[messages.name[at]]];
+    const isPiped = transport[row] === transportCode.pipe && send[row] >= 0 && receive[row] >= 0;
+    if (row >= 0 && (aside === undefined || isPiped)) found.set(row, trace.strings[name[row]] || text);
+  }
+  return found;
+});
+
+export function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): CallArrow {
+  const { trace } = index;
+  const { send, transport } = trace.messages;
+  const client = clientsOf(trace).get(message);
+  return {
+    message,
+    name: labelOfMessage(trace, message, arrowNamesOf(trace).get(message) || transportLabel(transport[message])),
+    from: callBehind(trace, client?.end === 'from' ? client.task : (trace.events.task[send[message]] ?? -1), calls),
+    to: receiverOf(index, message, calls) ?? callBehind(trace, client?.end === 'to' ? client.task : -1, calls),
+  };
+}
+
+/** An HTTP client writes and reads in the callbacks of a connection, which any earlier call may have opened. */
+const clientsOf = oncePerTrace((trace) => {
+  const clients = new Map<MessageIndex, { readonly end: 'from' | 'to'; readonly task: TaskIndex }>();
+  for (const [span, { task }] of startsOf(trace)) {
+    const exchange = exchangeOf(trace, span);
+    if (exchange !== null) clients.set(exchange.request, { end: 'from', task }).set(exchange.response, { end: 'to', task });
+  }
+  return clients;
+});
+
+/** The call itself, or the one that has queued this job of Node.js or a package. */
+function callBehind(trace: Trace, task: TaskIndex, calls: ReadonlySet<TaskIndex>): TaskIndex {
+  const found = findAncestor(trace, task, (at) => calls.has(at) || callbackCodes.has(trace.tasks.kind[at]));
+  return calls.has(found) ? found : -1;
+}
+
+function receiverOf({ trace, messages }: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): TaskIndex | undefined {
+  const { slices, events, tasks } = trace;
+  const [send, receive] = [trace.messages.send[message], trace.messages.receive[message]];
+  if (calls.has(events.task[receive])) return events.task[receive];
+  const block = pointOfEvent(trace, receive)?.block ?? -1;
+  const ran = block < 0 ? [] : slicesAfter(trace, block, receive).filter((slice) => calls.has(slices.task[slice]));
+  if (ran.length === 0) return undefined;
+  const first = slices.task[ran[0]];
+  const isAlone = arrivalsIn(trace, block).length <= 1 && messages.receivedBy(receive).length === 1;
+  if (isAlone || ran.every((slice) => slices.task[slice] === first)) return first;
+  // One callback has got several messages, and has run several calls.
+  const known = ran.find((slice) => send >= 0 && sendBehind(trace, slices.task[slice], slices.startNs.at(slice)) === send);
+  return known === undefined ? (callbackCodes.has(tasks.kind[first]) ? first : undefined) : slices.task[known];
+}
+
+/** From an event until the next callback of the event loop. */
+function slicesAfter(trace: Trace, first: SliceIndex, event: EventIndex): readonly SliceIndex[] {
+  const { slices, tasks, events } = trace;
+  const found: SliceIndex[] = [];
+  for (let block = first; block >= 0; block = blockOf(trace, block, 1)) {
+    if (block !== first && callbackCodes.has(tasks.kind[slices.task[block]])) break;
+    for (let slice = block; slice >= 0; slice = nextInBlock(trace, slice))
+      if (slices.startNs.at(slice) >= events.timeNs.at(event)) found.push(slice);
+  }
+  return found;
+}

@@ -1,0 +1,43 @@
+// Gives each call a lane below that of its caller. Calls of one function that follow each other share a lane.
+//
+//     main      ████████████████████████
+//       serve 1   ███████████               serve 1 and 2 overlap, so each has a lane
+//         book      ███  ███                both calls of serve 1 share one
+//       serve 2    ██████████████
+
+import { findAncestor } from '../../analysis/ancestors.ts';
+import { functionCodes } from '../../model/codes.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { startOfCall } from './shownCalls.ts';
+
+export interface CallLane {
+  readonly tasks: TaskIndex[];
+  readonly depth: number;
+  readonly children: CallLane[];
+}
+
+/** `calls`: of one thread, in the order of their starts. The result is in the order of the rows. */
+export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly CallLane[] {
+  const { lane: functionOf, kind } = trace.tasks;
+  const top: CallLane = { tasks: [], depth: -1, children: [] };
+  const laneOf = new Map<TaskIndex, CallLane>();
+  for (const call of calls) {
+    const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call);
+    const isFree = ({ tasks }: CallLane): boolean => functionOf[tasks[0]] === functionOf[call] && isOver(tasks.at(-1)!);
+    // A caller that has ended has only scheduled the call, as a timer does that starts itself again. The event loop calls a callback.
+    const isCaller = (task: TaskIndex): boolean => laneOf.has(task) && !isOver(task);
+    const caller = findAncestor(trace, call, (task) => isCaller(task) || !functionCodes.has(kind[task]));
+    const above = isCaller(caller) ? laneOf.get(caller)! : top;
+    const lane = above.children.find(isFree) ?? { tasks: [], depth: above.depth + 1, children: [] };
+    if (lane.tasks.length === 0) above.children.push(lane);
+    lane.tasks.push(call);
+    laneOf.set(call, lane);
+  }
+  return lanesBelow(top);
+}
+
+function lanesBelow({ children }: CallLane): readonly CallLane[] {
+  return children.flatMap((lane) => [lane, ...lanesBelow(lane)]);
+}

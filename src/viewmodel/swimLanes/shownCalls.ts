@@ -1,0 +1,92 @@
+// Chooses the calls of the user's code that get a swim-lane.
+
+import { timeByState } from '../../analysis/account/threadStates.ts';
+import { nextInBlock } from '../../analysis/blocks/blocks.ts';
+import { byThread, observationsOf } from '../../analysis/observations.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { endOfLoading } from '../../analysis/time/threadWork.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { eventCode, functionCodes, taskCode } from '../../model/codes.ts';
+import { defaultThresholds } from '../../model/contract/launch.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
+import { slicesOf, taskEnd, waitsOf } from '../../model/trace/taskHistory.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
+
+/** The calls of these lanes that overlap a range, with top-level code, in the order of their starts. */
+export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iterable<LaneIndex>, range: TimeRange): TaskIndex[] {
+  const overlaps = (task: TaskIndex): boolean => startOfCall(trace, task) <= range.toNs && taskEnd(trace, task) >= range.fromNs;
+  return [...lanes]
+    .flatMap((lane) => (isUserLane[lane] === 1 ? Array.from(groups.get(lane)?.tasks ?? []) : []))
+    .filter((task) => trace.tasks.lastSlice[task] >= 0 && overlaps(task))
+    .sort((a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b);
+}
+
+/** A callback starts when it is called, and not when it is scheduled. */
+export function startOfCall(trace: Trace, task: TaskIndex): Nanoseconds {
+  const { tasks, slices } = trace;
+  if (tasks.kind[task] === taskCode.root) return startedNsOf(trace)[tasks.thread[task]];
+  return functionCodes.has(tasks.kind[task]) ? tasks.createdNs.at(task) : slices.startNs.at(slicesOf(trace, task)[0]);
+}
+
+/**
+ * Whether the other lanes already say all about a call that sends and receives nothing. That holds for the timer of a sleep, which is
+ * the wait of its caller, and for top-level code that only declares functions and calls one.
+ */
+export function isImplied(trace: Trace, task: TaskIndex): boolean {
+  const { tasks, waits } = trace;
+  const own = waitsOf(trace, task);
+  const { role, callback } = factsAt(trace, tasks.source[task]);
+  if (tasks.kind[task] === taskCode.root)
+    return (own.length === 0 || (own.length === 1 && isUserCall(trace, waits.awaited[own[0]]))) && !computes(trace, task);
+  if (tasks.kind[task] !== taskCode.timer && tasks.kind[task] !== taskCode.immediate) return false;
+  return role === 'pause' || (callback === undefined && wakersOf(trace).has(task) && !computes(trace, task));
+}
+
+const wakersOf = oncePerTrace(
+  ({ waits, events }) => new Set(Array.from({ length: waits.count }, (_, at) => events.task[waits.wokenBy[at]])),
+);
+
+/** Whether its own code, without the calls that it starts, has held its thread for as long as a stall. */
+function computes(trace: Trace, task: TaskIndex): boolean {
+  const { startNs, endNs, depth } = trace.slices;
+  const heldNs = (slice: number): Nanoseconds => {
+    const times = timeByState(trace, trace.tasks.thread[task], Math.max(startNs.at(slice), startOfCall(trace, task)), endNs.at(slice));
+    return times.running + times.blocked + times.offCpu;
+  };
+  let ns = 0;
+  for (const slice of slicesOf(trace, task)) {
+    ns += heldNs(slice);
+    for (let inner = nextInBlock(trace, slice); inner >= 0; inner = nextInBlock(trace, inner))
+      if (depth[inner] === depth[slice] + 1) ns -= heldNs(inner);
+  }
+  return ns >= defaultThresholds.stallNs;
+}
+
+/**
+ * By thread: until when it has only started and loaded modules. The first statement has no record, so this can be too early. The loader of
+ * ES modules settles a promise when it has compiled the last import, and runs modules only after that.
+ */
+export const startedNsOf: (trace: Trace) => readonly Nanoseconds[] = oncePerTrace((trace) => {
+  const { kind, timeNs } = trace.events;
+  const facts = byThread(trace, observationsOf(trace, 'importsRead', 'fileLoaded'));
+  return trace.threads.map((own, thread: ThreadIndex) => {
+    const nextEventNs = (afterNs: Nanoseconds, isWanted: (code: number) => boolean): Nanoseconds => {
+      for (let seq = 1; seq <= own.eventCount; seq++)
+        if (timeNs.at(eventAt(own, seq)) > afterNs && isWanted(kind[eventAt(own, seq)])) return timeNs.at(eventAt(own, seq));
+      return afterNs;
+    };
+    const imports = facts.get(thread)?.find((fact) => fact.kind === 'importsRead');
+    const fromNs = imports === undefined ? (facts.get(thread)?.[0].timeNs ?? own.startNs) : nextEventNs(imports.atNs, () => true);
+    return endOfLoading(
+      trace,
+      thread,
+      fromNs,
+      nextEventNs(fromNs, (code) => code !== eventCode.settle),
+    );
+  });
+});

@@ -1,0 +1,112 @@
+// Chooses the rows of the swim-lanes: one band for each thread, with a lane for each call of the user's code.
+
+import { traceHas } from '../../analysis/coverage.ts';
+import { hasTests } from '../../analysis/nodes/aboutMessages.ts';
+import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { inOrderOfCreation } from '../../analysis/threadNames.ts';
+import type { RowItem } from '../../layout/geometry.ts';
+import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { taskCode } from '../../model/codes.ts';
+import type { EventIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { displayName } from '../../text/displayName.ts';
+import { formatCount } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import { taskName } from '../labels.ts';
+import { itemRow } from '../own/rowParts.ts';
+import { type Scope, threadsOf, wholeScope } from '../statistics/scope.ts';
+import { arrowNamesOf, arrowOf } from './callArrows.ts';
+import { findFolds } from './findFolds.ts';
+import { type CallLane, packCalls } from './packCalls.ts';
+import { findCalls, isImplied, startOfCall } from './shownCalls.ts';
+
+/** A run is small up to these numbers. `slices` includes those of packages, and saves a large run the rest of the test. */
+const small = { threads: 12, lanes: 32, calls: 120, arrows: 80, slices: 20_000 };
+/** Of calls and of arrows, if the user asks for the swim-lanes of more. */
+const maxShown = 500;
+
+/** Null unless the run is small, and all its calls have records. A run of tests has better rows in the overview. */
+export function rowsOfSmallRun(index: TraceIndex): ChosenRows | null {
+  return smallRunOf(index).rows;
+}
+
+const smallRunOf = oncePerTrace((index: TraceIndex) => ({ rows: chooseIfSmall(index) }));
+
+function chooseIfSmall(index: TraceIndex): ChosenRows | null {
+  const { trace } = index;
+  const { header, threads, slices } = trace;
+  if (slices.count > small.slices || threads.length > small.threads || header.excerpt !== null || header.imported !== undefined)
+    return null;
+  if (!traceHas(trace, 'level full') || !traceHas(trace, 'no gaps') || hasTests(trace)) return null;
+  const chosen = swimLaneRows(index, wholeScope(trace));
+  const lanes = chosen.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.tasks] : []));
+  const isWhole = chosen.rows[0]?.kind !== 'heading';
+  return isWhole && lanes.length <= small.lanes && lanes.flat().length <= small.calls && chosen.messages.length <= small.arrows
+    ? chosen
+    : null;
+}
+
+export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
+  const { trace } = index;
+  const [found, messages] = [findCalls(index, scope.lanes, scope), messagesIn(index, scope)];
+  const candidates = new Set(found);
+  const arrows = messages.slice(0, maxShown).map((message) => arrowOf(index, message, candidates));
+  const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+  const calls = found.slice(0, maxShown).filter((call) => ends.has(call) || !isImplied(trace, call));
+  const byThread = Map.groupBy(calls, (call) => trace.tasks.thread[call]);
+  const events = arrows.flatMap(({ message }) => eventsOf(index, message));
+  const threads = new Set([...threadsOf(trace, scope), ...events.map((event) => threadOfEvent(trace, event))]);
+  const bands = inOrderOfCreation(trace)
+    .filter((thread) => threads.has(thread))
+    .flatMap((thread): ChosenRow[] => [
+      { kind: 'thread', thread },
+      ...packCalls(trace, byThread.get(thread) ?? []).map((lane) => rowOf(index, lane)),
+    ]);
+  const isCut = Math.max(found.length, messages.length) > maxShown;
+  const note = t('Only the first {0} calls and messages are shown. Select an area of the overview for the others.', formatCount(maxShown));
+  // While the program runs, the width of a fold would change with each update. In a part of a run, a gap may have other calls.
+  const isFolded =
+    !isCut && !trace.header.isRunning && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+  return {
+    rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands] : bands,
+    messages: arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) })),
+    swimLanes: { folds: isFolded ? findFolds(trace, calls, events) : [] },
+  };
+}
+
+function messagesIn(index: TraceIndex, scope: Scope): readonly MessageIndex[] {
+  const { trace, messages } = index;
+  const threads = threadsOf(trace, scope);
+  return [...arrowNamesOf(trace).keys()]
+    .filter((message) => messages.startOf(message) <= scope.toNs && messages.endOf(message) >= scope.fromNs)
+    .filter((message) => eventsOf(index, message).some((event) => threads.has(threadOfEvent(trace, event))))
+    .sort((a, b) => messages.startOf(a) - messages.startOf(b));
+}
+
+function eventsOf({ trace: { messages } }: TraceIndex, message: MessageIndex): readonly EventIndex[] {
+  return [messages.send[message], messages.receive[message]].filter((event) => event >= 0);
+}
+
+function itemOf(task: TaskIndex): RowItem | null {
+  return task < 0 ? null : { kind: 'task', index: task };
+}
+
+function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
+  const { trace } = index;
+  const [first] = tasks;
+  const isShared = tasks.length > 1;
+  const name = isShared ? sharedName(index, tasks) : taskName(index, first);
+  return {
+    ...itemRow(index, { kind: 'task', index: first }, depth + 1, isShared ? `×${formatCount(tasks.length)}` : ''),
+    label: trace.tasks.kind[first] === taskCode.root ? t('top-level code') : name,
+    calls: { tasks, fromNs: startOfCall(trace, first) },
+  };
+}
+
+/** `get`, or `get #1, 3` if the function has other lanes too. */
+function sharedName({ trace, groups }: TraceIndex, tasks: readonly TaskIndex[]): string {
+  const lane = trace.tasks.lane[tasks[0]];
+  const [name, group] = [displayName(trace.lanes[lane].name), groups.get(lane)!];
+  return group.tasks.length === tasks.length ? name : `${name} #${tasks.map((task) => group.ordinalOf(task) + 1).join(', ')}`;
+}

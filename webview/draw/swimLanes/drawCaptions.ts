@@ -1,0 +1,109 @@
+// Writes the captions of the swim-lanes: the names and clocks of arrows, and what calls do. One that does not fit is in the hover card.
+
+import type { Tile, WaitLabel } from '../../../src/layout/geometry.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { middleOf, type Scale, xOf } from '../scale.ts';
+import { setFont } from '../text.ts';
+import type { VisibleMessages } from '../threads/drawMessages.ts';
+import type { MessagePath, Segment } from '../threads/messagePaths.ts';
+import { fitsAmong, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from '../threads/tags.ts';
+
+/** The distance in pixels between the places that are tried. */
+const step = 4;
+/** What a place costs, in pixels of distance from the preferred end of its arrow. */
+const costs = { arrow: 400, run: 300, wait: 120 };
+
+/** Arrows choose first. Returns what it has written. */
+export function drawCaptions(
+  ctx: CanvasRenderingContext2D,
+  tile: Tile,
+  { lines, paths }: VisibleMessages,
+  scale: Scale,
+  theme: Theme,
+): readonly Tag[] {
+  const tags: Tag[] = [];
+  const segments = paths.flatMap((path) => path.segments);
+  const runs = [...boxesOf(tile.slices, tile, scale), ...boxesOf(tile.strips, tile, scale)];
+  const waits = boxesOf(tile.waits, tile, scale);
+  const crossings = (tag: Tag): number => segments.filter((segment) => crosses(segment, tag)).length;
+  const costOf = (tag: Tag): number =>
+    crossings(tag) * costs.arrow + (fitsAmong(tag, runs, scale) ? 0 : costs.run) + (fitsAmong(tag, waits, scale) ? 0 : costs.wait);
+  const write = (tag: Tag | undefined, color: string, hasHalo: boolean): void => {
+    if (tag === undefined) return;
+    tags.push(tag);
+    writeTag(ctx, tag, color, hasHalo ? theme.background : null);
+  };
+  setFont(ctx, `600 ${tagFont(theme)}`);
+  for (const end of ['send', 'receive'] as const)
+    for (const path of paths) {
+      const text = lines.captions?.[path.line][end] ?? '';
+      const places = text === '' ? [] : placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
+      const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
+      write(best?.tag, theme.hues[lines.hue[path.line]].fill, true);
+    }
+  setFont(ctx, tagFont(theme));
+  const calls = boxesOf(tile.calls, tile, scale);
+  const freePlaceIn = (label: WaitLabel): Tag | undefined =>
+    [...placesIn(ctx, label, tile, scale)].find((tag) => crossings(tag) === 0 && fitsAmong(tag, tags, scale) && fitsAmong(tag, calls, scale));
+  for (const label of tile.runLabels ?? []) write(freePlaceIn(label), theme.hues[label.hue].text, false);
+  for (const label of tile.waitLabels ?? []) write(freePlaceIn(label), theme.foreground, theme.outlined);
+  return tags;
+}
+
+function boxesOf({ from, to, row }: Tile['calls'], { originNs }: Tile, scale: Scale): readonly Tag[] {
+  return Array.from(row, (each, at) => ({
+    text: '',
+    left: xOf(scale, originNs + from[at]),
+    width: (to[at] - from[at]) / scale.nsPerPixel,
+    top: middleOf(scale, each) - tagHeight / 2,
+  }));
+}
+
+/** On both sides of an arrow, from one of its ends on. */
+function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: string, width: number): readonly Tag[] {
+  const segment = segments[end === 'send' ? 0 : segments.length - 1];
+  const [fromY, toY] = end === 'send' ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
+  const count = Math.max(1, Math.min(100, (Math.abs(toY - fromY) - tagHeight / 2) / step));
+  return Array.from({ length: count }, (_, at) => {
+    const top = Math.round(fromY + Math.sign(toY - fromY) * (tagHeight / 2 + at * step) - tagHeight / 2);
+    const [left, right] = extentAt(segment, top);
+    return [right + 1, left - 1 - width].map((x) => ({ text, width, top, left: x }));
+  }).flat();
+}
+
+/** Within a bar, the longest text first, and from the middle outward. */
+function* placesIn(ctx: CanvasRenderingContext2D, { from, to, row, texts }: WaitLabel, { originNs }: Tile, scale: Scale): Generator<Tag> {
+  const [left, right] = [Math.max(0, xOf(scale, originNs + from)), Math.min(scale.width, xOf(scale, originNs + to))];
+  const top = middleOf(scale, row) - tagHeight / 2;
+  for (const text of texts) {
+    const width = tagWidth(ctx, text);
+    const slack = (right - left - width) / 2;
+    for (let shift = 0; shift < slack; shift += step)
+      for (const side of [-1, 1]) yield { text, width, top, left: left + slack + side * shift };
+  }
+}
+
+/** The left and right end of the part of a line that is as high as a tag. */
+function extentAt({ x0, y0, x1, y1 }: Segment, top: number): readonly [number, number] {
+  const xAt = (y: number): number => x0 + (x1 - x0) * Math.max(0, Math.min(1, (y - y0) / (y1 - y0) || 0));
+  return y0 <= y1 ? [xAt(top), xAt(top + tagHeight)] : [xAt(top + tagHeight), xAt(top)];
+}
+
+function crosses(segment: Segment, { left, top, width }: Tag): boolean {
+  if (Math.max(segment.y0, segment.y1) <= top || Math.min(segment.y0, segment.y1) >= top + tagHeight) return false;
+  const [from, to] = extentAt(segment, top);
+  return to > left && from < left + width;
+}
+
+function writeTag(ctx: CanvasRenderingContext2D, { text, left, top }: Tag, color: string, halo: string | null): void {
+  const [x, y] = [Math.round(left + tagPadding), top + tagHeight / 2 + 0.5];
+  ctx.textBaseline = 'middle';
+  if (halo !== null) {
+    ctx.strokeStyle = halo;
+    ctx.lineWidth = 4;
+    ctx.lineJoin = 'round';
+    ctx.strokeText(text, x, y);
+  }
+  ctx.fillStyle = color;
+  ctx.fillText(text, x, y);
+}

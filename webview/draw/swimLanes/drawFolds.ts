@@ -1,0 +1,45 @@
+// Draws the folded stretches of time: a veil between two dashed lines on the lanes, and their length on the axis.
+
+import type { Fold } from '../../../src/layout/folds.ts';
+import { spanOf } from '../../../src/layout/timeWindow.ts';
+import { formatDuration } from '../../../src/text/format.ts';
+import { t } from '../../../src/text/translate.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { type Scale, xOf } from '../scale.ts';
+import { type Tag, tagWidth } from '../threads/tags.ts';
+
+export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Theme): void {
+  for (const fold of scale.folds ?? []) {
+    const [left, right] = edgesOf(fold, scale);
+    ctx.globalAlpha = 0.55;
+    ctx.fillStyle = theme.background;
+    ctx.fillRect(left, 0, right - left, scale.height);
+    ctx.globalAlpha = 1;
+    ctx.strokeStyle = theme.dim;
+    ctx.lineWidth = 1;
+    ctx.setLineDash([3, 4]);
+    ctx.strokeRect(left + 0.5, -1, right - left, scale.height + 2);
+    ctx.setLineDash([]);
+  }
+}
+
+export function foldLabel(fold: Fold): string {
+  const duration = formatDuration(spanOf(fold));
+  return fold.kind === 'starting' ? t('{0} starting', duration) : t('{0} waiting', duration);
+}
+
+/** Above each fold that is wholly in view. Next to another one, a label has only the length. */
+export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
+  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
+  const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
+  return shown.map((fold, at) => {
+    const room = Math.min(middles[at] - (middles[at - 1] ?? -Infinity), (middles[at + 1] ?? Infinity) - middles[at]);
+    const text = tagWidth(ctx, foldLabel(fold)) <= room ? foldLabel(fold) : formatDuration(spanOf(fold));
+    const width = tagWidth(ctx, text);
+    return { text, width, top: 0, left: Math.max(0, Math.min(scale.width - width, middles[at] - width / 2)) };
+  });
+}
+
+function edgesOf({ fromNs, toNs }: Fold, scale: Scale): readonly number[] {
+  return [fromNs, toNs].map((timeNs) => Math.max(-2, Math.min(scale.width + 2, Math.round(xOf(scale, timeNs)))));
+}

@@ -1,0 +1,35 @@
+// Draws a tile of the swim-lanes: the bars of the overview in folded time, with named arrows on top.
+
+import type { Tile } from '../../../src/layout/geometry.ts';
+import type { Theme } from '../../theme/theme.ts';
+import { drawSlices, drawStrips } from '../drawSlices.ts';
+import { drawSpans } from '../drawSpans.ts';
+import { drawWaits } from '../drawWaits.ts';
+import type { Scale } from '../scale.ts';
+import { drawMarks } from '../threads/drawMarks.ts';
+import { drawArrows, drawSelectedMessages } from '../threads/drawMessages.ts';
+import { drawThreadColumns, drawThreadTints } from '../threads/drawThreadStrips.ts';
+import { messagePaths } from '../threads/messagePaths.ts';
+import type { Tag } from '../threads/tags.ts';
+import { drawCaptions } from './drawCaptions.ts';
+import { drawFolds } from './drawFolds.ts';
+import { foldTile } from './foldTile.ts';
+
+/** Returns its captions. */
+export function drawSwimLanes(
+  ctx: CanvasRenderingContext2D,
+  unfolded: Tile,
+  selected: ReadonlySet<number>,
+  screen: Scale,
+  theme: Theme,
+): readonly Tag[] {
+  const { tile, scale } = foldTile(unfolded, screen);
+  const messages = { lines: tile.messages, paths: messagePaths(tile, scale) };
+  for (const draw of [drawThreadTints, drawThreadColumns, drawWaits, drawStrips, drawSlices, drawSpans])
+    draw(ctx, { ...tile, waitLabels: [] }, scale, theme);
+  drawFolds(ctx, screen, theme);
+  drawMarks(ctx, tile, scale, theme);
+  drawArrows(ctx, messages, theme);
+  drawSelectedMessages(ctx, messages, selected, theme);
+  return drawCaptions(ctx, tile, messages, scale, theme);
+}
