@@ -14,16 +14,18 @@ const extension = /\.[cm]?[jt]sx?$/;
 /** Unique in the trace: `crawler.ts` for a main thread, `reader 1` for one of several threads of `reader.ts`. */
 export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
   const { first, restarts } = livesOf(trace)[thread];
-  const name = titlesOf(trace).get(first) ?? commandNamesOf(trace).get(first) ?? namesOf(trace).names[first];
+  const name = titlesOf(trace).get(first) ?? nodeName(trace, first);
   return restarts === 0 ? name : `${name} (restart ${restarts})`;
 }
 
-/** Like {@link threadName} for the first thread of a node, without its title. A mere position reads `reader (1st)`, because the program has its own ids. */
+/** Like {@link threadName} for the first thread of a node, without its title. Equal commands of a cluster are `server (1st)` and so on, as in its output. */
 export function nodeName(trace: ThreadTables, thread: ThreadIndex): string {
-  return commandNamesOf(trace).get(thread) ?? ownNodeName(trace, thread);
+  const { names, labeled } = namesOf(trace);
+  const isNumbered = clusterOf(trace.header.command) === null && !labeled.has(thread);
+  return commandNamesOf(trace).get(thread) ?? (isNumbered ? names[thread] : ownNodeName(trace, thread));
 }
 
-/** Like {@link nodeName}, but never after the port in a variable. Invariants can also use this name. */
+/** Like {@link nodeName}, but never after the port in a variable, and with each position as an ordinal. Invariants can also use this name. */
 export function ownNodeName(trace: ThreadTables, first: ThreadIndex): string {
   return namesOf(trace).positioned.get(first) ?? namesOf(trace).names[first];
 }
@@ -169,7 +171,7 @@ function findCopies(
   });
 }
 
-const namesOf = oncePerTrace((trace: ThreadTables): { names: readonly string[]; positioned: ReadonlyMap<ThreadIndex, string> } => {
+const namesOf = oncePerTrace((trace: ThreadTables) => {
   const names = trace.threads.map((_, thread) => plainName(trace, thread));
   const positioned = new Map<ThreadIndex, string>();
   for (const copies of copiesOf(trace)) {
@@ -181,8 +183,9 @@ const namesOf = oncePerTrace((trace: ThreadTables): { names: readonly string[]; 
       else if (label !== '') positioned.set(thread, name);
     }
   }
+  const labeled = new Set(positioned.keys());
   numberCopies(trace, names, inOrderOfCreation(trace), (thread, name) => positioned.has(thread) || positioned.set(thread, name));
-  return { positioned, names };
+  return { positioned, names, labeled };
 });
 
 /** By first thread: its name after the port in a variable of its command, where that is the best label, as it is in the output. */

@@ -84,10 +84,10 @@ function* flows(trace: Trace, range: TimeRange): Generator<object, void> {
     for (const event of [send, receive]) edges[threadOfEvent(trace, event)].push(events.timeNs.at(event));
   const sorted = edges.map((times) => Float64Array.from(times, Math.round).sort());
   const anchored = new Set<EventIndex>();
-  for (const [id, { send, receive, name }] of deliveries.entries())
+  for (const [id, { send, receive, name, isPresumed }] of deliveries.entries())
     for (const event of [send, receive]) {
       const [thread, timeNs] = [threadOfEvent(trace, event), Math.round(events.timeNs.at(event))];
-      const base = { cat: 'message', ...placeOf(trace, thread, timeNs), args: {} };
+      const base = { cat: 'message', ...placeOf(trace, thread, timeNs), args: isPresumed ? { isPresumed } : {} };
       const own = sorted[thread];
       const dur = Math.min(anchorNs, (own[countBefore(own.length, (at) => own[at] <= timeNs)] ?? Infinity) - timeNs) / 1000;
       if (!anchored.has(event)) yield { ph: 'X', name: `${event === send ? 'send' : 'receive'} ${name}`, ...base, dur };

@@ -11,21 +11,24 @@ export interface Delivery {
   readonly send: EventIndex;
   readonly receive: EventIndex;
   readonly name: string;
+  /** Whether it is a call between instances. */
+  readonly isPresumed: boolean;
 }
 
 /** Those that are under way at some time in the range. */
 export function deliveriesOf(trace: Trace, { fromNs, toNs }: TimeRange): readonly Delivery[] {
   const { messages, strings, events } = trace;
   const found: Delivery[] = [];
-  const add = (send: EventIndex, receive: EventIndex, name: string): void => {
+  const add = (send: EventIndex, receive: EventIndex, name: string, isPresumed = false): void => {
     if (send >= 0 && receive >= 0 && events.timeNs.at(send) <= toNs && events.timeNs.at(receive) >= fromNs)
-      found.push({ send, receive, name });
+      found.push({ send, receive, name, isPresumed });
   };
   for (let row = 0; row < messages.count; row++)
     add(messages.send[row], messages.receive[row], strings[messages.name[row]] || transports[messages.transport[row]]);
   if (!trace.threads.some(({ node }) => hasNodeFacts(node))) return found;
-  const { messages: all, points, names } = graphOf(trace);
+  const { messages: all, points, names, deliveries } = graphOf(trace);
   for (let at = 0; at < all.count; at++)
-    if (all.row[at] < 0) add(points.event[all.send[at]] ?? -1, points.event[all.receive[at]] ?? -1, names[all.name[at]].text || 'message');
+    if (all.row[at] < 0)
+      add(points.event[all.send[at]] ?? -1, points.event[all.receive[at]] ?? -1, names[all.name[at]].text || 'message', deliveries.has(at));
   return found;
 }

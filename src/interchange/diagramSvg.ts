@@ -19,6 +19,9 @@ export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice,
   const picture = drawDiagram(diagram, slice, frame, order);
   const legend = drawLegend(diagram, slice, picture, frame.width);
   const [width, height] = [Math.ceil(frame.width), Math.ceil(titleHeight + heightOf(frame) + legend.height)];
+  const doubts = slice.arrows.some(({ isPresumed }) => isPresumed)
+    ? [t('The arrows between instances are presumed from their calls.')]
+    : [];
   const moved = ({ x, y, shapes }: ShapeGroup): readonly string[] => [
     `<g transform="translate(${round(x)} ${round(y)})">`,
     ...shapes.map(elementOf),
@@ -30,7 +33,7 @@ export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice,
     `<pattern id="down" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="1.5" height="7" fill="${colors.dim}"/></pattern>`,
     `<rect width="${width}" height="${height}" fill="${colors.background}"/>`,
     `<text x="10" y="20" font-size="15" font-weight="600" fill="${colors.foreground}">${escapeText(cutToWidth(title, (width - 20) / 1.4))}</text>`,
-    elementOf({ kind: 'text', x: 10, y: 32, text: describePart(diagram, slice), ink: 'dim' }),
+    elementOf({ kind: 'text', x: 10, y: 32, text: [describePart(diagram, slice), ...doubts].join(' · '), ink: 'dim' }),
     ...moved({ x: 0, y: titleHeight, shapes: picture }),
     ...legend.groups.flatMap((group) => moved({ ...group, y: titleHeight + heightOf(frame) + group.y })),
     '</svg>\n',

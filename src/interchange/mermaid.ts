@@ -31,6 +31,7 @@ export function mermaidOf(diagram: Diagram, { dots, arrows, folds, breaks, parti
   ];
   const lines = [
     ...diagram.nodes.map((name, row) => `participant n${row} as ${escapeText(name)}`),
+    ...(arrows.some(({ isPresumed }) => isPresumed) ? [across(t('The arrows between instances are presumed from their calls.'))] : []),
     ...steps.sort((a, b) => a.x - b.x).map(({ line }) => line),
   ];
   const text = `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`;

@@ -26,7 +26,7 @@ export function* nodeLines(trace: Trace, text: NdjsonText): Generator<string, vo
     const delivery = deliveries.get(message);
     const reason = delivery?.from === null ? 'ambiguous' : messages.send[message] < 0 ? 'lost' : reasons[messages.fate[message]];
     const values = delivery?.values ? `,"values":${JSON.stringify(parseValues(delivery.values))}` : '';
-    const ofInstance = delivery === undefined ? '' : `,"way":"${delivery.way}","isReply":${delivery.isReply}${values}`;
+    const ofInstance = delivery === undefined ? '' : `,"isPresumed":true,"way":"${delivery.way}","isReply":${delivery.isReply}${values}`;
     yield `{"type":"message","id":"d${message}","transport":"annotation","send":${eventOf(messages.send[message])}` +
       `,"receive":${eventOf(messages.receive[message])},"bytes":null,"name":${JSON.stringify(names[messages.name[message]].text)}` +
       `,"reason":"${reason}","peer":"","basis":"declared","from":${nodeId(messages.from[message])},"to":${nodeId(messages.to[message])}${ofInstance}}\n`;

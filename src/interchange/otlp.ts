@@ -152,7 +152,8 @@ class Spans {
 
   *#ofMessages(range: TimeRange): Generator<Span, void> {
     const trace = this.#trace;
-    for (const [index, { send, receive, name }] of deliveriesOf(trace, range).entries()) {
+    for (const [index, { send, receive, name, isPresumed }] of deliveriesOf(trace, range).entries()) {
+      const attributes = isPresumed ? { 'trace_concurrency.basis': 'presumed' } : undefined;
       let parent = this.#around(threadOfEvent(trace, send), trace.events.task[send]);
       for (const [event, kind] of [
         [send, otlpSpanKinds.producer],
@@ -160,7 +161,7 @@ class Spans {
       ]) {
         const [thread, timeNs] = [threadOfEvent(trace, event), trace.events.timeNs.at(event)];
         const ids = this.#ids(thread, `message ${index} ${sequenceOfEvent(trace, event)} ${timeNs}`, parent.traceId);
-        yield { thread, ids, parent, name, kind, startNs: timeNs, endNs: timeNs };
+        yield { thread, ids, parent, name, kind, startNs: timeNs, endNs: timeNs, attributes };
         parent = ids;
       }
     }

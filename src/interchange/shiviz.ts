@@ -46,11 +46,11 @@ function hostNames({ nodes }: NodeGraph): readonly string[] {
   return [...taken];
 }
 
-function textOf({ points, messages, names, nodes, states, texts }: NodeGraph, point: number): string {
+function textOf({ points, messages, names, nodes, states, texts, deliveries }: NodeGraph, point: number): string {
   const [kind, detail] = [pointKinds[points.kind[point]], points.detail[point]];
   if (kind === 'send' || kind === 'receive') {
     const peer = nodes[(kind === 'send' ? messages.to : messages.from)[detail]]?.name ?? '?';
-    return `${kind} ${names[messages.name[detail]]?.text || 'message'} ${kind === 'send' ? 'to' : 'from'} ${peer}`;
+    return `${kind} ${names[messages.name[detail]]?.text || 'message'} ${kind === 'send' ? 'to' : 'from'} ${peer}${deliveries.has(detail) ? ' (presumed)' : ''}`;
   }
   if (kind === 'state') return `state ${JSON.stringify(states[detail] ?? 'unknown')}`;
   const text = kind === 'partition' ? '' : (texts[detail] ?? '');

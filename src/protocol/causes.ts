@@ -37,6 +37,8 @@ export interface ThreadOrder extends ThreadLanes {
   readonly isOwn: boolean;
   readonly before: number;
   readonly concurrent: number;
+  /** Set if a peer that was not traced may have ordered some of these. */
+  readonly isUnknown?: true;
   readonly after: number;
   /** From the last event before the selected one to the first event after it, or else the start and end of the thread. */
   readonly fromNs: Nanoseconds;
@@ -44,6 +46,8 @@ export interface ThreadOrder extends ThreadLanes {
 }
 
 export interface Causes {
+  /** Of a wait: the step that took the largest part of it, unless the chain starts with that. */
+  readonly largest?: CauseStep;
   /** The question that the causes answer. */
   readonly title: string;
   /** If the question is about the duration of a wait, its start. Earlier steps are no part of the answer. */

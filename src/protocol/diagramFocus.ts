@@ -33,7 +33,7 @@ export interface DiagramFocus extends Order {
   /** What has become of its messages, and how the state of its node has changed. */
   readonly sentences: readonly string[];
   readonly source: SourceLocation | null;
-  readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number };
+  readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number; readonly unknown?: number };
   /** What its clock depends on that is not drawn as it happened. */
   readonly clockNotes: readonly string[];
   /** Whether the cut also has the past of other points, as that of a violation does. */

@@ -219,7 +219,7 @@ function explainDuration(trace: Trace, lead: string, durationNs: number, parts: 
 /** Adds the line if the function spent time in the same way elsewhere. */
 function costOf(part: ActionTotal, parts: readonly ActionTotal[]): string {
   const { action } = part;
-  const cost = action.state === 'running' && isMostlyOffCpu(part) ? action.shortLabel : action.cost;
+  const cost = action.state === 'running' && isMostlyOffCpu(part) ? t('the code of {0}', action.shortLabel) : action.cost;
   const isAmbiguous = parts.some((part) => part.action.id !== action.id && part.action.cost === action.cost);
   return isAmbiguous && action.source !== null ? `${cost} (${shortLocation(action.source)})` : cost;
 }

@@ -107,6 +107,7 @@ function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: 
         count('before', t('{0} before', formatCount(counts.before))),
         count('concurrent', t('{0} concurrent', formatCount(counts.concurrent))),
         count('after', t('{0} after', formatCount(counts.after))),
+        counts.unknown === undefined ? null : count('unknown', t('order unknown: {0}', formatCount(counts.unknown))),
       ),
       focus.clockNotes.length === 0 ? null : element('p', { class: 'dim' }, focus.clockNotes.join(' ')),
     ),

@@ -15,11 +15,11 @@ export function pastOf({ nodes, points: { node, cause } }: NodeGraph, points: re
   return last;
 }
 
-/** For each node: the first point that is in the future of `first`, or is that point; the number of points if there is none. */
-export function futureOf({ nodes, points: { count, node, cause } }: NodeGraph, first: number): Int32Array {
+/** For each node: the first point that is in the future of one of `points`, or is one of them; the number of points if there is none. */
+export function futureOf({ nodes, points: { count, node, cause } }: NodeGraph, ...points: readonly number[]): Int32Array {
   const next = new Int32Array(nodes.length).fill(count);
-  next[node[first]] = first;
-  for (let point = first + 1; point < count; point++) {
+  for (const point of points) next[node[point]] = Math.min(next[node[point]], point);
+  for (let point = Math.min(...points) + 1; point < count; point++) {
     const from = cause[point];
     if (from >= 0 && point < next[node[point]] && from >= next[node[from]]) next[node[point]] = point;
   }

@@ -22,8 +22,6 @@ const columns = <Name extends string>(...names: readonly Name[]): Record<Name, I
 
 /** Further names share one. */
 const maxNames = 200;
-/** Between two sends of a broadcast. */
-const maxBroadcastGapNs = 20e6;
 const maxBroadcastSize = 1000;
 
 export class GraphDraft {
@@ -184,7 +182,7 @@ export class GraphDraft {
     return order;
   }
 
-  /** Joins the sends of a broadcast: of one name and the same values, to different nodes, with nothing between them. */
+  /** Joins the messages of a broadcast, which one event has sent to different nodes. Two calls are two events, however close they are. */
   #renumber(order: Int32Array): { readonly points: Points; readonly indexOf: Int32Array } {
     const [draft, { name, to, values }] = [this.points, this.messages];
     const indexOf = new Int32Array(order.length);
@@ -199,11 +197,8 @@ export class GraphDraft {
       const nowNs = Math.max(this.#timeNs[point], before < 0 ? 0 : timeNs[before], from < 0 ? 0 : timeNs[from]);
       const isSend = draft.kind.at(point) === pointCode.send;
       const follows = isSend && before >= 0 && kind[before] === pointCode.send && name.at(detail[before]) === name.at(message);
-      const isSoon =
-        follows &&
-        values.at(detail[before]) === values.at(message) &&
-        nowNs - timeNs[before] <= (this.#ownNs.size === 0 ? maxBroadcastGapNs : 0);
-      const joins = isSoon && receivers[own].length < maxBroadcastSize && !receivers[own].includes(to.at(message));
+      const isSame = follows && event[before] === draft.event.at(point) && values.at(detail[before]) === values.at(message);
+      const joins = isSame && receivers[own].length < maxBroadcastSize && !receivers[own].includes(to.at(message));
       if (!joins && receivers[own].length > 0) receivers[own] = [];
       if (isSend) receivers[own].push(to.at(message));
       indexOf[point] = joins ? before : count;

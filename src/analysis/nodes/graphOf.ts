@@ -13,6 +13,7 @@ import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { findCrossThreadEdges } from '../clocks/crossThreadEdges.ts';
 import { openingOf } from '../declared.ts';
 import { endingCallsOf } from '../endedByParents.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { inOrderOfCreation, livesOf, nodeName } from '../threadNames.ts';
 import { type ActingNodes, findActingNodes } from './actingNodes.ts';
@@ -62,7 +63,10 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   }
   const opening = openingOf(trace);
   const innerNodes = instances.flatMap((own) => [...own.values()]);
-  const graph = { ...draft.finish(), innerNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
+  const userNodes = observationsOf(trace, 'fileLoaded').flatMap(({ task, isInstrumented }) =>
+    isInstrumented ? nodeOf[trace.tasks.thread[task]] : [],
+  );
+  const graph = { ...draft.finish(), innerNodes, userNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
   return faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
 }
 
@@ -170,5 +174,10 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
     } else if (kind[event] !== eventCode.receive || declares[source] || declares[target])
       draft.addLink(nodeOf[source], from[edge], timeNs.at(from[edge]), nodeOf[target], event, timeNs.at(event));
   }
+  // A thread may not have started yet. Its creation already counts, so that no clock changes when it does.
+  const started = new Set(trace.threads.map((thread) => trace.events.cause[eventAt(thread, 1)]));
+  for (let event = 0; event < trace.events.count; event++)
+    if (kind[event] === eventCode.spawn && !started.has(event))
+      draft.addPoint(nodeOf[threadOfEvent(trace, event)], pointCode.spawn, event, timeNs.at(event));
   return joins;
 }

@@ -60,7 +60,7 @@ export interface Points {
   readonly detail: Int32Array;
 }
 
-/** The sends of a broadcast are one point. An end without a record is −1, and so is an unknown node. */
+/** The messages of a broadcast share their send. An end without a record is −1, and so is an unknown node. */
 export interface NodeMessages {
   readonly count: number;
   readonly send: Int32Array;
@@ -118,6 +118,8 @@ export interface NodeGraph {
   readonly nodes: readonly GraphNode[];
   /** The nodes that are instances or ports within a thread. */
   readonly innerNodes?: readonly number[];
+  /** The threads that have loaded a file of the user. */
+  readonly userNodes?: readonly number[];
   readonly points: Points;
   readonly messages: NodeMessages;
   /** By message, for those between the instances of a thread. */

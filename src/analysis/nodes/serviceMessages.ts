@@ -8,7 +8,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 
 export interface ServiceMessages {
-  /** The name of the command that a message carries or answers. Of several in one write or read, that of the first. */
+  /** The name of the command that a message carries or answers. Several in one write or read are joined: `SET + GET`. */
   readonly commands: ReadonlyMap<MessageIndex, string>;
   /** Whether its other end is a service through which the nodes publish to each other. */
   readonly isWithBroker: (row: MessageIndex) => boolean;
@@ -19,7 +19,7 @@ export function findServiceMessages(trace: Trace): ServiceMessages {
   const { messages, spans, events, strings, commands: all = [] } = trace;
   const { count, send, receive, peer, basis } = messages;
   const services = new Set(all.map((command) => command.peer).filter((address) => address !== 0));
-  const [brokers, commands] = [new Set<number>(), new Map<MessageIndex, string>()];
+  const [brokers, commands] = [new Set<number>(), new Map<MessageIndex, Set<string>>()];
   /** By thread and service. */
   const [writes, reads] = [new Map<string, MessageIndex[]>(), new Map<string, MessageIndex[]>()];
   const sides = [
@@ -45,7 +45,10 @@ export function findServiceMessages(trace: Trace): ServiceMessages {
       [request, send],
       [answer, receive],
     ] as const)
-      if (row !== undefined && isHalf(row) && isDuring(ends[row])) entryOf(commands, row, () => strings[spans.name[span]]);
+      if (row !== undefined && isHalf(row) && isDuring(ends[row])) entryOf(commands, row, () => new Set()).add(strings[spans.name[span]]);
   }
-  return { commands, isWithBroker: (row) => brokers.has(peer[row]) && isHalf(row) };
+  const joined = new Map(
+    Array.from(commands, ([row, [first, second, third]]) => [row, [first, second, third && '…'].filter(Boolean).join(' + ')]),
+  );
+  return { commands: joined, isWithBroker: (row) => brokers.has(peer[row]) && isHalf(row) };
 }

@@ -64,7 +64,7 @@ pre { margin: 6px 0; padding: 6px 8px; white-space: pre-wrap; font: 0.92em var(-
   background: var(--vscode-textCodeBlock-background); }
 a { text-decoration: var(--text-link-decoration, none); }
 summary { cursor: pointer; }
-.good { color: var(--vscode-testing-iconPassed); }
+.good { color: color-mix(in srgb, var(--vscode-testing-iconPassed) 45%, var(--vscode-editor-foreground)); }
 .bad { color: var(--vscode-errorForeground); }
 .button, .button:hover { display: block; box-sizing: border-box; max-width: 300px; margin: 6px 0; padding: 3px 8px; text-align: center;
   text-decoration: none; border: 1px solid var(--vscode-button-border, transparent); border-radius: 2px;

@@ -86,14 +86,18 @@ function markPoints({ points, messages, nodes }: NodeGraph, names: readonly Diag
   return shown;
 }
 
-/** A start or an end is drawn with its arrow if both nodes have rows. So is an end while others go on, which needs no arrow. */
+/**
+ * An end is drawn with its arrow if both nodes have rows. So is an end while others go on, which needs no arrow. A creation and a start
+ * are always drawn, because the other node can get its row later, and that must change no clock.
+ */
 function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGraph, rowOf: Int32Array, shown: Uint8Array): void {
   const hasRow = (point: number): boolean => point >= 0 && rowOf[node[point]] >= 0;
   for (let point = count - 1; point >= 0; point--) {
     const isTerminated = kind[cause[point]] === pointCode.terminate;
     if (!(isOfLife(kind[point]) || isTerminated) || !hasRow(point)) continue;
-    const hasArrow = (kind[point] === pointCode.start || kind[point] === pointCode.join || isTerminated) && hasRow(cause[point]);
-    if (hasArrow || (kind[point] === pointCode.end && !hasOwnTime)) shown[point] ||= shownCode.drawn;
+    const hasArrow = (kind[point] === pointCode.join || isTerminated) && hasRow(cause[point]);
+    if (hasArrow || kind[point] === pointCode.spawn || kind[point] === pointCode.start || (kind[point] === pointCode.end && !hasOwnTime))
+      shown[point] ||= shownCode.drawn;
     // The nodes of a thread end together, each as the cause of the next.
     if (shown[point] > 0 && hasRow(cause[point])) shown[cause[point]] ||= shownCode.drawn;
   }
@@ -101,7 +105,7 @@ function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGra
 
 /** Of the nodes that have something to show, those that went down, and then the busiest. The ends of the others are hidden. */
 function chooseRows(
-  { points, messages, nodes: all, simulation }: NodeGraph,
+  { points, messages, nodes: all, simulation, userNodes }: NodeGraph,
   names: readonly DiagramName[],
   shown: Uint8Array,
 ): Pick<Chosen, 'nodes' | 'rowOf' | 'omittedNodes'> {
@@ -115,7 +119,12 @@ function chooseRows(
   }
   // A server can be broken before it has done anything.
   const listens = (node: number): boolean => simulation?.nodes[node].isServer === true;
-  const active = [...all.keys()].filter((node) => counts[node] > 0 || listens(node));
+  // A thread that a node has started for the user's code belongs into the picture before its first message.
+  const started = new Set<number>();
+  for (let point = 0; point < points.count; point++)
+    if (points.kind[point] === pointCode.spawn && counts[points.node[point]] > 0) started.add(points.detail[point]);
+  const expected = new Set(userNodes?.filter((node) => started.has(node)));
+  const active = [...all.keys()].filter((node) => counts[node] > 0 || listens(node) || expected.has(node));
   const wentDown = new Uint8Array(all.length);
   for (let point = 0; point < points.count; point++) if (points.kind[point] === pointCode.down) wentDown[points.node[point]] = 1;
   const busiest = active.toSorted((a, b) => wentDown[b] - wentDown[a] || counts[b] - counts[a]).slice(0, maxRows);

@@ -163,6 +163,8 @@ export interface Arrow extends Extent {
   readonly isRefused: boolean;
   /** Set if its receiver has no record of it, although it was traced or the message was declared. */
   readonly isInDoubt: boolean;
+  /** Set for a call between instances, which is presumed to be a message. */
+  readonly isPresumed?: true;
   /** Only in a simulated run: its number among the messages of its sender. */
   readonly nth?: number;
   /** Set if it waits for the user to deliver it. */
@@ -214,6 +216,8 @@ export interface Order {
   /** By row: the last point in its past, and the first one in its future. */
   readonly past: readonly number[];
   readonly future: readonly number[];
+  /** The same with all that an untraced peer may have connected, if that is more. */
+  readonly possible?: Pick<Order, 'past' | 'future'>;
   /** By row: where the line of the cut crosses it. */
   readonly cutX: readonly number[];
 }

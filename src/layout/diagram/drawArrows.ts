@@ -54,8 +54,10 @@ export function pathOfArrow(
 ): readonly number[] {
   const endsEarly = (isLost && !isRefused) || isInDoubt || isPending;
   let [x1, x2] = [pixelOf(frame, fromX), pixelOf(frame, toX)];
-  if (receive < 0) x2 = Math.max(x2, x1 + minStub);
-  if (send < 0) x1 = Math.min(x1, x2 - minStub);
+  // On the line of an untraced peer, a longer arrow could put a reply before its request.
+  const minWidth = fromRow >= 0 && toRow >= 0 && fromRow !== toRow && !isLost && !endsEarly ? 0 : minStub;
+  if (receive < 0) x2 = Math.max(x2, x1 + minWidth);
+  if (send < 0) x1 = Math.min(x1, x2 - minWidth);
   const stub = frame.rowHeight * 0.4;
   const y1 = fromRow < 0 ? middleOf(frame, toRow) - stub : middleOf(frame, fromRow);
   const y2 = toRow < 0 ? y1 - stub : middleOf(frame, toRow);
@@ -89,13 +91,23 @@ const looks: Readonly<Record<PointKind, Look>> = {
   link: circle,
 };
 
-/** With a selection, points before it are filled, those after it are hollow, and concurrent ones have a second ring. */
+/** With a selection, points before it are filled, those after it are hollow, and concurrent ones have a second ring. A question mark
+ * says that an untraced peer may have ordered a point. */
 export function dotShapes({ point, row, x: position, kind }: Dot, frame: Frame, order: Order | null): readonly SignedShape[] {
   const [x, y] = [pixelOf(frame, position), middleOf(frame, row)];
   const isPast = order === null || point <= order.past[row];
   const isConcurrent = !isPast && point < order.future[row];
   const ring: Shape = { kind: 'circle', x, y, radius: isConcurrent ? 7 : 9, fill: isPast ? 'accent' : 'background', ink: 'accent' };
-  const rings = isConcurrent ? signed('concurrent', ring) : point === order?.point ? signed('selected', ring) : [];
+  const isUnknown =
+    isConcurrent && order.possible !== undefined && (point <= order.possible.past[row] || point >= order.possible.future[row]);
+  const doubt: Shape = { kind: 'text', x: x + 4, y: y - 8, text: '?', ink: 'accent', isBold: true };
+  const rings = isUnknown
+    ? signed('unknownOrder', doubt)
+    : isConcurrent
+      ? signed('concurrent', ring)
+      : point === order?.point
+        ? signed('selected', ring)
+        : [];
   const { sign, corners } = looks[kind];
   if (kind === 'down') return [...rings, ...signed(sign, ...cross(x, y, 5))];
   const [fill, ink] = [isPast ? 'foreground' : 'background', isConcurrent ? 'accent' : 'foreground'] as const;

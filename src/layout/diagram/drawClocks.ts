@@ -60,7 +60,7 @@ function columnShapes(clock: readonly number[], own: number, x: number, top: num
       x: x - textWidth(text) / 2,
       y: top + 1 + (row + 0.5) * clockSizes.entry,
       text,
-      ink: isSelected ? 'accent' : row === own ? 'foreground' : 'dim',
+      ink: isSelected || row === own ? 'foreground' : 'dim',
       isBold: row === own,
     }),
   );

@@ -116,6 +116,11 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     scene: { dots: [event], order: { point: 1, past: [1] } },
   },
   after: { section: 'order', name: translatable('happened after it'), scene: { dots: [event], order: { future: [1] } } },
+  unknownOrder: {
+    section: 'order',
+    name: translatable('order unknown'),
+    scene: { dots: [event], order: { future: [2], possible: { past: [2], future: [2] } } },
+  },
   concurrent: { section: 'order', name: translatable('concurrent with it'), scene: { dots: [event], order: { future: [2] } } },
   cut: {
     section: 'order',

@@ -1,13 +1,14 @@
 // The vector clock of a point that a person can read, and its order with all other events.
 
 import { futureOf, pastOf } from '../../analysis/nodes/cuts.ts';
+import { possibleOrder } from '../../analysis/nodes/untracedPeers.ts';
 import type { Arrangement } from './arrange.ts';
 import { shownCode } from './choosePoints.ts';
 import type { Order } from './diagram.ts';
 import { isEvent } from './drawnClocks.ts';
 
 export interface CountedOrder extends Order {
-  readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number };
+  readonly counts: { readonly before: number; readonly concurrent: number; readonly after: number; readonly unknown?: number };
   /** The number of folded events that its clock counts. */
   readonly folded: number;
 }
@@ -19,14 +20,30 @@ export function orderOf(arrangement: Arrangement, point: number, cut: Int32Array
   const [past, future] = [pastOf(graph, [point]), futureOf(graph, point)];
   const clock = nodes.map(() => 0);
   const counts = { before: 0, concurrent: 0, after: 0 };
-  let folded = 0;
+  const possible = possibleOrder(graph, point, past, future);
+  let [folded, unknown] = [0, 0];
   for (let other = 0; other < count; other++) {
     if (!isEvent(arrangement, other)) continue;
     const isPast = other <= past[node[other]];
     if (isPast) clock[rowOf[node[other]]]++;
     if (isPast && shown[other] === shownCode.folded) folded++;
-    if (other !== point) counts[isPast ? 'before' : other >= future[node[other]] ? 'after' : 'concurrent']++;
+    const order = isPast ? 'before' : other >= future[node[other]] ? 'after' : 'concurrent';
+    if (order === 'concurrent' && (other <= possible.past[node[other]] || other >= possible.future[node[other]])) unknown++;
+    else if (other !== point) counts[order]++;
   }
   const byRow = (values: Int32Array): readonly number[] => nodes.map((each) => values[each]);
-  return { point, clock, counts, folded, past: byRow(past), future: byRow(future), cutX: byRow(cut).map((last) => x[last] ?? fromX) };
+  const doubts = unknown > 0 && {
+    counts: { ...counts, unknown },
+    possible: { past: byRow(possible.past), future: byRow(possible.future) },
+  };
+  return {
+    point,
+    clock,
+    counts,
+    folded,
+    past: byRow(past),
+    future: byRow(future),
+    cutX: byRow(cut).map((last) => x[last] ?? fromX),
+    ...doubts,
+  };
 }

@@ -1,6 +1,7 @@
 // Gives each point its position. In logical time, that is the longest path to it, so that every arrow points forward.
 
 import { type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
+import { untracedPeerAt } from '../../analysis/nodes/untracedPeers.ts';
 import { type Chosen, shownCode } from './choosePoints.ts';
 import type { DiagramSlice, Extent } from './diagram.ts';
 
@@ -15,7 +16,7 @@ export interface Placed extends Extent {
 }
 
 /** In columns. */
-const widths = { arrow: 2, fold: 5, silence: 3 };
+const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3 };
 
 export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { shown }: Chosen): Placed {
   let [fromX, toX] = [Number.POSITIVE_INFINITY, 0];
@@ -72,11 +73,18 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     // The end of an arrow that was lost before a recovery stays at its left.
     if (isFault) floor = Math.max(floor, end + (kind[point] === pointCode.down ? 0 : 1));
     x[point] = level[own] = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
+    const peer = untracedPeerAt(graph, point);
+    if (peer >= 0) {
+      // The ends on its line have no points. They keep the order in which the traced nodes have sent and received.
+      const toPeer = kind[point] === pointCode.send ? widths.stub : -widths.stub;
+      x[point] = level[own] = Math.max(x[point], level[peer] + 0.5 - toPeer);
+      level[peer] = x[point] + toPeer;
+    }
     if (kind[point] === pointCode.partition) floor = x[point];
     end = Math.max(end, x[point]);
     lastNs = timeNs[point] < lastNs ? lastNs : timeNs[point];
   }
-  return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.arrow * 0.75 };
+  return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.stub };
 }
 
 function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {

@@ -29,7 +29,7 @@ export type Sign =
   | ('line' | 'band' | 'downBand' | 'pause' | 'partition' | 'healed' | 'silence' | 'fold' | 'density')
   | ('message' | 'reply' | 'lost' | 'pending' | 'inDoubt' | 'life' | 'indirect')
   | ('event' | 'state' | 'mark' | 'lineEnd' | 'down' | 'up' | 'clock')
-  | ('selected' | 'concurrent' | 'after' | 'cut' | 'violation' | 'possibleViolation');
+  | ('selected' | 'concurrent' | 'unknownOrder' | 'after' | 'cut' | 'violation' | 'possibleViolation');
 
 /** Only a label explains itself. A diagram draws no other shape without a sign. */
 export type SignedShape = (Shape & { readonly sign: Sign }) | (Shape & { readonly kind: 'text'; readonly sign?: undefined });

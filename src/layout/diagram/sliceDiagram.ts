@@ -81,7 +81,7 @@ function linksOf(arrangement: Arrangement, { fromX, toX }: Extent): readonly Lin
 
 /** Null if there are too many. */
 function arrowsOf(
-  { graph: { messages, nodes, texts, simulation }, diagram, x, shown, rowOf, stubX, bands }: Arrangement,
+  { graph: { messages, nodes, texts, simulation, deliveries }, diagram, x, shown, rowOf, stubX, bands }: Arrangement,
   range: Extent,
   max: number,
 ): Arrow[] | null {
@@ -114,6 +114,7 @@ function arrowsOf(
         isLost,
         isRefused,
         isInDoubt,
+        ...(deliveries.has(message) && { isPresumed: true }),
         ...(simulation && { nth: simulation.nth[message] }),
       }) > max
     )

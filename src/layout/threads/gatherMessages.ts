@@ -6,6 +6,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { hasLatency } from '../../model/trace/timeBounds.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { clocksOfMessages } from '../diagram/eventClocks.ts';
 import { grayHue } from '../hue.ts';
 import type { OwnRows } from '../rows/rowLayout.ts';
 import { type RowLayout, rowOfThread } from '../rows.ts';
@@ -41,7 +42,13 @@ export function gatherMessages(index: TraceIndex, layout: RowLayout, window: Til
     count: Uint32Array.from(lines, ({ count }) => count),
     message: Uint32Array.from(lines, ({ message }) => message),
     labels: slowest.map(({ message }) => labelOf(index, message)),
-    ...(layout.own?.swimLanes && { captions: lines.map(({ message }) => captionOf(layout, message)) }),
+    ...(layout.own?.swimLanes && {
+      captions: captionsOf(
+        index,
+        layout,
+        lines.map(({ message }) => message),
+      ),
+    }),
     omitted,
   };
 }
@@ -52,8 +59,17 @@ function ownLines({ messages }: TraceIndex, own: OwnRows, window: TileWindow): R
     .map((line) => ({ ...line, count: 1 }));
 }
 
-function captionOf({ own }: RowLayout, message: MessageIndex): NonNullable<MessageLines['captions']>[number] {
-  return { send: nameOf(own?.messages.find((line) => line.message === message)?.name ?? ''), receive: '' };
+function captionsOf(
+  { trace }: TraceIndex,
+  { own, options }: RowLayout,
+  shown: readonly MessageIndex[],
+): NonNullable<MessageLines['captions']> {
+  const names = new Map(own?.messages.map(({ message, name }) => [message, name]));
+  const clocks = options.showsClocks ? clocksOfMessages(trace, shown) : [];
+  return shown.map((message, at) => {
+    const [send = '', receive = ''] = clocks[at]?.map((clock) => (clock.length === 0 ? '' : `[${clock.join(', ')}]`)) ?? [];
+    return { send: `${nameOf(names.get(message) ?? '')} ${send}`.trim(), receive };
+  });
 }
 
 function findTraffic(index: TraceIndex, layout: RowLayout, window: TileWindow): RouteTraffic[] {

@@ -410,6 +410,8 @@ const rows = {
   nodeLoading: { startNs: 'time', endNs: 'time' },
   /** The thread has started with an ES module, and began to read its last static import at `atNs`. None of them had run by then. */
   importsRead: { atNs: 'time' },
+  /** The site has made the send or write before this record, or is about to make that of the `messageAhead`. Replay gives it to that event. */
+  sendSite: { isAhead: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -84,6 +84,10 @@ export class EventRows extends GrowableColumns {
     if (isLast) this.#unlinked = null;
   }
 
+  setSource(event: number, source: number): void {
+    this.source[event] = source;
+  }
+
   setKind(event: number, kind: number): void {
     this.kind[event] = kind;
   }

@@ -49,6 +49,7 @@ import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
 import { createSpan } from './replayedSpan.ts';
 import type { ResourceStore } from './resourceState.ts';
 import { Resources } from './resources.ts';
+import { SendSources } from './sendSources.ts';
 import { Settling } from './settling.ts';
 import { gapDescriptions, ThreadGaps } from './threadGaps.ts';
 import { parseSamplerEnd, parseSamplerHeader, parseThreadHeader } from './threadHeader.ts';
@@ -79,6 +80,7 @@ export interface ChildExit {
 const nameCode = observationTypes.messageName.code;
 const aheadCode = observationTypes.messageAhead.code;
 const hintsCode = observationTypes.sourceHints.code;
+const sendSiteCode = observationTypes.sendSite.code;
 const stopCode = observationTypes.processStopped.code;
 const leftOutCode = observationTypes.valueLeftOut.code;
 const valueCode = observationTypes.value.code;
@@ -125,6 +127,7 @@ export class ThreadReplay implements Records {
   readonly childExits: ChildExit[] = [];
   readonly spans: ReplayedSpan[] = [];
   readonly stops: Stop[] = [];
+  readonly #sendSources = new SendSources();
   /** The times in which Node.js has loaded a part of itself. */
   readonly nodeLoads: TimeRange[] = [];
   readonly activities: Activities = new Activities();
@@ -589,6 +592,7 @@ export class ThreadReplay implements Records {
 
   send(time: number, endpoint: number, bytes: number, moved: readonly number[]): void {
     const event = this.#event(time, eventCode.send, '', this.messages.transportOf(endpoint));
+    this.#sendSources.sent(this.state.events, event, endpoint);
     // On TCP, this record stands for a refused connection, and has the time of the refusal.
     if (this.messages.transportOf(endpoint) === transportCode.tcp) this.timeBounds.push([event, 'latest']);
     this.sharing.send(this.messages.add('send', time, event, endpoint, 0, bytes, moved));
@@ -601,6 +605,7 @@ export class ThreadReplay implements Records {
 
   write(time: number, endpoint: number, start: number, bytes: number): void {
     const event = this.#event(time, eventCode.send, '', this.messages.transportOf(endpoint));
+    this.#sendSources.sent(this.state.events, event, endpoint);
     this.messages.add('write', time, event, endpoint, start, bytes);
   }
 
@@ -718,8 +723,11 @@ export class ThreadReplay implements Records {
     if (kind === leftOutCode) return;
     if (kind === nameCode)
       return void this.messages.name(this.#sendName(values[0], values[2], values[3]), Number(values[1]) || 0, Number(values[4]) || 0);
-    if (kind === aheadCode)
+    if (kind === aheadCode) {
+      this.#sendSources.announce(Number(values[0]));
       return void this.messages.announce(Number(values[0]), this.#sendName(values[1], values[2], values[3]), values[4] === 1);
+    }
+    if (kind === sendSiteCode) return this.#sendSources.set(this.state.events, this.#observedIds.site(site), values[0] === 1);
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site), this.messages.length);
     // The segment of the launcher has no task, which the others need.
     if (kind === hintsCode) return this.node.readHints(values);

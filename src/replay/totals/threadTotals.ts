@@ -46,6 +46,8 @@ class CountedEvents extends EventRows {
 
   override setCause(): void {}
 
+  override setSource(): void {}
+
   override setKind(): void {}
 
   override areOfOneTask(): boolean {

@@ -8,8 +8,8 @@ const capacity = 12_000;
 /** All uses fade by this factor in each period, so a thread reads fewer than 480 stacks a second in the long run. */
 const fading = 0.998;
 const periodNs = 50e6;
-type ShareSize = 'huge' | 'large' | 'small';
-const fractions: Record<ShareSize, number> = { huge: 1 / 4, large: 1 / 32, small: 1 / 256 };
+type ShareSize = 'huge' | 'large' | 'medium' | 'small';
+const fractions: Record<ShareSize, number> = { huge: 1 / 4, large: 1 / 32, medium: 1 / 96, small: 1 / 256 };
 
 /** The recent use of the budget for one purpose. */
 export class Share {

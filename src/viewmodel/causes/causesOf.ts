@@ -12,7 +12,7 @@ import { waitLength } from '../../analysis/time/selfTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import type { EventIndex, SpanIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -30,6 +30,7 @@ import { describeStep } from './describeStep.ts';
 import { effectsOf } from './effectsOf.ts';
 import { eventOfItem } from './eventOfItem.ts';
 import { lanePoint, lanesOfThreads } from './lanePoint.ts';
+import { mayHaveLedTo } from './unknownOrder.ts';
 
 const maxCauses = 6;
 const maxEffects = 4;
@@ -59,12 +60,20 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
   return {
     title: titleOf(index, selection, anchor),
     waitStartNs: selection.kind === 'wait' && anchor.step.kind !== 'waited' ? index.trace.waits.startNs.at(selection.index) : undefined,
+    ...(selection.kind === 'wait' && largestCause(index, selection.index, chain)),
     own: skipped > 0 ? latest[0] : ownStep(index, selection, anchor),
     cause: { steps, end: endText(index, chain, chain.steps.length - skipped - steps.length) },
     effect: describeEffects(index, selection, anchor),
     point: lanePoint(index.trace, momentOfEvent(index.trace, event)),
     ...describeOrder(open.clocks, event),
   };
+}
+
+/** The chain starts with the end of the wait, so its longest step can be far down. */
+function largestCause(index: TraceIndex, wait: WaitIndex, { steps }: CauseChain): Pick<Causes, 'largest'> {
+  const lengths = steps.map(({ from, to }) => to.atNs - Math.max(from.atNs, index.trace.waits.startNs.at(wait)));
+  const at = lengths.indexOf(Math.max(...lengths));
+  return at > 0 && lengths[at] > 0 ? { largest: describeStep(index, steps[at]) } : {};
 }
 
 export function ownStep(index: TraceIndex, select: Selection, { step }: Anchor): Causes['own'] {
@@ -140,8 +149,12 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
     const range = all[index];
     const thread = trace.threads[index];
     const timeAt = (sequence: number): number => trace.events.timeNs.at(eventAt(thread, sequence));
+    const [first, last] = [range.before + 1, thread.eventCount - range.after];
+    const isUnknown =
+      range.concurrent > 0 && (mayHaveLedTo(clocks, eventAt(thread, first), event) || mayHaveLedTo(clocks, event, eventAt(thread, last)));
     return {
       ...range,
+      ...(isUnknown && { isUnknown }),
       ...lanesOfThreads(trace)[index],
       thread: threadName(trace, index),
       hue: hueOfThread(trace, index),
@@ -153,19 +166,25 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
   const ranked = [...all.keys()].sort((a, b) => Number(b === own) - Number(a === own) || all[b].concurrent - all[a].concurrent);
   const shown = new Set(ranked.slice(0, maxThreads));
   const total = all.reduce((sum, { concurrent }) => sum + concurrent, 0);
+  const order = foldThreads(trace)
+    .flat()
+    .filter((thread) => shown.has(thread))
+    .map(rowOf);
   const sentences = [
     total === 0
       ? t('No event of another thread is concurrent with the selection.')
-      : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
+      : order.some(({ isUnknown }) => isUnknown)
+        ? t(
+            'No recorded message orders it with {0}. For some, the order is unknown: a peer that was not traced may have connected them.',
+            translateCount(total, 'event', 'events'),
+          )
+        : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
     caveatOf(trace),
   ];
   return {
-    order: foldThreads(trace)
-      .flat()
-      .filter((thread) => shown.has(thread))
-      .map(rowOf),
+    order,
     orderSummary: sentences.filter(Boolean).join(' '),
   };
 }

@@ -13,6 +13,7 @@ import { ownStep } from './causesOf.ts';
 import { describeStep } from './describeStep.ts';
 import { eventOfItem } from './eventOfItem.ts';
 import { lanePoint } from './lanePoint.ts';
+import { mayHaveLedTo } from './unknownOrder.ts';
 
 const maxSteps = 30;
 
@@ -36,6 +37,12 @@ export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selec
   if (first.event === second.event)
     return { ...unconnected, verdict: t('A and B are the same event'), explanation: t('Select another item.') };
   if (!happensBefore(clocks, first.event, second.event)) {
+    if (mayHaveLedTo(clocks, first.event, second.event) || mayHaveLedTo(clocks, second.event, first.event))
+      return {
+        ...unconnected,
+        verdict: t('Order unknown'),
+        explanation: t('No recorded message orders A and B, but a peer that was not traced may have.'),
+      };
     const explanation = t('A and B are concurrent: no recorded message orders them. In another run, they may swap.');
     return { ...unconnected, verdict: t('Neither happened before the other'), explanation };
   }

@@ -1,11 +1,8 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
-import { clockOf } from '../../analysis/clocks/clocks.ts';
-import { threadName } from '../../analysis/threadNames.ts';
+import { clockAt } from '../../layout/diagram/eventClocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import type { EventIndex } from '../../model/trace/indexes.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Detail, Selection } from '../../protocol/timelineSource.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { eventOfItem } from '../causes/eventOfItem.ts';
@@ -30,7 +27,7 @@ export function describe(context: OpenTrace, selection: Selection, findings: Fin
   const findingFacts = finding === null ? [] : [fact(t('finding'), translateText(finding.message))];
   const description = { ...rest, facts: [...findingFacts, ...facts] };
   const clockEvent = eventOfItem(context.index, selection);
-  const vectorClock = clockEvent < 0 ? [] : clockRows(context, clockEvent);
+  const vectorClock = clockEvent < 0 ? [] : clockAt(context.index.trace, clockEvent, selection.kind === 'message' ? selection.index : -1);
   const lead = [
     ...findingFacts.map(({ value }) => value),
     ...(selection.kind === 'wait' ? [waitSentence(context.index, selection.index)] : []),
@@ -68,17 +65,6 @@ function descriptionOf(index: TraceIndex, selection: Selection): Description {
     default:
       return assertUnreachable(selection);
   }
-}
-
-/** The event's own thread first, then the others by name. As in ShiViz, omits threads without events in the past of the event. */
-function clockRows({ index, clocks }: OpenTrace, event: EventIndex): Detail['vectorClock'] {
-  const own = threadOfEvent(index.trace, event);
-  const rows = Array.from(clockOf(clocks, event), (value, thread) => ({
-    thread: threadName(index.trace, thread),
-    value,
-    own: thread === own,
-  }));
-  return rows.filter(({ value }) => value > 0).sort((a, b) => Number(b.own) - Number(a.own) || a.thread.localeCompare(b.thread));
 }
 
 function plainDetail(description: Description, vectorClock: Detail['vectorClock']): string {

@@ -45,7 +45,7 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
   return {
     title: labelOfMessage(index.trace, message, title),
     kind: t('{0} message', transportLabel(messages.transport[message])),
-    source: sourceOfEvent(index.trace, send) ?? sourceOfEvent(index.trace, receive),
+    source: sourceOfEvent(index.trace, send < 0 ? receive : send),
     facts: factsOf(index, message),
     history: noHistory,
     messages: [message],

@@ -1,5 +1,6 @@
 // The details of a selected item without its vector clock.
 
+import { eventCode } from '../../model/codes.ts';
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -14,8 +15,9 @@ export function sourceOrTask(trace: Trace, source: SourceIndex, task: TaskIndex)
   return sourceLocation(trace, source) ?? (task < 0 ? null : sourceLocation(trace, trace.tasks.source[task]));
 }
 
-/** The location of an event; if it is unknown, that of its task. `event`: −1 if there is none. */
+/** The location of an event; if it is unknown, that of its task, which would mislead for a send. `event`: −1 if there is none. */
 export function sourceOfEvent(trace: Trace, event: EventIndex): SourceLocation | null {
+  if (trace.events.kind[event] === eventCode.send) return sourceLocation(trace, trace.events.source[event]);
   return event < 0 ? null : sourceOrTask(trace, trace.events.source[event], trace.events.task[event]);
 }
 

@@ -37,7 +37,9 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
   const isOfThread = ['down', 'up', 'start', 'end', 'exit'].includes(pointKinds[kind[point]]);
   const call = kind[point] === pointCode.terminate ? endingCallsOf(trace).get(graph.points.detail[point]) : undefined;
   const moment = call ?? { task: trace.events.task[event], timeNs: trace.events.timeNs.at(event) };
-  const near = isOfThread ? null : nearestUserCode(trace, moment.task, moment.timeNs).location;
+  const code = nearestUserCode(trace, moment.task, moment.timeNs);
+  const isSend = kind[point] === pointCode.send;
+  const near = isOfThread || isSend ? null : code.location;
   const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
     ...order,
@@ -51,6 +53,9 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       (shown[point] === shownCode.hidden && arrangement.folds.some(({ fromX, toX }) => x[point] > fromX && x[point] < toX)),
     title: titleOf(arrangement, point),
     sentences: [
+      ...(isSend && trace.events.source[event] === 0 && code.name !== ''
+        ? [t('It was sent in {0}. Its line was not recorded.', code.name)]
+        : []),
       ...describeFaults(graph, point),
       ...describeFates(trace, graph, point),
       ...describeBasis(trace, graph, point),
@@ -62,7 +67,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
     ...(graph.simulation && {
       simulated: {
         messages: variableMessages(trace, graph, graph.simulation, messagesOf(graph, point)),
-        isSend: kind[point] === pointCode.send,
+        isSend,
         isDown: statuses[node[point]] === 'down',
       },
     }),
@@ -74,7 +79,7 @@ function describeClock(arrangement: Arrangement, past: readonly number[], folded
   const isPast = (point: number): boolean => point <= past[arrangement.rowOf[arrangement.graph.points.node[point]]];
   const isIndirect = edgesOf(arrangement).some(({ kind, effect }) => kind === 'indirect' && isPast(effect));
   return [
-    ...(folded > 0 ? [t('Folded events that this clock counts: {0}.', formatCount(folded))] : []),
+    ...(folded > 0 ? [t('This clock also counts the events within the folds before it: {0}.', formatCount(folded))] : []),
     ...(isIndirect
       ? [t('It also follows the arrows marked "indirect", which stand for hidden messages or other steps that are not shown.')]
       : []),
@@ -134,7 +139,7 @@ function titleOf({ graph, labels, diagram: { names } }: Arrangement, point: numb
     case 'up':
       return t('{0} came back', who);
     case 'spawn':
-      return t('{0} created {1}', who, nodes[detail].name);
+      return t('{0} created {1}', who, nodes[detail]?.name ?? t('a thread or process'));
     case 'terminate':
       return t('{0} terminated {1}', who, listNodes(graph, [nodes.findIndex(({ threads }) => threads.includes(detail))]));
     case 'start':

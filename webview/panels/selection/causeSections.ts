@@ -29,7 +29,9 @@ export function causeSections(causes: Causes, trail: Trail, actions: SelectionAc
   const earlier = chain.findIndex(({ step }, at) => at > own && step.to.atNs <= (causes.waitStartNs ?? -1));
   list?.children[earlier]?.before(element('li', { class: 'dim' }, element('span'), t('Before the wait:')));
   const effects = stepList(movesOn(causes, trail, 'effect').map(itemOf), false, actions);
+  const largest = causes.largest && stepList([itemOf({ step: causes.largest, trail: noTrail })], false, actions);
   return [
+    largest ? section(t('Largest cause'), null, largest) : null,
     section(causes.title, keyHint(actions.keyOf('cause'), t('earlier')), list, note(causes.cause.end)),
     section(t('What it led to'), keyHint(actions.keyOf('effect'), t('later')), effects, note(causes.effect.end)),
     causes.order.length < 2

@@ -49,12 +49,15 @@ function connect(links: readonly Link[]): readonly Link[] {
 /** The threads of a collapsed band share its height. */
 function boxesOf(order: readonly ThreadOrder[], rows: Shown['rows'], scale: Scale): CauseShapes['boxes'] {
   return [...Map.groupBy(order, (thread) => stripOf(rows, thread))].flatMap(([row, threads]) =>
-    threads.flatMap(({ fromNs, toNs, concurrent }, at) => {
+    threads.flatMap(({ fromNs, toNs, concurrent, isUnknown }, at) => {
       const [left, right] = [Math.max(-4, xOf(scale, fromNs)), Math.min(scale.width + 4, xOf(scale, toNs))];
       if (row < 0 || concurrent === 0 || right < left) return [];
       const height = (barHeightOf(scale, row) + 4) / threads.length;
       const events = translateCount(concurrent, 'event', 'events');
-      const texts = threads.length > 1 ? [] : [t('{0} concurrent with the selection', events), t('concurrent: {0}', events), events];
+      const sentences = isUnknown
+        ? [t('order unknown: {0}', events)]
+        : [t('{0} concurrent with the selection', events), t('concurrent: {0}', events)];
+      const texts = threads.length > 1 ? [] : [...sentences, events];
       return [{ x: left, y: barTopOf(scale, row) - 2 + at * height, width: Math.max(2, right - left), height, texts }];
     }),
   );

@@ -7,6 +7,8 @@ import type { Address } from '../../sources/topics.ts';
 import { defineEndpoint, noPorts } from './endpoints.ts';
 import { DatagramNames } from './names/datagramNames.ts';
 import { namesOf } from './names/naming.ts';
+import { WaitingDatagrams } from './names/waitingDatagrams.ts';
+import { sendSitesOf } from './sendSites.ts';
 import { formatAddress } from './socketIdentity.ts';
 
 interface DatagramHandle {
@@ -23,16 +25,21 @@ export const datagramMessages: Feature = {
   start(tracer) {
     const messageNames = namesOf(tracer);
     const names = messageNames && new DatagramNames(messageNames);
+    const [sites, waitingSites] = [sendSitesOf(tracer), new WaitingDatagrams<number>()];
     const sockets = new WeakMap<object, DatagramSocket>();
     const socketOf = (handle: object): DatagramSocket =>
       sockets.get(handle) ?? sockets.set(handle, new DatagramSocket(handle as DatagramHandle, tracer.recorder)).get(handle)!;
     return {
       datagramBound: (handle) => socketOf(handle).recordBind(),
-      datagramSending: (args) => names?.remember(args),
+      datagramSending(args) {
+        names?.remember(args);
+        if (tracer.recorder.hasFullDetail) waitingSites.add(args, sites.current('datagram'));
+      },
       datagramSent(handle, timeNs, buffers, peer) {
         let bytes = 0;
         for (let index = 0; index < buffers.length; index++) bytes += buffers[index]!.byteLength;
         socketOf(handle).recordSend(timeNs, bytes, peer);
+        sites.record(waitingSites.take(bytes, peer?.port) ?? 0);
         names?.record(buffers, bytes, peer?.port);
       },
       datagramReceived: (handle, bytes, peer) => socketOf(handle).recordReceive(bytes, peer),

@@ -14,6 +14,7 @@ import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { namesOf } from './names/naming.ts';
 import { nameInValue } from './names/valueNames.ts';
+import { type SendSites, sendSitesOf } from './sendSites.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import type { Stream, StreamHandle } from './stream.ts';
 import type { Streams } from './streams.ts';
@@ -31,7 +32,7 @@ export const http2Messages: Feature = {
   level: 'watch',
   start(tracer) {
     const streams = streamsOf(tracer);
-    const names = new Http2Names(streams, tracer.recorder, namesOf(tracer));
+    const names = new Http2Names(streams, tracer.recorder, namesOf(tracer), sendSitesOf(tracer));
     if (tracer.contract.valueFields && tracer.loading) names.followValues(tracer.loading.triggers);
     return {
       // From then on, the streams of the session are recorded instead of its socket.
@@ -49,13 +50,15 @@ export const http2Messages: Feature = {
 class Http2Names {
   readonly #streams: Streams;
   readonly #recorder: Recorder;
+  readonly #sites: SendSites;
   readonly #requests = new WeakMap<object, string>();
   readonly #names: MessageNames | undefined;
   /** By stream of gRPC: the method. */
   readonly #methods = new WeakMap<object, string>();
   #answers: WeakMap<object, string> | undefined;
 
-  constructor(streams: Streams, recorder: Recorder, names: MessageNames | undefined) {
+  constructor(streams: Streams, recorder: Recorder, names: MessageNames | undefined, sites: SendSites) {
+    this.#sites = sites;
     this.#names = names;
     this.#streams = streams;
     this.#recorder = recorder;
@@ -115,6 +118,7 @@ class Http2Names {
     if (mark.endsWith('Sent')) this.#recorder.begin().send(time, endpoint, 0, noPorts);
     else this.#recorder.begin().receive(time, endpoint, 0, noPorts);
     recordHttp(this.#recorder, time, endpoint, mark, 0, message);
+    if (mark.endsWith('Sent')) this.#sites.record(this.#sites.current('stream'));
     if (mark.endsWith('Sent')) this.#name(ownName, 0);
     // Node.js passes on a body that was written before the connection, and only then reports the request.
     if (mark === 'requestSent') this.#streams.wroteEarlier(followedStream, time);

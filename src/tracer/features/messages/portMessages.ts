@@ -12,6 +12,7 @@ import { listenersOf } from './listeners.ts';
 import { namesOf } from './names/naming.ts';
 import { nameInValue } from './names/valueNames.ts';
 import { asyncIdOf, Ports } from './ports.ts';
+import { sendSitesOf } from './sendSites.ts';
 import { describeThreadMessage } from './threadMessages.ts';
 import { transferredPorts } from './transferList.ts';
 import { followOwnStdio, followParent, followWorkers } from './workerPorts.ts';
@@ -47,6 +48,7 @@ export const portMessages: Feature = {
 /** A send is recorded when the call has succeeded. The receiver can terminate a worker before that, so a worker first announces its message. */
 function recordPosts(ports: Ports, tracer: Tracer): Listening {
   const [{ recorder }, names, memory, links] = [tracer, namesOf(tracer), sharedBuffersOf(tracer), linksOf(tracer)];
+  const sites = sendSitesOf(tracer);
   const broadcasts = new WeakMap<object, number>();
   const endpointOf = (sender: object, isBroadcast: boolean): number | undefined =>
     isBroadcast ? broadcasts.get(sender) : (ports.endpointOf(sender) ?? ports.recognize(sender));
@@ -87,6 +89,7 @@ function recordPosts(ports: Ports, tracer: Tracer): Listening {
       if (!isAnnounced(endpoint)) return true;
       if (names === undefined) recorder.announceMessage(endpoint, '');
       else guarded('messages', () => names.announce(names.orSender(nameInValue(message, names), endpoint), endpoint));
+      sites.record(sites.current('port'), true);
       return true;
     },
     posted(sender, isBroadcast, args, calledNs, isSent) {
@@ -94,7 +97,9 @@ function recordPosts(ports: Ports, tracer: Tracer): Listening {
       if (endpoint === undefined) return isSent && recordStdio(sender, calledNs, args[0], recorder);
       if (!isSent) return isAnnounced(endpoint) && recorder.announceMessage(0, '');
       const message = (isBroadcast ? recordOfBroadcast : recordOfPort)(endpoint, calledNs, args);
-      return isAnnounced(endpoint) || names?.record(names.orSender(nameInValue(message, names), endpoint), 0);
+      if (isAnnounced(endpoint)) return true;
+      sites.record(sites.current('port'));
+      return names?.record(names.orSender(nameInValue(message, names), endpoint), 0);
     },
   };
 }

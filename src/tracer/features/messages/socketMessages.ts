@@ -1,6 +1,7 @@
 // Follows the handles of sockets and pipes, and records their writes, connections and ends.
 
 import { guarded } from '../../base/guard.ts';
+import { ownerOf } from '../../base/properties.ts';
 import { watchBlockingWrites } from '../../sources/blockingPipes.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { observeClassOf } from '../../sources/sockets.ts';
@@ -10,6 +11,7 @@ import { isNodeInternal } from './ipcMessages.ts';
 import { listenersOf } from './listeners.ts';
 import { nameWrite } from './names/nameWrite.ts';
 import { namesOf } from './names/naming.ts';
+import { sendSitesOf } from './sendSites.ts';
 import { tcpIdentity } from './socketIdentity.ts';
 import type { StreamHandle } from './stream.ts';
 import { type Streams, streamsOf } from './streams.ts';
@@ -21,6 +23,7 @@ function recordSockets(tracer: Tracer): Listening {
   const { recorder, resources } = tracer;
   const [streams, names, watched] = [streamsOf(tracer), namesOf(tracer), watchedHttpOf(tracer)];
   const { pipes } = streams;
+  const sites = sendSitesOf(tracer);
   const servers = followHandles(tracer, streams);
   const handleWriting = (handle: object, method: WriteMethod, data: unknown, areBuffers: boolean): void => {
     const stream = resources.isEnabled ? streams.adopt(handle) : (streams.ofChannel(handle) ?? watched.streamOfWrite(handle));
@@ -28,11 +31,16 @@ function recordSockets(tracer: Tracer): Listening {
     const bytes = writeSizes[method](data, areBuffers);
     const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
     const start = streams.writing(stream, recorder.now(), bytes, isInternal);
+    if (start >= 0 && !isInternal && recorder.hasFullDetail)
+      sites.record(sites.take(stream.httpMessage ?? (ownerOf(handle) as object)) || sites.current('stream'));
     if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
       nameWrite(names, stream, data, areBuffers, start, bytes);
   };
   return {
     handleWriting,
+    socketWriting: (socket) => (socket as { readonly connecting?: boolean }).connecting && sites.keep(socket, sites.current('stream')),
+    callCreated: ({ request }) => sites.keep(request, sites.current('request')),
+    callSent: ({ client, request, socket }) => client === 'undici' && socket && sites.keep(socket, sites.take(request)),
     pipeConnected: (handle, path, calledNs) => streams.of(handle) && pipes.connected(handle, path, calledNs, recorder.now()),
     handleOpened(handle, fd) {
       if (streams.of(handle) === undefined) return;

@@ -45,6 +45,20 @@ export function nameInData(data: unknown, names: MessageNames, step = 1): string
   return nameInPacket(head, length, names);
 }
 
+/** As {@link nameInData}, for a write that can hold several commands of a text protocol: `SUB + PUB`. */
+export function nameInLines(data: unknown, names: MessageNames, step: number): string {
+  const { head, length } = headOf(data, names, step);
+  const first = nameInPacket(head, length, names);
+  let name = first;
+  for (let at = 1; at < length; at++) {
+    if (head[at - 1] !== newline) continue;
+    const next = keywordIn(head.subarray(at), length - at);
+    if (next !== '' && first !== '' && first === keywordIn(head, length) && !name.includes(next) && names.keywords.accepts(next))
+      name += ` + ${next}`;
+  }
+  return name;
+}
+
 /** JSON, a text that starts with a word in capitals, or JSON after a header. Empty if it has no name. */
 export function nameInPacket(head: Uint8Array, length: number, names: MessageNames): string {
   if (length > 0 && startsJson(head[0]!)) return nameInJson(head, 0, length, names);

@@ -1,0 +1,48 @@
+// Records the line of the user's code that sends a message, from the stack and within a budget.
+//
+// Node.js puts some sends off: a datagram until its address is known, and a request or a write until its socket is connected. Their line
+// is read at the call, and kept until they leave.
+
+import { SafeWeakMap } from '../../base/intrinsics.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { Shares } from '../../resources/stackBudget.ts';
+import type { UserStacks } from '../../resources/userStacks.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
+
+/** Each has its own share of the budget, so that a busy socket leaves the lines of ports. */
+type Channel = 'port' | 'stream' | 'datagram' | 'request';
+
+export const sendSitesOf: (tracer: Tracer) => SendSites = shared((tracer) => new SendSites(tracer));
+
+export class SendSites {
+  readonly #recorder: Recorder;
+  readonly #stacks: UserStacks;
+  readonly #shares = new Shares('medium');
+  readonly #kept = new SafeWeakMap<object, number>();
+
+  constructor({ recorder, stacks }: Tracer) {
+    this.#recorder = recorder;
+    this.#stacks = stacks;
+  }
+
+  /** 0 if the level or the budget allows no stack, or if that has no user code. */
+  current(channel: Channel): number {
+    return this.#recorder.hasFullDetail ? this.#stacks.currentSite(this.#shares.of(channel)) : 0;
+  }
+
+  /** `owner`: the request or the socket whose next send is meant. */
+  keep(owner: object, site: number): void {
+    if (site !== 0) this.#kept.set(owner, site);
+  }
+
+  take(owner: object): number {
+    const site = this.#kept.get(owner) ?? 0;
+    if (site !== 0) this.#kept.delete(owner);
+    return site;
+  }
+
+  /** To be called right after the record of the send, or with `isAhead` right after that of its announcement. */
+  record(site: number, isAhead = false): void {
+    if (site !== 0) this.#recorder.observe('sendSite', site, { isAhead }, true);
+  }
+}
