@@ -7,6 +7,8 @@ export const failedCalls: { count: number; lastError: unknown } = { count: 0, la
 
 /** As arguments, these take 56 KB of the stack. V8 needs 40 KB to compile a function at its first call. */
 const padding: readonly number[] = new Array<number>(7000).fill(0);
+/** These take 2 KB. */
+const loopPadding: readonly number[] = new Array<number>(256).fill(0);
 const doNothing = (): void => {};
 
 /**
@@ -15,4 +17,13 @@ const doNothing = (): void => {};
  */
 export function requireStack(): void {
   apply(doNothing, undefined, padding);
+}
+
+/**
+ * To be called before loops without calls that must not be interrupted. V8 enters its runtime from a loop now and then, and throws if
+ * the stack has no room for that.
+ * @throws RangeError if the stack is almost full
+ */
+export function requireStackForLoops(): void {
+  apply(doNothing, undefined, loopPadding);
 }

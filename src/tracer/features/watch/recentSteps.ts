@@ -7,7 +7,7 @@
 //     write      a starts, b starts, b waits, a waits │                                         (d is too young, and stays)
 
 import type { Clock } from '../../base/clock.ts';
-import { failedCalls, requireStack } from '../../base/stackOverflow.ts';
+import { failedCalls, requireStack, requireStackForLoops } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import * as stepKinds from './stepKinds.ts';
 import { activityAt, followsDropped, kindMask, maxSteps, siteShift, stride, taskAt, timeAt } from './stepLayout.ts';
@@ -80,8 +80,8 @@ export class RecentSteps {
 
   /** O(1) for each step that has been added. */
   makeRoom(): void {
-    this.#dropEnded();
     try {
+      this.#dropEnded();
       if (this.end > (maxSteps / 2) * stride) this.write(Number.POSITIVE_INFINITY);
     } catch (error) {
       // The stack is almost full. The other half of the steps lasts until it is empty again, or has overflowed.
@@ -144,8 +144,9 @@ export class RecentSteps {
     if (kind === stepKinds.enter && steps[at + activityAt] !== 0) this.#writer.claim(steps[at + activityAt]!);
   }
 
-  /** Calls no function, so that a stack overflow can't leave it half done. */
+  /** Its loops call no function. If a stack overflow left it half done, steps would be written twice, and later calls get wrong ids. */
   #dropEnded(): void {
+    requireStackForLoops();
     const { firstTask } = this;
     const steps = this.#steps;
     const ended = this.#ended;
