@@ -81,12 +81,14 @@ export function reportRun(
   }
   const style = styleFor(stream);
   const empty = describeEmptyRun(trace);
+  const outcome = outcomeLines(header, report, style);
+  const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
   const lines = [
     ...(report.uninstrumented ? wrap(report.headline, style.width) : []),
-    ...outcomeLines(header, report, style),
+    ...outcome,
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
-    ...findingSection(report, showPath(result.trace), style, stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY),
+    ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
     ...failedRequestLines(report, maxFailedRoutes, style),
     ...memoryLines(report, style),
     ...leftAfterRun(
@@ -127,15 +129,16 @@ function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextS
   ];
 }
 
-/** The first findings that fit into `maxLines`, at least {@link minFindings}. */
-function findingSection(report: CheckReport, trace: string, style: TextStyle, maxLines: number): readonly string[] {
+/** The first findings that fit into `maxLines`, at least {@link minFindings}. The `wrappedLines` of the outcome take the room of one. */
+function findingSection(report: CheckReport, trace: string, style: TextStyle, maxLines: number, wrappedLines: number): readonly string[] {
+  const minShown = wrappedLines > 0 ? minFindings - 1 : minFindings;
   const lines: string[] = [];
   let shown = 0;
   const first = report.findings
     .slice(0, maxFindings)
     .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
   for (const entry of findingLines(first, style)) {
-    if (shown >= minFindings && lines.length + entry.length > maxLines) break;
+    if (shown >= minShown && wrappedLines + lines.length + entry.length > maxLines) break;
     lines.push(...entry);
     shown++;
   }

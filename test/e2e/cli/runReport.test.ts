@@ -40,6 +40,14 @@ describe('report of a run', () => {
     for (const line of lines.filter((each) => !/[\\/]/.test(each))) expect(widthOf(line)).toBeLessThanOrEqual(80);
   });
 
+  it('is as short if its first sentence takes two lines', async () => {
+    const waits = `async function waitForMostOfTheRunAtAnySpeed() { await new Promise((wake) => setTimeout(wake, 3000 * process.uptime())); }
+await waitForMostOfTheRunAtAnySpeed();`;
+    const lines = await reportInTerminal(waits + failing);
+    expect(lines.findIndex((line) => line.startsWith('error: Uncaught'))).toBeGreaterThan(2);
+    expect(lines.length).toBeLessThanOrEqual(14);
+  });
+
   it('shortens no path in a pipe', async () => {
     const folder = makeFolder();
     const path = join('packages', 'a-folder-with-a-long-name', 'another-folder-with-a-long-name', 'program.mjs');
