@@ -35,10 +35,10 @@ jobs:
       matrix:
         name: ${{ fromJSON(needs.choose.outputs.names) }}
     runs-on: ubuntu-latest
-    # Some soak tests install packages of Debian as root, and create namespaces.
+    # Some soak tests install packages of Debian as root, and create namespaces and control groups.
     container:
       image: node:24-trixie
-      options: --privileged --init
+      options: --privileged --init --cgroupns=host
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
