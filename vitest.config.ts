@@ -1,16 +1,16 @@
 // What all suites have in common: time limits, the seed, and two workers, so that a 2-core machine is enough.
 
 import { defineConfig } from 'vitest/config';
+import { testTimeoutMs, waitTimeoutMs } from './test/support/timeouts.ts';
 
 export default defineConfig({
   test: {
     include: ['**/*.test.ts'],
     exclude: ['**/node_modules/**', 'build/**', 'test/programs/**', 'test/fixtures/**'],
     setupFiles: ['test/support/setup.ts'],
-    // Long enough for a slow machine that is busy with other work.
-    testTimeout: 180_000,
-    hookTimeout: 300_000,
-    expect: { poll: { timeout: 60_000 } },
+    testTimeout: testTimeoutMs,
+    hookTimeout: testTimeoutMs,
+    expect: { poll: { timeout: waitTimeoutMs } },
     maxWorkers: 2,
     // Both cores are busy, so further threads of the garbage collector would only wait for each other. Few functions run often
     // enough in a test to repay their optimization.

@@ -1,11 +1,18 @@
 // The two tiers of tests, and their suites. The name of a suite is its folder below test/.
 
+import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs';
+
 /**
  * @typedef {object} Suite
  * @property {string} name
  * @property {number} workers - how many of its files run at once
  * @property {string[]} needs - what provide.mjs installs for it
  * @property {Record<string, string>} [env]
+ */
+
+/**
+ * A part of a suite that one process of vitest runs. `label` names its log. `titles` matches the full names of its tests.
+ * @typedef {Suite & { label: string, paths: string[], titles?: RegExp }} SelectedSuite
  */
 
 /**
@@ -21,7 +28,7 @@ export const tiers = {
       { name: 'e2e', workers: 3, needs: [] },
     ],
     [
-      { name: 'vscode', workers: 1, needs: ['vscode', 'chromium'] },
+      { name: 'vscode', workers: 1, needs: ['chromium'] },
       { name: 'ui', workers: 1, needs: ['chromium'] },
       { name: 'extension', workers: 1, needs: [] },
     ],
@@ -34,6 +41,7 @@ export const tiers = {
       { name: 'integration/programs', workers: 3, needs: [] },
     ],
     [
+      { name: 'integration/journey', workers: 1, needs: ['vscode', 'chromium'] },
       { name: 'integration/editor', workers: 1, needs: ['vscode', 'chromium'] },
       { name: 'integration/pages', workers: 1, needs: ['chromium'] },
     ],
@@ -45,18 +53,33 @@ function overlaps(suite, path) {
   return `${suite}/`.startsWith(`${path}/`) || path.startsWith(`${suite}/`);
 }
 
+/** This path selects the variants of all suites of the first tier. It is not a folder. */
+const variantsPath = 'integration/variants';
+
+/** @type {(suite: Suite) => SelectedSuite} */
+function variantsOf(suite) {
+  return { ...suite, label: `${variantsPath}/${suite.name}`, paths: filesWithVariants(suite.name), titles: onlyVariants };
+}
+
 /**
  * Returns the rows of the suites that these paths below test/ select, each with its part of the paths. No path selects the tier `test`.
- * Throws an Error for a path outside of all suites.
- * @type {(requested: string[]) => (Suite & { paths: string[] })[][]}
+ * A path selects whole files, with their variants. Throws an Error for a path outside of all suites.
+ * @type {(requested: string[]) => SelectedSuite[][]}
  */
 export function selectSuites(requested) {
-  const paths =
-    requested.length > 0 ? requested.map((path) => path.replace(/^test\/|\/$/g, '')) : tiers.test.flat().map(({ name }) => name);
+  if (requested.length === 0) {
+    const whole = selectSuites(tiers.test.flat().map(({ name }) => name));
+    return whole.map((row) => row.map((suite) => ({ ...suite, titles: withoutVariants })));
+  }
+  const paths = requested.map((path) => path.replace(/^test\/|\/$/g, ''));
   const rows = tiers.test.map((row, at) => [...row, ...tiers.integration[at]]);
-  const names = rows.flat().map(({ name }) => name);
+  const names = [...rows.flat().map(({ name }) => name), variantsPath];
   const unknown = paths.find((path) => !names.some((name) => overlaps(name, path)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${names.join(', ')}, or a path under one of them.`);
   const pathsIn = (name) => paths.filter((path) => overlaps(name, path)).map((path) => (path.length > name.length ? path : `${name}/`));
-  return rows.map((row) => row.map((suite) => ({ ...suite, paths: pathsIn(suite.name) })).filter((suite) => suite.paths.length > 0));
+  return rows.map((row, at) => {
+    const suites = row.map((suite) => ({ ...suite, label: suite.name, paths: pathsIn(suite.name) }));
+    const variants = pathsIn(variantsPath).length > 0 ? tiers.test[at].map(variantsOf) : [];
+    return [...suites, ...variants].filter((suite) => suite.paths.length > 0);
+  });
 }

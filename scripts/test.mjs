@@ -1,4 +1,4 @@
-// Runs test suites. Prints a line for each suite, then the failures, and the total on the last line: `N passed, N failed`.
+// Runs test suites. Prints the progress and a line for each suite, then the failures, and the total on the last line: `N passed, N failed`.
 //
 // A test that did not run counts as failed, and so does a skipped test without a reason in test/skips.md.
 // `npm test -- unit/tracer integration/editor/room` runs only the test files whose paths start with these, below test/.
@@ -9,6 +9,7 @@ import { once } from 'node:events';
 import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import { ensureNode, folderWithOnly } from './ensureNodes.mjs';
@@ -18,6 +19,7 @@ import { logOf, readResults, reportOf } from './testReports.mjs';
 
 /** Debian installs one package at a time. */
 const fromDebian = ['redis', 'postgres', 'chromium'];
+const progressIntervalMs = 15_000;
 
 /** Resolves with environment variables. */
 async function provide(need) {
@@ -57,29 +59,47 @@ function makeTemporaryFolder() {
   return folder;
 }
 
+/** Prints the last line of progressReporter.mjs regularly. @type {(label: string, child: import('node:child_process').ChildProcess) => void} */
+function showProgress(label, child) {
+  let progress = 'starting';
+  createInterface(child.stdio[3]).on('line', (line) => {
+    progress = line;
+  });
+  const timer = setInterval(() => console.error(`  ${label}: ${progress}`), progressIntervalMs);
+  child.once('close', () => clearInterval(timer));
+}
+
 /** Resolves with the exit code of vitest. Its output goes to the log of the suite. */
-async function vitest(node, { name, paths, workers }, env) {
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(name)}`];
+async function vitest(node, { name, label, paths, titles, workers }, env) {
+  const reporters = [
+    '--reporter=default',
+    '--reporter=./scripts/progressReporter.mjs',
+    '--reporter=json',
+    `--outputFile.json=${reportOf(label)}`,
+  ];
   const excluded = leftOutPaths
     .filter((path) => path.startsWith(`${name}/`))
     .map((path) => path.slice(name.length + 1).replace(/\/$/, '/**'));
   const filters = paths.includes(`${name}/`) ? [] : paths.map((path) => `test/${path}`);
   const files = [...filters, '--dir', `test/${name}`, ...excluded.map((path) => `--exclude=${path}`)];
-  mkdirSync(dirname(logOf(name)), { recursive: true });
-  rmSync(reportOf(name), { force: true });
-  const log = openSync(logOf(name), 'w');
+  mkdirSync(dirname(logOf(label)), { recursive: true });
+  rmSync(reportOf(label), { force: true });
+  const log = openSync(logOf(label), 'w');
   const args = ['node_modules/vitest/vitest.mjs', 'run', ...files, `--maxWorkers=${workers}`, ...reporters];
-  const [code] = await once(spawn(node, args, { env, stdio: ['ignore', log, log] }), 'close');
+  if (titles !== undefined) args.push(`--testNamePattern=${titles.source}`);
+  const child = spawn(node, args, { env, stdio: ['ignore', log, log, 'pipe'] });
+  showProgress(label, child);
+  const [code] = await once(child, 'close');
   closeSync(log);
   return code;
 }
 
 async function runSuite(node, suite, env) {
   const startedMs = performance.now();
-  const results = readResults(suite.name, suite.paths, await vitest(node, suite, env));
+  const results = readResults(suite, await vitest(node, suite, env));
   const seconds = Math.round((performance.now() - startedMs) / 1000);
   const { passed, skipped, failed } = results;
-  console.log(`${suite.name}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
+  console.log(`${suite.label}: ${passed} passed, ${skipped} skipped with a reason, ${failed} failed, ${seconds} s`);
   return results;
 }
 

@@ -52,9 +52,9 @@ function indent(text) {
 
 /**
  * Returns the counts of a suite, and a text for each failed test.
- * `names`: the suite itself, or paths in it. `exitCode`: of vitest, which also reports errors outside of tests.
+ * Tests of the other tier don't count. `exitCode`: of vitest, which also reports errors outside of tests.
  */
-export function readResults(suite, names, exitCode) {
+export function readResults({ label: suite, paths: names, titles }, exitCode) {
   const files = [...new Set(names.flatMap(testFilesOf))];
   if (!existsSync(reportOf(suite))) {
     return { passed: 0, skipped: 0, failed: Math.max(1, files.length), failures: [`${suite}: did not start. ${endOfLog(suite)}`] };
@@ -65,7 +65,8 @@ export function readResults(suite, names, exitCode) {
     .filter((file) => !reported.has(file))
     .concat(names.filter((name) => testFilesOf(name).length === 0))
     .map((file) => ({ name: `${file} has no results`, status: 'failed', error: '' }));
-  const tests = [...testsOf(report), ...missing];
+  const isSelected = ({ status, fullName }) => status === 'failed' || titles === undefined || titles.test(fullName);
+  const tests = [...testsOf(report).filter(isSelected), ...missing];
 
   const passed = tests.filter((test) => test.status === 'passed');
   const skipped = tests.filter((test) => test.status !== 'passed' && test.status !== 'failed' && maySkip(test.fullName));

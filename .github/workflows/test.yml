@@ -42,6 +42,9 @@ jobs:
       - run: npm ci
       - run: npm start
       - run: npm test
+      # On Linux, the job `integration` runs them.
+      - if: runner.os != 'Linux'
+        run: node scripts/test.mjs integration/variants
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -10,11 +10,16 @@ import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
 import { readStat } from '../../src/host/system/processes.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
-import { makeFolder, type Running, start, startCli } from '../unit/cli/commandLine.ts';
+import { commandLine, makeFolder, type Running, start } from '../unit/cli/commandLine.ts';
 import { expectRefusal, startProgram } from './support/attachedProgram.ts';
+import { longDeadlines } from './support/longLimits.ts';
+
+function startAttach(folder: string, ...args: readonly string[]): Running {
+  return start(folder, process.execPath, [longDeadlines, commandLine, 'attach', ...args]);
+}
 
 async function attach(program: Running, folder = makeFolder()): Promise<Running> {
-  const cli = startCli(folder, 'attach', '--live-edit', '--out', 'run.ctrace', String(program.child.pid));
+  const cli = startAttach(folder, '--live-edit', '--out', 'run.ctrace', String(program.child.pid));
   expect(String(await once(cli.child.stderr!, 'data'))).toContain('Recording process');
   return cli;
 }
@@ -56,7 +61,7 @@ describe('attach', () => {
     expect(await ask(program)).toBe('inspector false, child false, probes false');
   });
 
-  it('stops recording if it is killed, and refuses to attach again', async () => {
+  it('stops recording if it is killed, and refuses to attach again @variant', async () => {
     const program = await startProgram();
     (await attach(program)).child.kill('SIGKILL');
     await expect.poll(() => isRecording(program)).toBe(false);
@@ -64,7 +69,7 @@ describe('attach', () => {
     expect(await ask(program)).toContain('inspector false');
   });
 
-  it('leaves an open inspector open, and ends with the program', async () => {
+  it('leaves an open inspector open, and ends with the program @variant', async () => {
     const { server, port } = await listen();
     server.close();
     const program = await startProgram([`--inspect=${port}`]);
@@ -74,14 +79,14 @@ describe('attach', () => {
     expect((await cli.ended).stderr).toContain('Exit code 0');
   });
 
-  it('leaves the inspector of a blocked process closed if it is cancelled', async () => {
+  it('leaves the inspector of a blocked process closed if it is cancelled @variant', async () => {
     const folder = makeFolder();
     const code = `console.log('ready');
       while (!fs.existsSync('continue')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
       process.stdin.on('data', () => setImmediate(() => setImmediate(() => console.log(typeof __tc$, inspector.url()))));`;
     const program = start(folder, process.execPath, ['--inspect-port=0', '-e', code]);
     await program.output('ready');
-    const cli = startCli(folder, 'attach', String(program.child.pid));
+    const cli = startAttach(folder, String(program.child.pid));
     await once(program.child.stderr!, 'data');
     cli.child.kill('SIGINT');
     expect((await cli.ended).stderr).toContain('cancelled');

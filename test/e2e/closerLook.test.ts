@@ -14,6 +14,7 @@ import { nodes } from '../support/nodes.ts';
 import { startDirectly } from './support/directRun.ts';
 import { record } from './support/record.ts';
 import { exportLines, type Line, makeFolder, programs, run } from './support/runs.ts';
+import { untilAsleep } from './support/untilAsleep.ts';
 
 const linesOf = (trace: Trace): readonly Line[] => Array.from(exportNdjson(trace), (line) => JSON.parse(line) as Line);
 const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
@@ -22,13 +23,13 @@ const spansOf = (lines: readonly Line[], kind: string): readonly Line[] =>
 /** `talk` sends requests to the server. */
 async function serve(
   node: string,
-  talk: (get: (path: string) => Promise<unknown>, folder: string) => Promise<unknown>,
+  talk: (get: (path: string) => Promise<unknown>, folder: string, pid: number) => Promise<unknown>,
   thresholds = {},
 ): Promise<Trace> {
   const { child, folder, trace } = startDirectly(node, join(programs, 'levels/server.mjs'), { level: 'watch', thresholds });
   const port = Number(String((await once(child.stdout, 'data'))[0]));
   const get = (path: string): Promise<unknown> => fetch(`http://127.0.0.1:${port}${path}`, { headers: { connection: 'close' } });
-  await talk(get, folder);
+  await talk(get, folder, child.pid!);
   await get('/stop');
   return trace;
 }
@@ -37,10 +38,11 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
   it('records the first request after a demand for a closer look in full detail, although it was idle', async () => {
     const trace = await serve(
       path,
-      async (get, folder) => {
+      async (get, folder, pid) => {
         await get('/before');
-        await setTimeout(100);
+        await untilAsleep(pid);
         lookCloser(folder, 3600e9);
+        // The server need not run meanwhile: a request makes it check for a demand, if its last check is at least this old.
         await setTimeout(100);
         await get('/after');
       },
@@ -64,7 +66,7 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
   it.each([
     ['/fail', 'error'],
     ['/slow', 'slow request'],
-  ])('takes a closer look by itself after %s', async (route, reason) => {
+  ])('takes a closer look by itself after %s @variant', async (route, reason) => {
     const lines = linesOf(await serve(path, (get) => get(route), noStalls));
     expect(spansOf(lines, 'look')[0]?.name).toBe(reason);
   });
@@ -81,7 +83,7 @@ setTimeout(() => {
 }, 20);
 `;
 
-it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version', async ({ path }) => {
+it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version @variant', async ({ path }) => {
   const file = join(makeFolder(), 'stacks.cjs');
   writeFileSync(file, stacksAfterStall);
   const { stdout, trace } = await record(['--level', 'watch', file], { node: path, thresholds: { lookNs: neverNs } });

@@ -13,7 +13,9 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { runFolderOf } from '../../src/host/traces/traceOnDisk.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { firstAnswersOf } from '../../src/viewmodel/firstAnswers.ts';
+import { waitTimeoutMs } from '../support/timeouts.ts';
 import { launchHere } from './support/launchHere.ts';
+import { longDeadlines } from './support/longLimits.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
 
 function prepare() {
@@ -28,7 +30,7 @@ const pidsIn = (output: string): readonly number[] => Array.from(output.matchAll
 
 it('a client starts when the nodes listen, and its end ends them and the run', async () => {
   const { cwd, trace, args } = prepare();
-  const { code, stdout, stderr } = await launchHere(cwd, [...args, 'member.cjs']);
+  const { code, stdout, stderr } = await run(process.execPath, [longDeadlines, commandLine, ...args, 'member.cjs'], { cwd });
   expect([code, stderr, pidsIn(stdout).filter(isRunning)]).toEqual([5, '', []]);
   expect(
     stdout
@@ -56,7 +58,7 @@ if (process.platform !== 'win32')
     onTestFinished(() => void launcher.kill());
     let output = '';
     launcher.stdout.on('data', (text) => (output += text));
-    const until = (check: () => void) => vi.waitFor(check, { timeout: 30_000 });
+    const until = (check: () => void) => vi.waitFor(check, { timeout: waitTimeoutMs });
     await until(() => expect(pidsIn(output)).toHaveLength(2));
     requestNodeAction(runFolderOf(trace), 'kill', 1);
     await until(() => expect(pidsIn(output).filter(isRunning)).toHaveLength(1));
@@ -78,24 +80,24 @@ if (process.platform !== 'win32') {
       for (const pid of pidsIn(output).filter(isRunning)) process.kill(pid);
     });
     launcher.stdout.on('data', (text) => (output += text));
-    await vi.waitFor(() => expect(pidsIn(output)).toHaveLength(2), { timeout: 30_000 });
+    await vi.waitFor(() => expect(pidsIn(output)).toHaveLength(2), { timeout: waitTimeoutMs });
     launcher.kill('SIGKILL');
-    await vi.waitFor(() => expect(pidsIn(output).filter(isRunning)).toEqual([]), { timeout: 30_000 });
+    await vi.waitFor(() => expect(pidsIn(output).filter(isRunning)).toEqual([]), { timeout: waitTimeoutMs });
   });
 
-  it('a command waits for a slow reader', async () => {
+  it('a command waits for a slow reader @variant', async () => {
     const rest = '--start "head -c 20000000 /dev/zero; touch done" | (sleep 2; test -e done; echo $?; cat >/dev/null)';
     const line = `"$0" "$1" run --quiet --out run.ctrace ${rest}`;
     expect((await run('/bin/sh', ['-c', line, process.execPath, commandLine], { cwd: makeFolder() })).stdout.trim()).toBe('1');
   });
 
-  it('a node has its time to end also if its shell has ended at once', async () => {
+  it('a node has its time to end also if its shell has ended at once @variant', async () => {
     const cwd = makeFolder();
     const onStop = "process.on('SIGTERM', () => setTimeout(() => { console.log('saved'); process.exit(); }, 700));";
     writeFileSync(join(cwd, 'slow.cjs'), `${onStop} require('net').createServer().listen(0, '127.0.0.1');`);
     writeFileSync(join(cwd, 'client.cjs'), '');
     const args = ['run', '--quiet', '--out', 'run.ctrace', '--start', 'node slow.cjs; true', 'client.cjs'];
-    expect((await launchHere(cwd, args)).stdout).toContain('saved');
+    expect((await run(process.execPath, [longDeadlines, commandLine, ...args], { cwd })).stdout).toContain('saved');
   });
 }
 

@@ -1,6 +1,7 @@
 // The tracer and the scheduler under the options that turn every use of a deprecated function into an error.
 
 import { describe, expect, it } from 'vitest';
+import { withNodeOptions } from '../support/nodeOptions.ts';
 import { nodes } from '../support/nodes.ts';
 import { makeMachine } from './support/oldNode.ts';
 import { commandLine, run } from './support/runs.ts';
@@ -21,10 +22,10 @@ describe.each(nodes)('under --pending-deprecation --throw-deprecation on Node $v
   it.each([
     ['run', ['--quiet'], 'done\n\n'],
     ['explore', ['--runs', '1', '--json'], '"kind":"noFailure"'],
-  ])('%s adds no error', async (subcommand, options, output) => {
+  ])('%s adds no error @variant %#', async (subcommand, options, output) => {
     const { cwd, write } = makeMachine();
     write('app.mjs', program);
-    const env = { ...process.env, NODE_OPTIONS: '--pending-deprecation --throw-deprecation' };
+    const env = { ...process.env, NODE_OPTIONS: withNodeOptions('--pending-deprecation --throw-deprecation') };
     const ending = await run(path, [commandLine, subcommand, ...options, 'app.mjs'], { cwd, env });
     expect(ending).toMatchObject({ stdout: expect.stringContaining(output), stderr: '', code: 0 });
   });

@@ -76,7 +76,7 @@ if (isThorough)
     ]);
   });
 
-it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached', async () => {
+it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached @variant', async () => {
   const pids = join(makeFolder(), 'pids');
   const folder = makeFolder({
     'app.cjs': `if (process.env.NODE_OPTIONS) {

@@ -24,7 +24,7 @@ function projectWithChildren(code: string) {
   return { cwd, real: (...names: string[]) => names.map((name) => join(volume, name)) };
 }
 
-it('explore and replay name the writes of tools and of children with their own environment, and programs that are not seen', async () => {
+it('explore and replay name the writes of tools and of children with their own environment, and programs that are not seen @variant', async () => {
   const { cwd, real } = projectWithChildren(`fork('child.cjs', ['async'], { env: {} });
     execFileSync(process.execPath, ['child.cjs', 'sync'], { env: { NODE_OPTIONS: '--no-warnings' } });
     new (require('node:worker_threads').Worker)('./child.cjs', { argv: ['worker'], env: {}, execArgv: [] });
@@ -37,7 +37,7 @@ it('explore and replay name the writes of tools and of children with their own e
   expect((await launchHere(cwd, ['replay', '--trace=run.ctrace', 'run.json'])).stderr).toContain(`all runs: ${files.join(', ')}. `);
 });
 
-it('a simulated run names them too', async () => {
+it('a simulated run names them too @variant', async () => {
   const { cwd, real } = projectWithChildren(`fork('child.cjs', ['async'], { env: {} });
     exec('rm -f missing; "' + process.execPath + '" node_modules/tool/index.js');`);
   await withSession(['app.cjs'], { cwd }, async (session) => {
@@ -66,7 +66,7 @@ it('says that a program in node_modules is not explored', async () => {
   expect(stderr).toContain('that is not in node_modules');
 });
 
-it('a pass names a server without the field, but neither a client nor a value that came late', async () => {
+it('a pass names a server without the field, but neither a client nor a value that came late @variant', async () => {
   const cwd = makeFolder({
     'node.cjs': `const node = {};
       const count = (n) => { node.role = n < 110 ? n : 'leader'; if (n < 110) setTimeout(count, 1, n + 1); };
@@ -78,7 +78,7 @@ it('a pass names a server without the field, but neither a client nor a value th
   expect(doubtsOf(checks, run).slice(1)).toMatchObject([{ values: ['role', run.nodes[1]!.name] }]);
 });
 
-it('names the programs of the command and of its scripts, and a child with the permission model', async () => {
+it('names the programs of the command and of its scripts, and a child with the permission model @variant', async () => {
   const { cwd } = projectWithChildren(`execFileSync(process.execPath, ['-p', '1'], { env: { NODE_OPTIONS: '--permission' } });`);
   writeFileSync(join(cwd, 'node_modules/tool/run.js'), "require('node:child_process').execSync('node app.cjs && rm -f missing');");
   const { stdout } = await launchHere(cwd, [

@@ -93,18 +93,18 @@ it('a chunk can arrive in two parts', async () => {
 it.each([
   ['crash', 'safe,old+new,new,new,missing', 'crashes and is down for 50.0 ms.'],
   ['power', 'safe,old,old,,missing', 'loses its power for 50.0 ms, before it has synced appended (node.cjs:35).'],
-] as const)('after a %s right behind a send, the files are %s', async (kind, files, told) => {
+] as const)('after a %s right behind a send, the files are %s @variant %#', async (kind, files, told) => {
   const { lines, story } = await simulate(starts('node.cjs', 'store'), [{ kind, when: after('send confirm'), ms: 50 }]);
   expect([lines[1], story]).toEqual([files, [expect.stringMatching(/^node sends confirm \(node.cjs:\d+\), and node /)]]);
   expect(story[0]).toContain(told);
 });
 
-it('a forked node is restarted with what its parent had told it, and only a kill is seen by the parent', async () => {
+it('a forked node is restarted with what its parent had told it, and only a kill is seen by the parent @variant', async () => {
   const faults = (['crash', 'kill'] as const).map((kind, at): Fault => ({ kind, when: { atMs: 200 * (at + 1) }, ms: 50, who: ['main/1'] }));
   expect((await simulate(['node.cjs', 'parent'], faults)).lines).toEqual(['listens on 7302', 'listens on 7302', 'SIGKILL']);
 });
 
-it('a client that waits for a lost answer does not finish', async () => {
+it('a client that waits for a lost answer does not finish @variant', async () => {
   const command = [...starts('node.cjs', 'answerer'), 'node.cjs', 'asker'];
   const { result, story } = await simulate(command, [{ kind: 'lose', when: after('send answer'), ms: 0 }], {
     ...usualRules,
@@ -125,7 +125,21 @@ const commit = (bug: string) => [
   ...starts('commit.cjs', `coordinator ${bug}`, `a ${bug}`, `b ${bug}`),
 ];
 
-it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it', async () => {
+it('a search finds a crash that a node does not survive, and its schedule replays unless it was edited', async () => {
+  const { cwd, cli } = project();
+  const program = `require('node:fs').mkdirSync('lock');
+    const socket = require('node:dgram').createSocket('udp4').bind(7001, '127.0.0.1');
+    setInterval(() => socket.send('PING', 7001, '127.0.0.1'), 400);`;
+  writeFileSync(join(cwd, 'locks.cjs'), program);
+  const found = await cli(['explore', '--faults=crash', '--json', '--jobs=1', '--no-timeline', '--start', 'node locks.cjs']);
+  const { cluster, file } = JSON.parse(found.stdout).failure;
+  expect(cluster).toMatchObject({ isShrunk: true, faults: [{ kind: 'crash', who: ['start0'] }] });
+  expect(await cli(['replay', file])).toMatchObject({ code: 1, stderr: expect.stringContaining('The same failure') });
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), invariants: 'edited.cjs' }));
+  expect(await cli(['replay', file])).toMatchObject({ code: 2, stderr: expect.stringContaining('If you trust it') });
+});
+
+it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it @variant', async () => {
   const { cwd, cli } = project();
   // The second plan of this seed fails. The soak test `faults` searches for the same bug from the default seed.
   const found = await cli(['explore', '--faults=crash', '--json', '--seed=27', '--jobs=1', ...commit('log')]);
@@ -157,7 +171,7 @@ it('a search finds the one crash that a two-phase commit needs, and replay repea
   ]);
 });
 
-it('a search without a failure says what it has tried', async () => {
+it('a search without a failure says what it has tried @variant', async () => {
   const { code, stdout } = await project().cli(['explore', '--faults=crash,lose', '--runs=2', ...commit('none')]);
   expect([code, stdout]).toEqual([
     0,
@@ -165,7 +179,7 @@ it('a search without a failure says what it has tried', async () => {
   ]);
 });
 
-it('an invariant of the end is checked after the faults, and one that matches no variable is refused', async () => {
+it('an invariant of the end is checked after the faults, and one that matches no variable is refused @variant', async () => {
   const { cli } = project();
   const search = (expectation: string) =>
     cli(['explore', '--faults=all', '--no-timeline', '--duration=1s', '--expect', expectation, ...starts('commit.cjs', 'a')]);
@@ -177,7 +191,7 @@ it('an invariant of the end is checked after the faults, and one that matches no
   expect([unknown.code, unknown.stderr]).toEqual([2, expect.stringContaining('No assignment to leader was followed')]);
 });
 
-it('a ready-made invariant reads the states that a program publishes, and not its variables of that name', async () => {
+it('a ready-made invariant reads the states that a program publishes, and not its variables of that name @variant', async () => {
   const { cwd, cli } = project();
   const publish =
     "require('node:diagnostics_channel').channel('trace-concurrency').publish({ node: process.argv[2], state: { role: role.kind } })";
@@ -192,7 +206,7 @@ it('a ready-made invariant reads the states that a program publishes, and not it
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain('(a: role = leader; b: role = leader)');
 });
 
-it('what the user has done step by step is a schedule that replays', async () => {
+it('what the user has done step by step is a schedule that replays @variant', async () => {
   const { cli } = project();
   const actions = [
     'deliver all',
@@ -214,7 +228,7 @@ it('what the user has done step by step is a schedule that replays', async () =>
   expect((await cli(['replay', 'run.schedule.json'])).stderr).toContain('The same failure, in the same order');
 });
 
-it('a run that is taken step by step is judged at its end, or says that it was stopped before', async () => {
+it('a run that is taken step by step is judged at its end, or says that it was stopped before @variant', async () => {
   const { cwd, cli } = project();
   writeFileSync(join(cwd, 'peer.cjs'), "let role = 'new'; setTimeout(() => { role = 'follower'; }, 500);");
   const step = (input: string) =>

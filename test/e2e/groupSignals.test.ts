@@ -25,7 +25,7 @@ describe('a signal', () => {
     ['a program', () => [...run, 'app.mjs']],
     ['a command under a Node.js that is too old', ({ oldCommandLine }) => [...oldCommandLine, 'run', '--quiet', '--', 'node', 'app.mjs']],
     ['a command that has left the group', () => [...run, '--', 'setsid', process.execPath, 'app.mjs']],
-  ])('to the process group, or only to the command line, reaches %s once', async (_, commandOf) => {
+  ])('to the process group, or only to the command line, reaches %s once @variant %#', async (_, commandOf) => {
     const machine = prepare();
     const { child, read, ended } = startSession(machine, commandOf(machine));
     await read('ready');
@@ -40,7 +40,7 @@ describe('a signal', () => {
     expect(await ended).toMatchObject({ stdout: ['ready', ...toGroup, ...toCommandLine, 'read end\n'].join('\n'), stderr: '', code: 7 });
   });
 
-  it('from a terminal reaches the program once under a Node.js that is too old, and so does one to the command line there', async () => {
+  it('from a terminal reaches the program once under a Node.js that is too old, and so does one to the command line there @variant', async () => {
     const machine = prepare();
     const { child, read, ended } = startInTerminal(machine, [...machine.oldCommandLine, 'run', '--quiet', 'app.mjs']);
     await read('ready');

@@ -6,7 +6,10 @@ import { expectSameBehavior, groupsIn } from './support/sameBehavior.ts';
 
 describe.each(nodes)('restricted programs under Node $version', ({ path }) => {
   // integration/programs/sameBehavior.test.ts has recursion.mjs.
-  it.each(groupsIn('hardened', ['hooks.mjs frozen.mjs'], ['recursion.mjs']))('%s behaves the same when traced', async (group) => {
-    expect((await expectSameBehavior(path, 'hardened', group)).code).toBe(0);
-  });
+  it.each(groupsIn('hardened', ['hooks.mjs frozen.mjs'], ['recursion.mjs']))(
+    '%s behaves the same when traced @variant %#',
+    async (group) => {
+      expect((await expectSameBehavior(path, 'hardened', group)).code).toBe(0);
+    },
+  );
 });

@@ -18,7 +18,7 @@ import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { env, hasSignals, makeProject, node, secret, start } from './support/leftProject.ts';
+import { env, makeProject, node, secret, start } from './support/leftProject.ts';
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, programs, run } from './support/runs.ts';
@@ -67,7 +67,7 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     expect([kindsAt(spawnedNs + 1e6).includes('child 42'), kindsAt(1)]).toEqual([false, []]);
   });
 
-  it('work without an await is left at the line that has started it', async () => {
+  it('work without an await is left at the line that has started it @variant', async () => {
     const { trace } = loadTrace((await recordWithSnapshot(['callbacks.mjs'], { node: path, cwd: makeProject() })).trace);
     const { left } = createCheckReport(trace, null);
     expectAnnounced(left, 'callbacks.mjs');
@@ -87,7 +87,7 @@ import { transaction } from 'library';
 new Writable({ write: (_chunk, _encoding, done) => done() }).write('text');
 await transaction(async () => await new Promise(setImmediate));`;
 
-  it('what the passing tests of a run provoke is not left, but what any program has is left if the run fails', async () => {
+  it('what the passing tests of a run provoke is not left, but what any program has is left if the run fails @variant', async () => {
     const tested = `import { PassThrough } from 'node:stream';
 import { test } from 'node:test';
 test('writes', () => void new PassThrough().write('text'));`;
@@ -97,7 +97,7 @@ test('writes', () => void new PassThrough().write('text'));`;
     expect(await kindsLeftBy('failed.mjs')).toEqual(['stream', 'dropped-promise']);
   });
 
-  it('a healthy run leaves nothing, not even what any program has, and a tidy one gets no heap snapshot', async () => {
+  it('a healthy run leaves nothing, not even what any program has, and a tidy one gets no heap snapshot @variant', async () => {
     const cwd = makeProject({ 'ordinary.mjs': ordinary });
     const { trace } = await recordWithSnapshot([join(programs, 'inSequence.cjs'), 'tidy.mjs', 'ordinary.mjs'], { node: path, cwd });
     expect([leftOf(trace), snapshotsOf(trace)]).toEqual([[], []]);
@@ -131,7 +131,7 @@ globalThis.members = () => [jobs, byId];`;
   });
 });
 
-it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
+it('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
   const cwd = makeProject();
   const started = Promise.withResolvers<string>();
   // On a crowded machine, a snapshot can outlast the default limit.
@@ -161,7 +161,7 @@ it.runIf(hasSignals)('"check PID" and a stop take a snapshot each, and the signa
   expect(createCheckReport(loadTrace(trace).trace, null).findings.map(({ rule }) => rule)).not.toContain('event-loop-blocked');
 });
 
-it.runIf(hasSignals)('a process does not wait for the holders when the run folder is gone', async () => {
+it('a process does not wait for the holders when the run folder is gone @variant', async () => {
   const source =
     "require('fs').rmSync('run.ctrace-run', { recursive: true });\nconsole.log(process.pid);\nvoid (async () => await new Promise(() => {}))();";
   const { report } = await start(makeProject({ 'cleans.cjs': source }), 'cleans.cjs');
@@ -174,7 +174,7 @@ it.runIf(process.platform === 'linux')('"check" says in one line that its output
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^trace-concurrency: stdout: cannot be written: .*\n$/)]);
 });
 
-it('a child that its parent kills gets no snapshot, and a large heap none by itself', async () => {
+it('a child that its parent kills gets no snapshot, and a large heap none by itself @variant', async () => {
   const cwd = makeProject({
     'parent.cjs': `const child = require('child_process').spawn(process.execPath, ['holders.mjs', 'stay']);
 child.stdout.once('data', () => child.kill());
@@ -187,7 +187,7 @@ void (async () => await new Promise(() => {}))();`,
   expect(createCheckReport(loadTrace(trace).trace, null).leftNotes).toEqual([expect.stringContaining('gets no snapshot unless you ask')]);
 });
 
-it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded', async () => {
+it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded @variant', async () => {
   const source = `const { Readable } = require('stream');
 for (let count = 0; count < 1e4; count++) new Readable({ read() {} }).push('text');
 const file = { lock: (_name, done) => setImmediate(done) };
@@ -199,7 +199,7 @@ file.lock('job', () => setImmediate(() => {}));`;
   expect(lock?.steps.map(({ message }) => message.split(',')[0])).toEqual(['requested', 'granted']);
 });
 
-it.runIf(hasSignals)('a signal ends a program with a waiting call also while a read blocks its event loop', async () => {
+it('a signal ends a program with a waiting call also while a read blocks its event loop @variant', async () => {
   const source = `const fs = require('fs');
 void (async () => await new Promise(() => {}))();
 setTimeout(() => { fs.writeSync(1, String(process.pid)); fs.readSync(0, Buffer.alloc(1)); }, 100);`;

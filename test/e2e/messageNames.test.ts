@@ -108,7 +108,7 @@ it('invariants are checked on followed states', async () => {
   expect(invariants).toMatchObject([{ result: 'holds' }, { result: 'violated' }]);
 });
 
-it('a diagram hides the handshakes of protocols, but no message that the program has named or sent', async () => {
+it('a diagram hides the handshakes of protocols, but no message that the program has named or sent @variant', async () => {
   const ended = await record(['--level=full', 'handshakes.mjs'], { node: process.execPath, cwd });
   const stdout = await exportText(ended.trace, 'mermaid');
   const arrows = Array.from(stdout.matchAll(/>>n\d: (\w.*)/g), ([, label]) => label);

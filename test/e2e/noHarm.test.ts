@@ -8,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { listPids, readEnvironment } from '../../src/host/system/processes.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { byEffort } from '../support/thorough.ts';
+import { testTimeoutMs, waitTimeoutMs } from '../support/timeouts.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { commandLine, makeFolder, run } from './support/runs.ts';
 
@@ -26,7 +27,8 @@ function makeWorld(source) {
   onTestFinished(() => {
     for (const pid of processes()) valueOrNull(() => process.kill(pid, 'SIGKILL'));
   });
-  const expectNothingLeft = () => vi.waitFor(() => expect([...processes(), ...readdirSync(temporary)]).toEqual([]), { timeout: 20_000 });
+  const expectNothingLeft = () =>
+    vi.waitFor(() => expect([...processes(), ...readdirSync(temporary)]).toEqual([]), { timeout: waitTimeoutMs });
   return { root, cwd, volume, options, expectNothingLeft };
 }
 
@@ -66,7 +68,7 @@ const sources = fc.array(steps, { minLength: 6, maxLength: 12 }).map(toSource);
 const daemon = "cp.spawn('sleep', ['100'], { detached: true, stdio: 'ignore' }).unref();";
 const pings = `const socket = require('node:dgram').createSocket('udp4').bind(7001, '127.0.0.1');
 setInterval(() => socket.send('PING', 7001, '127.0.0.1'), 1000);`;
-const timeout = byEffort(120_000, 600_000);
+const timeout = byEffort(testTimeoutMs, 600_000);
 
 it('property: a program leaves the same files with "run" as without it', { timeout }, async () => {
   const property = fc.asyncProperty(sources, async (source) => {
@@ -123,11 +125,11 @@ it('under "explore", the path of the project leads to its copy, from a variable 
   expect([code, contentOf(cwd).log]).toEqual([0, 'precious']);
 });
 
-it.each([[[]], [['--faults', 'delay']]])('SIGKILL of explore %j leaves no process and no copy', async (args) => {
+it.each([[[]], [['--faults', 'delay']]])('SIGKILL of explore %j leaves no process and no copy @variant %#', async (args) => {
   const block = "fs.writeFileSync('data/ready', ''); cp.spawnSync('sleep', ['100']);";
   const { volume, options, expectNothingLeft } = makeWorld((args.length === 0 ? daemon : '') + block);
   const explore = spawn(node, [commandLine, 'explore', ...args, 'app.cjs'], { ...options, stdio: 'ignore' });
-  await vi.waitFor(() => expect(readdirSync(volume)).toContain('ready'), { timeout: 30_000 });
+  await vi.waitFor(() => expect(readdirSync(volume)).toContain('ready'), { timeout: waitTimeoutMs });
   explore.kill('SIGKILL');
   await expectNothingLeft();
 });

@@ -33,7 +33,7 @@ describe('under a Node.js that is too old', () => {
     );
   });
 
-  it('a command gets the supported Node.js and none of its neighbors, and its signal ends the command line', async () => {
+  it('a command gets the supported Node.js and none of its neighbors, and its signal ends the command line @variant', async () => {
     const machine = withWarmCache(makeMachine());
     machine.addSupportedNode('later/node');
     machine.env.PATH += `:${machine.cwd}/later`;
@@ -42,14 +42,14 @@ describe('under a Node.js that is too old', () => {
     expect(ending).toEqual({ stdout: 'node\n', stderr: '', code: null, signal: 'SIGTERM' });
   });
 
-  it('the MCP server writes only its answers to stdout', async () => {
+  it('the MCP server writes only its answers to stdout @variant', async () => {
     const machine = withWarmCache(makeMachine());
     machine.addSupportedNode('node_modules/.bin/node');
     const { stdout, code } = await runOld(machine, ['mcp'], '{"jsonrpc":"2.0","id":1,"method":"ping"}\n');
     expect([JSON.parse(stdout), code]).toMatchObject([{ id: 1, result: {} }, 0]);
   });
 
-  it('a variable forbids the download, and the Node.js of --node needs none', async () => {
+  it('a variable forbids the download, and the Node.js of --node needs none @variant', async () => {
     const machine = makeMachine();
     machine.env.TRACE_CONCURRENCY_NO_DOWNLOAD = '1';
     machine.write('app.mjs', 'console.log("ran")');
@@ -69,7 +69,7 @@ describe('under a Node.js that is too old', () => {
     ['n\n', 'the download was declined', false],
     ['\u0004', 'the download was declined', false],
     ['\n', 'could not be downloaded: the npm registry cannot be reached', true],
-  ])('on a terminal, the answer %j to the question leads to "%s"', async (answer, outcome, isNpmStarted) => {
+  ])('on a terminal, the answer %j to the question leads to "%s" @variant %#', async (answer, outcome, isNpmStarted) => {
     const machine = makeMachine();
     machine.write('bin/npm', '#!/bin/sh\n: > started; echo "npm error code ECONNRESET" >&2; exit 1');
     const { child, read, ended } = startInTerminal(machine, [...machine.oldCommandLine, 'templates']);
@@ -103,7 +103,7 @@ describe('under a Node.js that is too old', () => {
 
 describe('--node with a command', () => {
   it.each<readonly [string, string]>([['node', 'first/node'], ...onlyThorough(['node24', 'bin/node24'], ['./node24', 'node24'])])(
-    '%s is the node of the command, and the current folder is not put on the PATH',
+    '%s is the node of the command, and the current folder is not put on the PATH @variant',
     async (option, file) => {
       const { cwd, env, addSupportedNode } = withWarmCache(makeMachine());
       addSupportedNode(file);

@@ -63,7 +63,8 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
   const cwd = makeFolder({ 'app.cjs': program, rewritten: 'safe', shortened: 'safe' });
   await withSession(['--start', `echo x > ofBoth; "${process.execPath}" app.cjs >> output`], { cwd }, async (session) => {
     const run = await session.run({ seed: 0, faults: [{ kind: 'power', when: { event: 'truncate', nth: 2 }, ms: 50 }] }, usualRules);
-    expect(printedBy(run)).toBe('["","sa",""]\n');
+    // Only Linux names the file of an inherited descriptor, so elsewhere a cut keeps the output.
+    expect(printedBy(run)).toBe(`${JSON.stringify(['', 'sa', process.platform === 'linux' ? '' : 'lost\n'])}\n`);
     expect(session.cluster.limits.doubts).toEqual([
       describeLimit('unseenProgram', ['echo', 'sh']),
       describeLimit('partlySimulatedFile', ['mixed', 'ofBoth']),
@@ -71,7 +72,7 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
   });
 });
 
-it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut can interrupt is named', async () => {
+it('a truncation is a step of its own with O_SYNC too, and a rewrite that no cut can interrupt is named @variant', async () => {
   const program = `const fs = require('node:fs');
     if (fs.readFileSync('atOnce', 'utf8') === 'new') console.error(fs.statSync('inSteps').size);
     else require('node:net').createServer().listen(7300, '127.0.0.1', async () => {

@@ -5,6 +5,7 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { withNodeOptions } from '../support/nodeOptions.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort } from '../support/thorough.ts';
 import { record } from './support/record.ts';
@@ -122,15 +123,15 @@ const soakOnly = byEffort<Readonly<Record<string, readonly string[]>>>(
 
 const cases = nodes.flatMap((node) => writeModes.map((writeMode) => ({ ...node, writeMode })));
 
-describe.each(cases)('program exits under Node $version, $writeMode recording', ({ path, writeMode }) => {
+describe.each(cases)('program exits under Node $version, $writeMode recording @variant %#', ({ path, writeMode }) => {
   // tracer/exit.test.ts has the exits that flush a buffer.
   const exits = endings.filter(({ isLastRecordWritten }) => writeMode === 'mapped' || !isLastRecordWritten);
   it.each(without(exits, soakOnly[writeMode] ?? [], ({ name }) => name))(
-    'the trace is readable and counts lost records if the program $name',
+    'the trace is readable and counts lost records if the program $name @variant %#',
     async ({ source, isLastRecordWritten, code, signal, options = '' }) => {
       const folder = makeFolder();
       writeFileSync(join(folder, 'program.cjs'), source);
-      const env = { ...process.env, NODE_OPTIONS: options };
+      const env = { ...process.env, NODE_OPTIONS: withNodeOptions(options) };
       const ending = await record(['--write-mode', writeMode, 'program.cjs'], { node: path, cwd: folder, env });
       expect({ stdout: ending.stdout, code: ending.code, signal: ending.signal }).toEqual({ stdout: 'worked\n', code, signal });
 

@@ -148,7 +148,7 @@ describe('what a release has stored', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
   });
 
-  it('replays the paths with data that release 7 took for names, also from a variation and without a failure', async () => {
+  it('replays the paths with data that release 7 took for names, also from a variation and without a failure @variant', async () => {
     const [cwd, stored] = [makeProject(), join(clusterRelease, 'keys.schedule.json')];
     const replay = (...args: string[]) => runCliHere(cwd, 'replay', ...args, '--start', 'node counter.mjs server', 'keys.mjs');
     writeFileSync(join(cwd, 'old.schedule.json'), JSON.stringify({ ...readJson(stored), failure: null }));

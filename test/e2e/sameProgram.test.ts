@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { valueLogOf } from '../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { generateProgram, probeOptions, runPlain, runWith } from '../support/forms/generatedModules.ts';
+import { type Compiler, compilers, generateProgram, probeOptions, runPlain, runWith } from '../support/forms/generatedModules.ts';
 import { nodes } from '../support/nodes.ts';
 import { seed } from '../support/seed.ts';
 import { record } from './support/record.ts';
@@ -22,12 +22,20 @@ function writeFiles(files: Record<string, string>): string {
   return folder;
 }
 
-it.each(nodes)('a generated program is the same with all options, on Node $version', async ({ path }) => {
-  const program = generateProgram(seed, 1);
+async function expectSameProgram(path: string, chosen: readonly Compiler[]): Promise<void> {
+  const program = generateProgram(seed, 1, chosen);
   const alone = await runPlain(program, path);
   expect(alone).toMatchObject({ code: 0, stderr: '' });
   expect(await runWith(probeOptions['all options'], program, path)).toEqual(alone);
-});
+}
+
+it.each(nodes)('a generated program is the same with all options, on Node $version', ({ path }) =>
+  expectSameProgram(path, compilers.slice(0, 1)),
+);
+
+it.each(nodes)('a program from all compilers is the same with all options, on Node $version @variant', ({ path }) =>
+  expectSameProgram(path, compilers),
+);
 
 it('--node-state follows an exported variable of a namespace', async () => {
   const cwd = writeFiles({
@@ -60,7 +68,7 @@ for (const [name, start] of [['open', ''], ['frozen', 'Object.freeze(Function.pr
   ]);
 });
 
-it('--variables-in and why take names with brackets, hidden folders, links and file URLs', async () => {
+it('--variables-in and why take names with brackets, hidden folders, links and file URLs @variant', async () => {
   const chosen = ['[id]/route.mjs', 'src/.gen/a b.mjs', 'lib/c.mjs'];
   const files = [...chosen, 'other.mjs'];
   const cwd = writeFiles({

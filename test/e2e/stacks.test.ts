@@ -15,7 +15,7 @@ const soakOnly = byEffort(
 const groups = ['network.mjs evaluated.mjs callSites.mjs ownHooks.mjs timers.mjs limits.mjs'];
 
 describe.each(nodes)('stack traces under Node $version', ({ path }) => {
-  it.each(groupsIn('stacks', groups, soakOnly))('the stack traces of %s are the same when traced', async (group) => {
+  it.each(groupsIn('stacks', groups, soakOnly))('the stack traces of %s are the same when traced @variant %#', async (group) => {
     expect((await expectSameBehavior(path, 'stacks', group)).stdout).toContain('    at ');
   });
 });

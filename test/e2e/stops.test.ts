@@ -13,6 +13,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort } from '../support/thorough.ts';
+import { waitTimeoutMs } from '../support/timeouts.ts';
 import { recordSource } from './support/record.ts';
 import { commandLine, makeFolder, programs } from './support/runs.ts';
 
@@ -30,12 +31,13 @@ async function stop(launch, signal, state, hasHandler) {
     output += text;
   });
   const status = () => valueOrNull(() => readFileSync(`/proc/${pid}/status`, 'utf8')) ?? 'State:\tZ';
-  const until = (pattern) => vi.waitFor(() => expect(status()).toMatch(pattern), { timeout: 30_000, interval: 5 });
+  const until = (pattern) => vi.waitFor(() => expect(status()).toMatch(pattern), { timeout: waitTimeoutMs, interval: 5 });
   if (state !== 'computing') await until(/State:\tS/);
   process.kill(pid, signal);
   // A worker runs on until the main thread has a CPU for the signal, also in Node.js alone. A snapshot would start its reader by then.
   const hasChild = () => Boolean(valueOrNull(() => readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')));
-  if (state.endsWith('worker')) await vi.waitUntil(() => /State:\t[ZX]/.test(status()) || hasChild(), { timeout: 30_000, interval: 5 });
+  if (state.endsWith('worker'))
+    await vi.waitUntil(() => /State:\t[ZX]/.test(status()) || hasChild(), { timeout: waitTimeoutMs, interval: 5 });
   writeFileSync(join(cwd, 'sent'), '');
   return { ended: await closed, output };
 }
@@ -57,7 +59,7 @@ const sample = [
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it.concurrent.each([...byEffort(sample, path === node ? table : sample), ...withOtherCode])(
-    '%s has its usual effect on a program that is %s (handler: %s)',
+    '%s has its usual effect on a program that is %s (handler: %s) @variant %#',
     async (...row) => {
       const expected = row[2] ? await stop([path], ...row) : { ended: [null, row[0]], output: '' };
       expect(await stop([node, commandLine, 'run', '--quiet', ...(path === node ? [] : ['--node', path])], ...row)).toEqual(expected);
@@ -75,7 +77,7 @@ void (async () => await new Promise(() => {}))();`;
   expect(createCheckReport(trace, null).leftNotes).toEqual([expect.stringMatching(/needs [\d.]+\sMB more memory than is free/)]);
 });
 
-it('a stop has no snapshot while a child runs, which may end only with its parent', async () => {
+it('a stop has no snapshot while a child runs, which may end only with its parent @variant', async () => {
   const trace = join(makeFolder(), 'run.ctrace');
   await stop([node, commandLine, 'run', '--quiet', '--out', trace], 'SIGTERM', 'idle beside a child', false);
   expect(observationsOf(loadTrace(trace).trace, 'stopSignalled')).toEqual([]);

@@ -27,7 +27,7 @@ async function continueLater(pid: number): Promise<void> {
 }
 
 it.runIf(process.platform === 'linux').each(['full', 'watch'])(
-  'a stop is no stall, and starts no closer look, at level %s',
+  'a stop is no stall, and starts no closer look, at level %s @variant %#',
   async (level) => {
     const ending = await recordSource('app.cjs', source, ['--level', level], { onOutput: (pid) => void continueLater(Number(pid)) });
     const { trace } = loadTrace(ending.trace);
@@ -37,7 +37,7 @@ it.runIf(process.platform === 'linux').each(['full', 'watch'])(
 );
 
 it.runIf(process.platform === 'linux')(
-  'the launcher sees a stop that the tracer does not, because the program handles SIGCONT',
+  'the launcher sees a stop that the tracer does not, because the program handles SIGCONT @variant',
   async () => {
     const program = `process.once('SIGCONT', () => clearInterval(timer)); const timer = setInterval(() => {}, 1000);
 console.log(process.pid); process.kill(process.pid, 'SIGSTOP');`;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { findOverfills } from '../../src/analysis/failures/overfilledBuffers.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { tickNs } from '../../src/model/contract/levels.ts';
 import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
 import { noStalls, withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
@@ -64,7 +65,7 @@ async function recordWaits(node: string, mode: string, level: string): Promise<r
   return exportLines((await record(['--level', level, '--write-mode', mode, waitsFile], { node })).trace);
 }
 
-it('a thread under load omits short calls, says so, and records each long wait of the full level', async () => {
+it('a thread under load omits short calls, says so, and records each long wait of the full level @variant', async () => {
   const full = await fullLines(process.execPath, 'mapped');
   const traced = await record([...watch, join(programs, 'levels/loaded.mjs')], {
     node: process.execPath,
@@ -82,7 +83,7 @@ it('a thread under load omits short calls, says so, and records each long wait o
   expect(longWaits(lines)).toEqual(longWaits(full));
 });
 
-it('records the line that fills a stream within one turn, after many harmless writes', async () => {
+it('records the line that fills a stream within one turn, after many harmless writes @variant', async () => {
   const file = join(makeFolder(), 'fills.cjs');
   writeFileSync(
     file,
@@ -95,7 +96,7 @@ setTimeout(() => { for (let count = 0; count < 200_000; count++) stuck.write(cou
   expect(findOverfills(trace).map(({ source }) => trace.sources.line[source])).toEqual([4]);
 });
 
-it('records a long call that follows a stall in the same turn', async () => {
+it('records a long call that follows a stall in the same turn @variant', async () => {
   const file = join(makeFolder(), 'afterStall.cjs');
   const spin = 'for (const start = Date.now(); Date.now() - start < 80; );';
   writeFileSync(file, ['first', 'second', 'third'].map((name) => `setImmediate(async function ${name}() { ${spin} });`).join('\n'));
@@ -104,7 +105,7 @@ it('records a long call that follows a stall in the same turn', async () => {
 });
 
 it.each(['mapped', 'buffered'] as const)(
-  'the time in which a call computes after many others is not part of its wait, in %s mode',
+  'the time in which a call computes after many others is not part of its wait, in %s mode @variant %#',
   async (writeMode) => {
     const file = join(makeFolder(), 'computes.mjs');
     writeFileSync(
@@ -149,7 +150,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(Array.from({ length: waits.count }, (_, wait) => sources.line[waits.source[wait]])).toContain(2);
   });
 
-  it('has the busy time of a last callback without async functions', async () => {
+  it('has the busy time of a last callback without async functions @variant', async () => {
     const file = join(makeFolder(), 'spins.cjs');
     const spin = 'for (const start = Date.now(); Date.now() - start < 150; );';
     writeFileSync(file, `setTimeout(() => {\n  ${spin}\n  performance.mark('working');\n  ${spin}\n}, 50);`);
@@ -165,7 +166,8 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     const file = join(makeFolder(), 'turns.mjs');
     writeFileSync(file, `let rest = 20_000;\nasync function step() {\n  ${statement}\n  if (--rest > 0) setImmediate(step);\n}\nstep();`);
     const { header } = await startDirectly(path, file, { level: 'watch', thresholds: noStalls }).trace;
-    expect(header.records).toBeLessThan(10_000);
+    // Each tick can find one call in progress, however short the calls are.
+    expect(header.records).toBeLessThan(1000 + (10 * header.durationNs) / tickNs);
   });
 
   it('records pipelined requests with their own routes and statuses, each until its response is sent', async () => {
@@ -182,7 +184,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  it('counts all requests, and records those that do not end although they came when the budget was used up', async () => {
+  it('counts all requests, and records those that do not end although they came when the budget was used up @variant', async () => {
     const { trace } = loadTrace((await record([...watch, join(programs, 'levels/flood.mjs')], { node: path })).trace);
     expect([countRequests(trace), countActivities(trace, 'request', ['unfinished'])]).toEqual(['3,000 requests', 16]);
   });
@@ -197,7 +199,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
     expect(lines.filter((line) => line.mark === 'signal')).toMatchObject([{ name: 'SIGUSR2' }]);
   });
 
-  it.each(endings)('a program that ends with %s behaves the same when traced', async (_how, source) => {
+  it.each(endings)('a program that ends with %s behaves the same when traced @variant %#', async (_how, source) => {
     const folder = makeFolder();
     writeFileSync(join(folder, 'program.mts'), source);
     const untraced = await run(path, ['program.mts'], { cwd: folder });

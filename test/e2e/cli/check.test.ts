@@ -37,7 +37,7 @@ const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedF
   findings.filter(({ rule }) => rule !== 'event-loop-blocked');
 
 describe('check', () => {
-  it('prints no error if the reader of its output has gone, and keeps its exit code', async () => {
+  it('prints no error if the reader of its output has gone, and keeps its exit code @variant', async () => {
     const { folder } = await recordFailing();
     const child = spawn(process.execPath, [commandLine, 'check', 'a.ctrace'], { cwd: folder });
     child.stdout.destroy();

@@ -80,7 +80,7 @@ it('random programs, returns that a finally block cancels, and replaced global c
 
 describe.each(nodes)('under Node $version', ({ path }) => {
   it.each(['../fixtures/transform/order.mjs', ...onlyThorough('rules/deadlock/nestedLimit.ts')])(
-    '%s has the same trace under a debugger',
+    '%s has the same trace under a debugger @variant',
     (file) => expectSameTrace(path, join(programs, file), 'full'),
   );
 });

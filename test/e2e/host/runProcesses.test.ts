@@ -2,11 +2,13 @@
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { isRunning, liveWriters } from '../../../src/host/runFolder/writers.ts';
+import { identifyProcess, signalProcess } from '../../../src/host/system/processes.ts';
 import { findWriters } from '../../../src/host/system/runProcesses.ts';
 import { readRun } from '../../../src/model/stored/recordedRun.ts';
 import { writeRunFolder } from '../../unit/host/recordedFolder.ts';
@@ -67,6 +69,12 @@ async function startProcesses(
   const launcher = Number(await once(starter.stdout, 'data'));
   const file = join(folder, 'pids.json');
   const pids = await waitFor(() => existsSync(file) && (JSON.parse(readFileSync(file, 'utf8')) as number[]), 'the processes to start');
+  // Outside Linux, a child whose parent has ended is found only by its segment.
+  const hasSegment = (pid: number): boolean => readdirSync(join(folder, 'run.ctrace-run')).some((name) => name.startsWith(`${pid}-`));
+  await waitFor(() => pids.slice(0, 3).every(hasSegment), 'the processes to record');
+  // There, the shell can outlive the run.
+  const shell = identifyProcess(pids[3]);
+  onTestFinished(() => signalProcess(shell, 'SIGKILL'));
   return { folder, parentPid: starter.pid!, launcher, pids };
 }
 
@@ -77,7 +85,7 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     ['', {}],
     [', although the program ignores SIGTERM', { IGNORE_SIGTERM: '1' }],
   ])(
-    'ends all processes of the program, including detached ones, when its parent is killed%s',
+    'ends all processes of the program, including detached ones, when its parent is killed%s @variant %#',
     async (_name, more) => {
       const { folder, parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1', ...more });
       expect(pids.filter(isRunning)).toEqual(pids);
@@ -94,11 +102,14 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
   );
 
   it('does not signal a process that has reused the pid of an ended process of the run', async () => {
-    const stranger = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { env: {}, stdio: 'ignore' });
-    onTestFinished(() => void stranger.kill('SIGKILL'));
     const { folder, parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
     const [segment] = readdirSync(join(folder, 'run.ctrace-run')).filter((name) => name.startsWith(`${pids[0]}-`));
-    cpSync(join(folder, 'run.ctrace-run', segment), join(folder, 'run.ctrace-run', `${stranger.pid}-1000-0.segment`));
+    cpSync(join(folder, 'run.ctrace-run', segment), join(folder, 'ended'));
+    // A process that reuses a pid is younger than the segment. Outside Linux only that shows it, and start times are in whole seconds.
+    await sleep(2000);
+    const stranger = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { env: {}, stdio: 'ignore' });
+    onTestFinished(() => void stranger.kill('SIGKILL'));
+    renameSync(join(folder, 'ended'), join(folder, 'run.ctrace-run', `${stranger.pid}-1000-0.segment`));
     process.kill(parentPid, 'SIGKILL');
     await waitFor(() => !isRunning(launcher), 'the command line to end');
     expect([pids.some(isRunning), stranger.exitCode, stranger.signalCode]).toEqual([false, null, null]);
@@ -115,7 +126,7 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     expect(String(stderr)).toContain('no-such-command: can');
   });
 
-  it('ends the remaining children when the program and its parent are killed at the same time', async () => {
+  it('ends the remaining children when the program and its parent are killed at the same time @variant', async () => {
     const { parentPid, launcher, pids } = await startProcesses({ LIFELINE: '1' });
     process.kill(launcher, 'SIGSTOP');
     process.kill(parentPid, 'SIGKILL');
@@ -146,7 +157,7 @@ describe.runIf(isLinux)('liveWriters', () => {
 });
 
 describe.runIf(process.platform !== 'win32')('run, without a lifeline', () => {
-  it('continues when its parent is killed', async () => {
+  it('continues when its parent is killed @variant', async () => {
     const { parentPid, launcher, pids } = await startProcesses({});
     process.kill(parentPid, 'SIGKILL');
     await waitFor(() => !isRunning(parentPid), 'the parent to end');

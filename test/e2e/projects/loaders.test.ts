@@ -17,7 +17,7 @@ const withFallback = {
   'runner.cjs': "import('./app.ts').catch((error) => { console.log(error.code); require('./app.ts'); });",
 };
 
-it('the rules see through the imports and wrappers in the CommonJS of tsx', async () => {
+it('the rules see through the imports and wrappers in the CommonJS of tsx @variant', async () => {
   const source = `import { setTimeout as sleep } from 'node:timers/promises';
 import { store } from './store';
 const isAdmin = async () => false;
@@ -50,7 +50,7 @@ import write from './orders.js';
   expect(messages).toContainEqual(expect.stringMatching(/^save\(\) is not awaited/));
 });
 
-it('after a switch from an old Node.js, a test runner falls back to its loader, whose output is instrumented', async () => {
+it('after a switch from an old Node.js, a test runner falls back to its loader, whose output is instrumented @variant', async () => {
   const cwd = writeProject({ ...withFallback, 'package.json': { type: 'commonjs' } });
   const env = { ...process.env, TRACE_CONCURRENCY_SWITCHED: commandLine };
   const args = [commandLine, 'run', '--no-heap-snapshot', '--out', 'a.ctrace', '--', 'node', '-r', './own.cjs', 'runner.cjs'];
@@ -68,7 +68,7 @@ describe.each(nodes)('under Node $version', ({ path: node }) => {
     expect(check((await record(['--', node, ...args], { node, cwd })).trace).findings).toEqual(['never-settled a.cjs:2']);
   });
 
-  it('an import that Node.js refuses still fails if the program has a loader to fall back to', async () => {
+  it('an import that Node.js refuses still fails if the program has a loader to fall back to @variant', async () => {
     const cwd = writeProject({ ...withFallback, 'package.json': {} });
     const args = ['--no-warnings', '-r', './own.cjs', 'runner.cjs'];
     const { stdout } = await record(['--', node, ...args], { node, cwd });

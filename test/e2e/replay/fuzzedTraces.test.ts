@@ -35,7 +35,7 @@ it('every reader finishes random and damaged traces, with a result or a clear er
   }
 });
 
-it('every reader finishes a trace with kinds that only a newer release knows', async () => {
+it('every reader finishes a trace with kinds that only a newer release knows @variant', async () => {
   const unknown = thread({}, [['mark', 1, 200, 'a'], ['span', 1, 99, 1, 1, 'a'], ['endpoint', 99, 'a'], ['write', 1, 1, 0, 5], end]);
   expect(await reader.read(traceBytes([unknown]))).toEqual([]);
 });

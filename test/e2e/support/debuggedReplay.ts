@@ -4,6 +4,7 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
+import { withNodeOptions } from '../../support/nodeOptions.ts';
 import { commandLine, makeFolder, start } from '../../unit/cli/commandLine.ts';
 import { launchHere } from './launchHere.ts';
 
@@ -43,7 +44,7 @@ function debug(address: string, urls: readonly string[]): Promise<ReadonlySet<st
 export async function expectBreakpoints(exploring: readonly string[], replaying: readonly string[]): Promise<void> {
   const cwd = realpathSync(makeFolder({ ...scripts, data: 'original' }));
   await launchHere(cwd, ['explore', '--runs=1', '--no-timeline', '--out=run.json', ...exploring, 'app.mjs']);
-  const environment = { ...process.env, NODE_OPTIONS: '--inspect-port=0' };
+  const environment = { ...process.env, NODE_OPTIONS: withNodeOptions('--inspect-port=0') };
   const { child, ended } = start(cwd, process.execPath, [commandLine, 'replay', 'run.json', '--debug', ...replaying], environment);
   onTestFinished(() => void child.kill());
   const address = await new Promise<string>((resolve) => {

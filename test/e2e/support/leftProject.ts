@@ -11,7 +11,6 @@ import { commandLine, makeFolder, programs } from './runs.ts';
 export const node = process.execPath;
 export const secret = 'hunterTwoSecret';
 export const env = { ...process.env, SECRET: secret };
-export const hasSignals = process.platform !== 'win32';
 
 export function makeProject(files: Record<string, string> = {}): string {
   const cwd = makeFolder();

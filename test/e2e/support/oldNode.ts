@@ -45,9 +45,10 @@ export function makeMachine(): Machine {
   };
 }
 
-/** Gives the machine the cache of the tests. With an empty one, each process would compile its code again. */
+/** Gives the machine the cache and the startup snapshot of the tests. Without them, each process would compile its code again. */
 export function withWarmCache(machine: Machine): Machine {
   machine.env.XDG_CACHE_HOME = dirname(cacheFolder(process.env, process.platform));
+  if (process.env.NODE_OPTIONS) machine.env.NODE_OPTIONS = process.env.NODE_OPTIONS;
   return machine;
 }
 

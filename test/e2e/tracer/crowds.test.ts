@@ -19,7 +19,7 @@ it('a late listener is recorded behind 1,000 emitters and the listeners of 40 ot
   expect(trace.header.gaps).toEqual([]);
 });
 
-it('10,000 emitters that have closed make room for one with a late listener', async () => {
+it('10,000 emitters that have closed make room for one with a late listener @variant', async () => {
   const trace = await traceOfCrowd(lateListener(10_000).replace("'closed'", "'close'"));
   expect(observationsOf(trace, 'lateListener')).toMatchObject([{ event: 'ready', missed: 1 }]);
 });
@@ -41,7 +41,7 @@ process.cwd = () => { process.exitCode = 3; }; require('node:fs').readFileSync('
   expect([trace.header.gaps, trace.header.ended.code]).toEqual([[], 0]);
 });
 
-it('a stream whose origin was refused is described when the program touches it, and counted if it is blocked', async () => {
+it('a stream whose origin was refused is described when the program touches it, and counted if it is blocked @variant', async () => {
   const trace = await traceOfCrowd(`for (let count = 0; count < 1500; count++) new Writable().destroy();
 for (const sink of (globalThis.kept = Array.from({ length: 100 }, () => new Writable({ write() {} })))) for (const chunk of 'ab') sink.write(chunk);`);
   expect(recordedThingsOf(trace).length).toBeLessThan(1000);
@@ -51,7 +51,7 @@ for (const sink of (globalThis.kept = Array.from({ length: 100 }, () => new Writ
   expect(trace.header.gaps).toEqual([expect.stringContaining('limit of lines to find from stacks')]);
 });
 
-it('streams that have ended are let go before their callback is over', async () => {
+it('streams that have ended are let go before their callback is over @variant', async () => {
   const { header } = await traceOfCrowd(`require('node:v8').setFlagsFromString('--expose-gc');
 for (let count = 0; count < 400; count++) Object.assign(new PassThrough(), { data: new Array(25_000).fill(0.5) }).destroy();
 process.nextTick(() => {
@@ -62,7 +62,7 @@ process.nextTick(() => {
   expect(header.ended.code).toBeLessThan(40);
 });
 
-it('a listener gets its line behind those of 40 other events and 200 for the close of a stream, which take no stacks', async () => {
+it('a listener gets its line behind those of 40 other events and 200 for the close of a stream, which take no stacks @variant', async () => {
   const trace = await traceOfCrowd(`const source = new PassThrough();
 for (let event = 0; event < 40; event++) source.on('other' + event, () => {});
 for (let count = 0; count < 200; count++) source.once('close', () => {}).removeAllListeners('close');

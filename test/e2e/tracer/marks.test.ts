@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { markKinds, spanKinds } from '../../../src/model/vocabulary.ts';
+import { withNodeOptions } from '../../support/nodeOptions.ts';
 import { nodes } from '../../support/nodes.ts';
 import { runsUnder, type TracedRun, testsInTurn } from './tracedProgram.ts';
 
@@ -56,7 +57,7 @@ const hostileErrors = `
 
 describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
   const { runTraced } = runsUnder(path);
-  const itInTurn = testsInTurn(path, { env: { NODE_OPTIONS: '--expose-gc' }, contract: { origin: '0' } });
+  const itInTurn = testsInTurn(path, { env: { NODE_OPTIONS: withNodeOptions('--expose-gc') }, contract: { origin: '0' } });
 
   describe('with marks', () => {
     itInTurn(

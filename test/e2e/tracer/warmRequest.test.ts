@@ -38,7 +38,7 @@ if (isMainThread) {
   const socket = require('node:net').connect(workerData, '127.0.0.1', send).on('data', send);
 }`;
 
-it('a warm request takes a known number of wrapper calls, stacks and records', async () => {
+it('a warm request takes a known number of wrapper calls, stacks and records @variant', async () => {
   const counts = JSON.parse((await runWithChangedTracer(withCounters, source)).stdout);
   // Budgets refill with time, so some requests get more. The lower quartile does not depend on the speed of the machine.
   const usual = (key) =>

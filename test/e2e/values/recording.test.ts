@@ -13,8 +13,9 @@ import { expectUnchangedValues } from '../support/unchangedValues.ts';
 
 const options = { cwd: join(programs, 'values'), node: process.execPath };
 
+// integration/programs/hotValues.test.ts makes every case hot.
 it.each(nodes)('changes no error, name, export or lifetime, and runs no getter or trap, also in hot code, on $version', ({ path }) =>
-  expectUnchangedValues(path, 5),
+  expectUnchangedValues(path, 40),
 );
 
 it('names no wrong writer in generated programs', async () => {
@@ -59,7 +60,7 @@ it('shows each kind of object in its own way', async () => {
   expect(rows.map((row) => log.previewOf(row))).toEqual(Object.values(previews));
 });
 
-it('records only the chosen files, with the lines of their TypeScript source', async () => {
+it('records only the chosen files, with the lines of their TypeScript source @variant', async () => {
   const cwd = makeFolder();
   const decorated =
     'const tag = (value: any) => value;\ninterface Unused {\n  a: 1;\n}\n@tag\nexport class Box {\n  size: number = 41 + tag(1);\n}';

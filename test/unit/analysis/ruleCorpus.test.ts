@@ -1,8 +1,8 @@
 // The stored traces of the programs in test/programs/rules have exactly the findings that their comments announce, of all rules.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir, tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -25,12 +25,24 @@ const mergedInSoakOnly = byEffort(
 );
 
 it.each(corpus)('the stored trace of %s has exactly the findings that its comments announce', (program) => {
-  const trace = storedTrace(program);
-  expect(judge(program, collectFindings(trace))).toMatchObject({ missed: [], unexpected: [] });
-  if (mergedInSoakOnly.some((name) => name === program)) return;
-  const changes = changesByMerging(readRecordedRun(storedPathOf(program)), trace, others, ['first', ...onlyThorough('last')]);
-  expect(changes, 'after a merge with an unrelated run').toEqual([]);
+  expect(judge(program, collectFindings(storedTrace(program)))).toMatchObject({ missed: [], unexpected: [] });
 });
+
+const merged = corpus.filter((program) => !mergedInSoakOnly.some((name) => name === program));
+const sizeOf = (program: string): number => statSync(storedPathOf(program)).size;
+/** The first tier merges the example of each rule, or else its smallest trace. */
+const rank = (program: string): number => (program.includes('/example.') ? 0 : sizeOf(program));
+
+for (const programs of Map.groupBy(merged, dirname).values()) {
+  it.each(programs.toSorted((a, b) => rank(a) - rank(b)))(
+    '%s keeps its findings after a merge with an unrelated run @variant %#',
+    (program) => {
+      const trace = storedTrace(program);
+      const changes = changesByMerging(readRecordedRun(storedPathOf(program)), trace, others, ['first', ...onlyThorough('last')]);
+      expect(changes).toEqual([]);
+    },
+  );
+}
 
 it('each stored trace belongs to a program, and names no real machine', () => {
   const stored = readdirSync(storedFolder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ctrace'));

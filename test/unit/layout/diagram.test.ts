@@ -1,7 +1,7 @@
 // The space-time diagram: its order, its cuts, its positions and its folds.
 
 import fc from 'fast-check';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { pastOf } from '../../../src/analysis/nodes/cuts.ts';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
@@ -206,9 +206,9 @@ it('the first part of a large trace has a diagram while the rest is being read, 
   const source = openRun(runOfAnnotations(routine(100_001)), () => new Promise((resume) => turns.push(resume)))();
   await source.overview();
   turns.pop()!();
-  await vi.waitFor(() => expect(turns).toHaveLength(1));
+  await expect.poll(() => turns).toHaveLength(1);
   turns.pop()!();
-  await vi.waitFor(() => expect(turns).toHaveLength(1));
+  await expect.poll(() => turns).toHaveLength(1);
   const { isPartial, names } = await source.diagram(defaultDiagramOptions);
   expect([isPartial, names[1].count > 0, names[1].count < 10_000, names[1].lost]).toEqual([true, true, true, 0]);
 });

@@ -29,7 +29,7 @@ const exchange = (from: string, to: string, id: string, text = 'ping') => [
 ];
 
 describe('the clocks equal those that the textbook rule gives for the drawn dots and arrows', () => {
-  it('in the stored traces, also with output and without the most frequent messages', () => {
+  it('in the stored traces, also with output and without the most frequent messages @variant', () => {
     const paths = byEffort(['recorded', 'editor'], ['recorded', 'editor', 'releases', 'rules'])
       .map((folder) => join('test/fixtures', folder))
       .flatMap((folder) => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)))

@@ -176,7 +176,7 @@ describe('TraceIndex, for late records', () => {
   });
 });
 
-it('property: a large group that grows shows each slice on the row of its task, where no other task overlaps it', () => {
+it('property: a large group that grows shows each slice on the row of its task, where no other task overlaps it @variant', () => {
   // Each step starts a timer, runs it or not, and may run one of the last ones again.
   const step = fc.record({ runs: fc.boolean(), again: fc.option(fc.nat(3), { freq: 2 }) });
   fc.assert(

@@ -23,7 +23,7 @@ it('property: contentKey returns the same valid file name each time', () => {
   );
 });
 
-it('contentKey has no collision among 200,000 short texts', () => {
+it('contentKey has no collision among 200,000 short texts @variant', () => {
   const keys = new Set(Array.from({ length: 200_000 }, (_text, index) => contentKey(`await f${index}()`)));
   expect(keys.size).toBe(200_000);
 });

@@ -206,7 +206,7 @@ describe('SegmentWriter, in several files', () => {
     expect(traces.at(-1)!.header.durationNs).toBe(thread.timeNs);
   });
 
-  it('drops records at the size limit while no new file can be created', () => {
+  it('drops records at the size limit while no new file can be created @variant', () => {
     const next = join(folder, '1-0-0.1.segment');
     mkdirSync(next);
     const thread = new Thread({ ...noLimits, bytes: 2e6 });

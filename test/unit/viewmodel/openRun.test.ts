@@ -85,7 +85,7 @@ describe('openRun', () => {
     expect(await source.overview()).toMatchObject({ isPartial: false, counts: { tasks: 3_001 } });
   });
 
-  it('opens a large recording of thousands of threads in one step, instead of indexing all threads twice', async () => {
+  it('opens a large recording of thousands of threads in one step, instead of indexing all threads twice @variant', async () => {
     const run = runOfWorkers(3000);
     const source = openRun({ ...run, threads: [...run.threads, ...longRun(120).threads] }, pause)();
     expect(await source.overview()).toMatchObject({ isPartial: false });

@@ -5,6 +5,7 @@ import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, writeFi
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { buildSync } from 'esbuild';
+import { testTimeoutMs } from '../../../support/timeouts.ts';
 import { inTurn, lazily } from '../../support/inTurn.ts';
 
 const root = join(import.meta.dirname, '../../../..');
@@ -95,7 +96,7 @@ export async function run({ node, folder, args, bundles }: RunRequest): Promise<
 
 function runToEnd(node: string, args: readonly string[], cwd: string, env: NodeJS.ProcessEnv): Promise<Outcome> {
   return new Promise((done) => {
-    const child = execFile(node, args, { cwd, env, timeout: 30_000 }, (_error, stdout, stderr) => {
+    const child = execFile(node, args, { cwd, env, timeout: testTimeoutMs }, (_error, stdout, stderr) => {
       done({ stdout, stderr, status: child.exitCode });
     });
   });

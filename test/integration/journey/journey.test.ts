@@ -3,13 +3,13 @@
 import { cpSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
-import { toggleBreakpoint } from '../support/vscode/debugging.ts';
-import { installPackage } from '../support/vscode/installInWindow.ts';
-import { root } from '../support/vscode/server.ts';
-import { newProjectPath } from '../support/vscode/stored.ts';
-import { waitFor } from '../support/vscode/waitFor.ts';
-import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
-import { tracesIn } from '../support/vscode/workspaceFiles.ts';
+import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
+import { installPackage } from '../../support/vscode/installInWindow.ts';
+import { root } from '../../support/vscode/server.ts';
+import { newProjectPath } from '../../support/vscode/stored.ts';
+import { waitFor } from '../../support/vscode/waitFor.ts';
+import { openWorkbench, type Workbench } from '../../support/vscode/workbench.ts';
+import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
 
 const workspace = newProjectPath();
 let workbench: Workbench;
