@@ -68,6 +68,7 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
     expect(session.cluster.limits.doubts).toEqual([
       describeLimit('unseenProgram', ['echo', 'sh']),
       describeLimit('partlySimulatedFile', ['mixed', 'ofBoth']),
+      ...(process.platform === 'linux' ? [] : [describeLimit('unsimulatedFile', ['output'])]),
     ]);
   });
 });

@@ -131,7 +131,9 @@ describe.runIf(process.platform !== 'win32')('run, with a lifeline', () => {
     process.kill(launcher, 'SIGSTOP');
     process.kill(parentPid, 'SIGKILL');
     process.kill(pids[0], 'SIGKILL');
-    await waitFor(() => !isRunning(parentPid) && !isRunning(pids[0]), 'both processes to end');
+    // The stopped launcher can't collect its child, and `isRunning` recognizes a zombie only on Linux.
+    const isZombie = (): boolean => String(spawnSync('/bin/ps', ['-o', 'stat=', '-p', String(pids[0])]).stdout).includes('Z');
+    await waitFor(() => !isRunning(parentPid) && (isLinux ? !isRunning(pids[0]) : isZombie()), 'both processes to end');
     process.kill(launcher, 'SIGCONT');
     const found = isLinux ? pids : pids.slice(0, 3);
     await waitFor(() => !found.some(isRunning), 'the processes to end');

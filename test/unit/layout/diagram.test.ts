@@ -205,10 +205,11 @@ it('the first part of a large trace has a diagram while the rest is being read, 
   const turns: (() => void)[] = [];
   const source = openRun(runOfAnnotations(routine(100_001)), () => new Promise((resume) => turns.push(resume)))();
   await source.overview();
+  // The first pause, before a view is prepared, stays in the list. The second one is that of the reading.
   turns.pop()!();
-  await expect.poll(() => turns).toHaveLength(1);
+  await expect.poll(() => turns).toHaveLength(2);
   turns.pop()!();
-  await expect.poll(() => turns).toHaveLength(1);
+  await expect.poll(() => turns).toHaveLength(2);
   const { isPartial, names } = await source.diagram(defaultDiagramOptions);
   expect([isPartial, names[1].count > 0, names[1].count < 10_000, names[1].lost]).toEqual([true, true, true, 0]);
 });
