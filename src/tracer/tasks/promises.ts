@@ -1,6 +1,7 @@
 // Records promises: their creation, their settling, and the reactions that are slices of their own.
 
 import { ranSinceReading } from '../base/clock.ts';
+import type { SafeWeakMap } from '../base/intrinsics.ts';
 import { util } from '../base/nodeUtil.ts';
 import { PromiseStamp } from '../base/promiseStamp.ts';
 import { failedCalls } from '../base/stackOverflow.ts';
@@ -18,7 +19,12 @@ const { types } = util;
 const expected = { anything: 0, continuation: 1, continuationOfPromise: 2, hiddenWrapper: 3, wrapper: 4 } as const;
 type Expected = (typeof expected)[keyof typeof expected];
 
+/** A weak entry costs about as much as the records of a promise, so a run pays for it only at its start. */
+export const maxListedPromises = 20_000;
+
 export class Promises {
+  /** The pending promises with ids up to {@link maxListedPromises}, if a feature asks for them before the first one. */
+  pending: SafeWeakMap<object, true> | undefined;
   /** Is called after the record of a promise that has a parent, but no site. */
   onDerived: (() => void) | undefined;
   /** Further hooks, which must not throw. They are set before {@link hooks} is read, and cost nothing otherwise. */
@@ -51,6 +57,7 @@ export class Promises {
         let id = 0;
         try {
           id = this.#init(parent);
+          if (id <= maxListedPromises && id !== 0) this.pending?.set(promise, true);
         } catch (error) {
           failedCalls.count++;
           failedCalls.lastError = error;
@@ -168,6 +175,7 @@ export class Promises {
     if (recorder.isContinuation && promise === recorder.reaction) return;
     const id = PromiseStamp.of(promise);
     if (id === 0) return;
+    if (id <= maxListedPromises) this.pending?.delete(promise);
     const clock = recorder.clock;
     const ran = clock.ran;
     const lastActive = clock.time;

@@ -15,12 +15,15 @@ import {
 } from '../../../model/contract/holders.ts';
 import { defaultThresholds } from '../../../model/contract/launch.ts';
 import { guarded } from '../../base/guard.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
 import { readdirSync, renameSync, writeFileSync } from '../../base/originalFs.ts';
 import { removeUnobserved } from '../../base/removeUnobserved.ts';
 import type { StopWatcher } from '../../recording/mapping.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { hasFinished } from '../../sources/processEmit.ts';
+import { maxListedPromises } from '../../tasks/promises.ts';
+import { isEmptyAfterCollection } from './collectGarbage.ts';
 import { freeMemoryBytes } from './freeMemory.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
 
@@ -58,6 +61,7 @@ class Retainers {
 
   constructor(parts: Tracer) {
     this.#parts = parts;
+    if (parts.contract.takesHeapSnapshot === true && parts.recorder.promises === 0) parts.promises.pending = new SafeWeakMap();
     const onSignal = (isStop: boolean, sender: number): void => (isStop ? this.#onStop(sender) : this.#onRequest());
     const parent = parts.contract.takesHeapSnapshot === true && this.#isTraced(process.ppid) ? process.ppid : 0;
     this.#isForked = parent !== 0 && process.connected === true;
@@ -88,7 +92,16 @@ class Retainers {
 
   /** To be called when the thread has run out of work, before its last record. */
   onFinished(): void {
-    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits && !this.#isForked) this.#record(maxAutomaticHeapBytes);
+    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits && !this.#isForked) this.#record(maxAutomaticHeapBytes, true);
+  }
+
+  /** A snapshot lists the pending promises that are still in memory. If there are none, its report is known without it. */
+  #isNothingHeld(): boolean {
+    const {
+      recorder,
+      promises: { pending },
+    } = this.#parts;
+    return pending !== undefined && recorder.promises <= maxListedPromises && attempt(() => isEmptyAfterCollection(pending)) === true;
   }
 
   /** A part of the program that ends this process must not have to wait for it. */
@@ -130,13 +143,17 @@ class Retainers {
   }
 
   /** At the clock's last reading. */
-  #record(maxBytes: number): void {
+  #record(maxBytes: number, isFinished = false): void {
     const { recorder, contract, stacks } = this.#parts;
     const heapBytes = heapStatistics().used_heap_size;
     const startNs = readNs();
     const found: { report: HolderReport | null } = { report: null };
     const take = (): void => {
-      found.report = recorder.withoutRecording(() => pipeSnapshot(dirname(contract.preload), contract.folder, contract.includedPaths));
+      found.report = recorder.withoutRecording(() =>
+        isFinished && this.#isNothingHeld()
+          ? { promises: [], isCut: false }
+          : pipeSnapshot(dirname(contract.preload), contract.folder, contract.includedPaths),
+      );
     };
     const lackingBytes =
       heapBytes > maxBytes ? 0 : Math.max(0, heapBytes * snapshotMemoryRatio - recorder.withoutRecording(freeMemoryBytes));
