@@ -115,7 +115,14 @@ static bool wait_for_guard(void) {
   return state.is_guarded;
 }
 
-/** A terminal has the pid 0. A second Ctrl+C ends the process at once, but the copy of the first that a parent passes on does not. */
+/**
+ * A second Ctrl+C ends the process at once, but the copy of the first that a parent passes on does not. On Linux, a terminal has the pid 0.
+ * Elsewhere it may have that of its program, and is known by having sent the first signal too.
+ */
+static bool is_second_interrupt(int number, pid_t sender) {
+  return sender == 0 || (number == SIGINT && sender == state.sender && sender != getppid());
+}
+
 static void on_signal(int number, siginfo_t *info, void *context) {
   (void)context;
   int saved_errno = errno, none = 0;
@@ -123,7 +130,7 @@ static void on_signal(int number, siginfo_t *info, void *context) {
   if (number == SIGURG) {
     uv_async_send(&state.async);
   } else if (!atomic_compare_exchange_strong(&state.stop, &none, number)) {
-    if (sender == 0) end_by(number);
+    if (is_second_interrupt(number, sender)) end_by(number);
   } else {
     state.sender = sender;
     bool is_from_program = sender != 0 && (sender == getpid() || sender == state.parent);
