@@ -79,7 +79,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const handlers = {
     ...commandHandlers(dependencies, timelines, view, debugRuns),
     ...debugCommands(autoRuns),
-    ...whyCommands(timelines, values, () => newestTrace(activeRuns, view)),
+    ...whyCommands(timelines, traces, values, () => newestTrace(activeRuns, view)),
     ...moveCommands(panel, timelines),
     debugRecording: (...[target, start]: unknown[]) => recordings.start(target, start),
   };

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import * as vscode from 'vscode';
 import { valueOrNull } from '../host/valueOrNull.ts';
 import { pathOf } from './pathOf.ts';
+import type { RecordedSources } from './recordedSources.ts';
 import { isPackageFile } from './settings.ts';
 import { findInWorkspace, realPath } from './workspacePath.ts';
 
@@ -34,9 +35,9 @@ export function workspaceFile(file: string): vscode.Uri | null {
   return uri !== null && isPackageFile(uri) ? null : uri;
 }
 
-/** The path of the file, and its real path if they differ. */
-export function namesOf(file: vscode.Uri): readonly string[] {
-  return [...new Set([pathOf(file), realPath(pathOf(file))])];
+/** The path of the file, its real path if they differ, and the paths that it has in the trace of `sources`. */
+export function namesOf(file: vscode.Uri, sources?: RecordedSources): readonly string[] {
+  return [...new Set([pathOf(file), realPath(pathOf(file)), ...(sources?.recordedAs(pathOf(file)) ?? [])])];
 }
 
 /** Returns null for other names, such as `node:fs`. */

@@ -15,7 +15,8 @@ export const motions = ['next', 'stepIn', 'stepOut', 'stepBack', 'continue', 're
 export type Motion = (typeof motions)[number];
 
 export interface SteppingSource {
-  /** Null if the trace has no values. The other methods reject then. */
+  recordedFiles(): Promise<RecordedFiles>;
+  /** Null if the trace has no values. The following methods reject then. */
   startStepping(start: RecordingStart): Promise<Recording | null>;
   stepFrom(at: ValueIndex, thread: number, motion: Motion, breakpoints: Breakpoints): Promise<RecordedStop>;
   checkBreakpoint(breakpoint: LineBreakpoint): Promise<CheckedBreakpoint>;
@@ -32,6 +33,7 @@ const isLineBreakpoint = shape<LineBreakpoint>({ file: text(), line: isIndex, co
 const isPlace = shape<Place>({ owner: isIndex, key: text() });
 
 export const steppingMethods: ParameterChecks<SteppingSource> = {
+  recordedFiles: [],
   startStepping: [isRecordingStart],
   stepFrom: [isIndex, isIndex, oneOf(motions), shape({ lines: listOf(isLineBreakpoint), places: listOf(isPlace) })],
   checkBreakpoint: [isLineBreakpoint],
@@ -42,12 +44,15 @@ export const steppingMethods: ParameterChecks<SteppingSource> = {
   cursorAt: [isIndex],
 };
 
-export interface Recording {
+export interface Recording extends RecordedFiles {
   readonly stop: RecordedStop;
   /** Those with values. */
   readonly threads: readonly { readonly index: number; readonly name: string }[];
+}
+
+export interface RecordedFiles {
   readonly cwd: string;
-  /** `key`: the `contentKey` of its text during the run; null if only a source map names the file. */
+  /** `key`: the `contentKey` of its text during the run; null if the trace has none. */
   readonly files: readonly { readonly path: string; readonly key: string | null }[];
 }
 

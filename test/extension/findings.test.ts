@@ -100,8 +100,9 @@ describe('the problems of a run', () => {
     expect([w.problems('wrong.ts'), w.calls('workbench.panel.markers.view.focus').length]).toEqual([all, 1]);
   });
 
-  it('are listed under the trace if they have no location, and not at all in files outside the workspace', async () => {
+  it('are listed under the trace if they have no location, and not at all in files that the workspace lacks', async () => {
     const w = openWindow();
+    rmSync(w.path('wrong.ts'));
     await w.execute('showFindings', { kind: 'run', run: { file: addStoredRun(makeProject(), 'wrong') } });
     const file = addStoredRun(w.folder, 'nowhere');
     await w.execute('showFindings');

@@ -13,11 +13,14 @@ import { readSettings, tracesFolderOf } from '../settings.ts';
 
 type Input = Partial<ToolInputs['record']>;
 
+/** Editors that are derived from VS Code may lack either API. */
 export function registerAgentTools(context: vscode.ExtensionContext): vscode.Disposable {
-  return vscode.Disposable.from(
-    ...toolNames.map((name) => vscode.lm.registerTool(`traceConcurrency_${name}`, createTool(name, context.extensionPath))),
-    vscode.lm.registerMcpServerDefinitionProvider('traceConcurrency.mcp', createServerProvider(context)),
-  );
+  const api: Partial<typeof vscode.lm> = vscode.lm ?? {};
+  const registrations = [
+    ...toolNames.map((name) => api.registerTool?.(`traceConcurrency_${name}`, createTool(name, context.extensionPath))),
+    api.registerMcpServerDefinitionProvider?.('traceConcurrency.mcp', createServerProvider(context)),
+  ];
+  return vscode.Disposable.from(...registrations.filter((each) => each !== undefined));
 }
 
 function createTool(name: ToolName, extensionPath: string): vscode.LanguageModelTool<Input> {
@@ -51,7 +54,14 @@ function confirmationOf(
 /** Node.js is searched only when the server starts. */
 function createServerProvider({ extension, extensionPath }: vscode.ExtensionContext): vscode.McpServerDefinitionProvider {
   const define = (node: string, args: string[], environment: Record<string, string>): vscode.McpStdioServerDefinition =>
-    new vscode.McpStdioServerDefinition('Trace Concurrency', node, args, environment, extension.packageJSON.version);
+    // The editor starts the server with the variables of its extensions, except for those that are null here.
+    new vscode.McpStdioServerDefinition(
+      'Trace Concurrency',
+      node,
+      args,
+      { ELECTRON_RUN_AS_NODE: null, ...environment },
+      extension.packageJSON.version,
+    );
   return {
     onDidChangeMcpServerDefinitions: vscode.workspace.onDidGrantWorkspaceTrust,
     provideMcpServerDefinitions: () =>

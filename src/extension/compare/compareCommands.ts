@@ -5,9 +5,10 @@ import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { CommandHandler } from '../commandHandler.ts';
-import { revealSource } from '../editor/revealSource.ts';
+import { revealRecorded } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { sourcesAmong } from '../editor/traceSources.ts';
 import { workerLimits } from '../editor/workerLimits.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import { traceFileOf } from '../runs/traceFileOf.ts';
@@ -34,8 +35,9 @@ export function compareCommands(
     closeComparison: () => view.close(),
     showDifference: (row) => showEvidence(timelines, row),
     async showDifferenceSource(row) {
-      const location = row instanceof ComparisonRow ? row.target?.location : null;
-      if (location) await revealSource(location, undefined);
+      if (!(row instanceof ComparisonRow) || !row.target?.location) return;
+      const sources = sourcesAmong([], vscode.Uri.file(row.target.file));
+      await revealRecorded(row.target.location, Promise.resolve(sources), undefined);
     },
   };
 }

@@ -10,6 +10,7 @@ import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
 import type { CallValues } from '../../protocol/values.ts';
 import { actOnNode } from '../clusters/actOnNode.ts';
 import { pathOf } from '../pathOf.ts';
+import type { RecordedSources } from '../recordedSources.ts';
 import { completeStep } from '../walkthrough.ts';
 import { savePicture, shareView } from './exportTrace.ts';
 import { lookCloserAt } from './lookCloserAt.ts';
@@ -17,10 +18,11 @@ import { openCpuProfile } from './openCpuProfile.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
 import { timelinePage, webviewFolder } from './page.ts';
-import { revealSource } from './revealSource.ts';
+import { revealRecorded } from './revealSource.ts';
 import type { TimelinePlace } from './timelinePlace.ts';
 import { Timeline, type Timelines } from './timelines.ts';
 import { type DeclaredTitles, timelineTitle } from './timelineTitle.ts';
+import { readSources, sourcesAmong } from './traceSources.ts';
 
 const notesKey = 'notes';
 
@@ -36,7 +38,7 @@ interface PageDependencies {
   readonly context: vscode.ExtensionContext;
   readonly timelines: Timelines;
   readonly debug: TimelineDebugger;
-  readonly values: { show(timeline: Timeline, values: CallValues | null): void };
+  readonly values: { show(timeline: Timeline, values: CallValues | null, sources?: RecordedSources): void };
   readonly titles: DeclaredTitles;
   readonly log: () => vscode.LogOutputChannel;
 }
@@ -90,7 +92,7 @@ export function connectPage(
       case 'close':
         return view === null ? undefined : trace.closeChannel(view, message.channel);
       case 'reveal':
-        return void revealSource(message.location, place.column());
+        return void revealRecorded(message.location, readSources(trace), place.column());
       case 'shown':
         return timeline.answered(message.id, message);
       case 'copy':
@@ -137,9 +139,11 @@ export function connectPage(
         return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri);
       case 'runWithVariables':
         return void vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace.uri, message.further);
-      case 'showValues':
+      case 'showValues': {
         if (message.values !== null) completeStep('why');
-        return values.show(timeline, message.values);
+        const files = message.values?.files.map(({ file, key }) => ({ path: file, key }));
+        return values.show(timeline, message.values, files && sourcesAmong(files, trace.uri));
+      }
       case 'exportFormats':
         return void vscode.commands.executeCommand('traceConcurrency.exportTrace', trace.uri);
       case 'maximize':

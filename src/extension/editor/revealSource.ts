@@ -3,8 +3,22 @@
 import { normalize } from 'node:path';
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { RecordedSources } from '../recordedSources.ts';
 import { findWorkspaceFile, workspacePathOf } from '../workspaceFile.ts';
-import { realPath } from '../workspacePath.ts';
+import { confirmOpen, showDifference } from './traceSources.ts';
+
+/** Like {@link revealSource}, for a trace that may come from another folder. A file that is in its place does not wait for `sources`. */
+export async function revealRecorded(
+  location: SourceLocation,
+  sources: Promise<RecordedSources | undefined>,
+  timelineColumn: vscode.ViewColumn | undefined,
+): Promise<void> {
+  const { file } = location;
+  const path = findWorkspaceFile(file) === null ? (await sources)?.find(file)?.path : undefined;
+  await revealSource({ ...location, file: path ?? file }, timelineColumn);
+  const local = (await sources)?.find(file);
+  if (local) showDifference(file, local);
+}
 
 /** Opens `location` in `column`, or else beside the timeline. A trace is untrusted, so files outside the workspace are opened only after confirmation. */
 export async function revealSource(
@@ -38,21 +52,4 @@ function columnBeside(timelineColumn: vscode.ViewColumn | undefined): vscode.Vie
   const other = vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn !== undefined && viewColumn !== timelineColumn);
   const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;
   return other?.viewColumn ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);
-}
-
-/** Returns null if the user does not want to open the file. */
-export async function confirmOpen(path: string): Promise<vscode.Uri | null> {
-  const open = vscode.l10n.t('Open');
-  const answer = await vscode.window.showWarningMessage(
-    vscode.l10n.t('The trace refers to a file outside this workspace. Do you want to open it?'),
-    { modal: true, detail: describeTarget(path) },
-    open,
-  );
-  return answer === open ? vscode.Uri.file(path) : null;
-}
-
-/** Follows symbolic links, but not on a network share, because that would connect to another machine before the user agrees. */
-function describeTarget(path: string): string {
-  const target = path.startsWith('\\\\') ? path : realPath(path);
-  return target === path ? path : `${path} → ${target}`;
 }

@@ -4,6 +4,8 @@ import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translateText } from '../../text/translate.ts';
+import { describeDifference } from '../editor/traceSources.ts';
+import type { RecordedSources } from '../recordedSources.ts';
 import { settingsSection } from '../settings.ts';
 import { workspaceFile } from '../workspaceFile.ts';
 
@@ -22,10 +24,11 @@ const severities: Readonly<Record<Severity, vscode.DiagnosticSeverity>> = {
 };
 
 /** Null if the finding is outside the workspace. */
-export function problemOf(trace: vscode.Uri, finding: Finding): Problem | null {
+export function problemOf(trace: vscode.Uri, finding: Finding, sources?: RecordedSources): Problem | null {
   const { location } = finding;
+  const fileOf = ({ file }: SourceLocation): vscode.Uri | null => workspaceFile(sources?.find(file)?.path ?? file);
   // A finding without a location is listed under the trace, so that it blames no line of the source.
-  const uri = location === null ? trace : workspaceFile(location.file);
+  const uri = location === null ? trace : fileOf(location);
   if (uri === null) return null;
   const show = {
     command: `${settingsSection}.showFinding`,
@@ -37,11 +40,14 @@ export function problemOf(trace: vscode.Uri, finding: Finding): Problem | null {
   diagnostic.source = 'Trace Concurrency';
   diagnostic.code = { value: show.title, target: linkOf(show) };
   diagnostic.relatedInformation = finding.related.flatMap(({ message, location: related }) => {
-    const file = workspaceFile(related.file);
+    const file = fileOf(related);
     return file === null
       ? []
       : [new vscode.DiagnosticRelatedInformation(new vscode.Location(file, rangeOf(related)), translateText(message))];
   });
+  const local = location && sources?.find(location.file);
+  const difference = local && describeDifference(location.file, local);
+  if (difference) diagnostic.relatedInformation.push(new vscode.DiagnosticRelatedInformation(new vscode.Location(uri, range), difference));
   return { finding, uri, diagnostic, show };
 }
 

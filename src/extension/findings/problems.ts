@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { pathOf } from '../pathOf.ts';
+import type { RecordedSources } from '../recordedSources.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { statusText } from '../statusText.ts';
 import { type Problem, problemOf } from './problem.ts';
@@ -24,6 +25,8 @@ interface ShownRun {
   problems: readonly Problem[];
   /** The ids of the findings that the user has cleared. */
   readonly cleared: Set<string>;
+  /** Undefined for a run that this window follows, whose files are in their places. */
+  sources?: RecordedSources | undefined;
   watcher?: vscode.Disposable;
 }
 
@@ -47,7 +50,7 @@ export class Problems implements vscode.Disposable {
    * Lists a run instead of the ended ones of its program, whose source has probably changed.
    * @returns a function for the findings of each analysis. It does nothing once the run has been replaced.
    */
-  follow({ program, trace }: AnalyzedRun, isRunning: () => boolean): (findings: readonly Finding[]) => void {
+  follow({ program, trace }: AnalyzedRun, isRunning: () => boolean): (findings: readonly Finding[], sources?: RecordedSources) => void {
     const listed = [...this.#runs].find((other) => other.isRunning() && other.trace.toString() === trace.toString());
     const run: ShownRun = listed ?? { program, trace, isRunning, problems: [], cleared: new Set() };
     this.#runs.delete(run);
@@ -56,7 +59,10 @@ export class Problems implements vscode.Disposable {
     this.#runs.add(run);
     this.#currentProgram = run.program;
     this.#publish();
-    return (findings) => this.#show(run, findings);
+    return (findings, sources) => {
+      run.sources = sources;
+      this.#show(run, findings);
+    };
   }
 
   shownIn(uri: vscode.Uri): readonly Problem[] {
@@ -81,7 +87,7 @@ export class Problems implements vscode.Disposable {
 
   #show(run: ShownRun, findings: readonly Finding[]): void {
     if (!this.#runs.has(run)) return;
-    run.problems = findings.filter(({ id }) => !run.cleared.has(id)).flatMap((finding) => problemOf(run.trace, finding) ?? []);
+    run.problems = findings.filter(({ id }) => !run.cleared.has(id)).flatMap((finding) => problemOf(run.trace, finding, run.sources) ?? []);
     if (run.problems.length > 0) run.watcher ??= this.#watch(run);
     this.#publish();
   }

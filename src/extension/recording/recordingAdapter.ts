@@ -5,8 +5,8 @@ import { ProtocolServer } from '@vscode/debugadapter/lib/protocol.js';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { motions, type RecordedStop, type Recording, type RecordingCursor, type SteppingSource } from '../../protocol/steppingSource.ts';
 import { t } from '../../text/translate.ts';
+import { RecordedSources, type SourceAccess } from '../recordedSources.ts';
 import { ClientFormat } from './clientFormat.ts';
-import { RecordedSources, type SourceAccess } from './recordedSources.ts';
 import { RecordingSession } from './recordingSession.ts';
 
 export interface RecordingHost extends SourceAccess {

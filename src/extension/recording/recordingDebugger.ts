@@ -1,17 +1,14 @@
 // Debug This Recording: starts VS Code's debugger on a trace, and lets the timeline follow it.
 
-import { basename, normalize } from 'node:path';
+import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
 import type { RecordingCursor } from '../../protocol/steppingSource.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
-import { confirmOpen } from '../editor/revealSource.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
-import { pathOf } from '../pathOf.ts';
+import { sourceAccessOf } from '../editor/traceSources.ts';
 import type { RunNode } from '../runs/runsView.ts';
-import { findWorkspaceFile, workspacePathOf } from '../workspaceFile.ts';
-import { foldersAbove } from '../workspacePath.ts';
 import { type OpenRecording, openRecording } from './openRecording.ts';
 import type { RecordingHost } from './recordingAdapter.ts';
 
@@ -109,16 +106,8 @@ function isStart(value: unknown): value is ViewMessage & { kind: 'debugRecording
 }
 
 function createHost(trace: vscode.Uri, onCursor: (cursor: RecordingCursor) => void): RecordingHost {
-  const pathOrNull = (uri: vscode.Uri | null): string | null => uri && pathOf(uri);
-  const inWorkspace = (path: string): string | null => pathOrNull(findWorkspaceFile(path));
-  const roots = (vscode.workspace.workspaceFolders ?? []).map(({ uri }) => pathOf(uri));
   return {
-    folders: [...roots, ...foldersAbove(pathOf(trace)).filter((folder) => inWorkspace(folder) !== null)],
-    inWorkspace,
-    async confirm(file) {
-      const path = workspacePathOf(file);
-      return path && pathOrNull(await confirmOpen(normalize(path)));
-    },
+    ...sourceAccessOf(trace),
     onCursor,
     onChangedSource: (path) =>
       void vscode.window.showWarningMessage(

@@ -7,8 +7,8 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { Motion, RecordedStop, Recording, SteppingSource } from '../../protocol/steppingSource.ts';
 import { t } from '../../text/translate.ts';
+import type { RecordedSources } from '../recordedSources.ts';
 import { ClientFormat } from './clientFormat.ts';
-import type { RecordedSources } from './recordedSources.ts';
 import { StopHandles } from './stopHandles.ts';
 import { VariableRequests } from './variableRequests.ts';
 

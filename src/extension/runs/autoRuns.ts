@@ -1,7 +1,7 @@
 // Runs that start by themselves: provides the environment that makes programs record themselves, and adopts their runs.
 
 import { existsSync, type FSWatcher, realpathSync, watch } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import * as vscode from 'vscode';
 import { type AutoRecording, autoVariable } from '../../host/auto/autoRecording.ts';
 import { listAnnouncements, readAnnouncement } from '../../host/auto/inbox.ts';
@@ -14,7 +14,7 @@ import { recordingOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 import { AdoptedRun } from './adoptedRun.ts';
-import { type RunDependencies, trackRun } from './startRun.ts';
+import { type RunDependencies, showSpareFolder, trackRun } from './startRun.ts';
 
 export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged' | 'replacesTool'> {
   /** Determines the settings and the traces folder. Without one, traces are saved in the extension's storage. */
@@ -59,8 +59,9 @@ export class AutoRuns implements vscode.Disposable {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
     const { options } = recordingOf(readSettings(folder?.uri).choices);
-    const traces = folder === undefined ? pathOf(storageUri ?? globalStorageUri) : tracesFolderOf(folder);
-    return { dist: this.#dist, inbox: this.#inbox, traces, tag, isDebugged, replacesTool, ...options };
+    const spareTraces = pathOf(storageUri ?? globalStorageUri);
+    const traces = folder === undefined ? spareTraces : tracesFolderOf(folder);
+    return { dist: this.#dist, inbox: this.#inbox, traces, spareTraces, tag, isDebugged, replacesTool, ...options };
   }
 
   dispose(): void {
@@ -93,6 +94,8 @@ export class AutoRuns implements vscode.Disposable {
     if (!existsSync(announcement.folder)) return removeOwn(path);
     const run = new AdoptedRun(path, announcement, this.#dist);
     this.#adopted.add(path);
+    const { refused } = announcement;
+    if (refused !== undefined) showSpareFolder(refused.folder, refused.reason, dirname(run.file));
     void run.ended.then(() => this.#adopted.delete(path));
     void trackRun(run, readSettings(run.program.folder?.uri), this.#dependencies);
     this.#started.fire([run, announcement.tag]);

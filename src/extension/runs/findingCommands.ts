@@ -9,9 +9,11 @@ import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { showDifference, sourceAccessOf, withSources } from '../editor/traceSources.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
 import { nameOfRun, readRunAt } from '../readRun.ts';
+import { RecordedSources } from '../recordedSources.ts';
 import { namesOf } from '../workspaceFile.ts';
 import { newestTrace } from './runCommands.ts';
 import type { RunNode, RunsView } from './runsView.ts';
@@ -25,7 +27,7 @@ export function findingCommands(
   view: RunsView,
   showNoRuns: () => Promise<void>,
 ): Readonly<Record<string, CommandHandler>> {
-  const { activeRuns, problems } = dependencies;
+  const { activeRuns, problems, traces } = dependencies;
 
   async function showLine(step: 1 | -1): Promise<void> {
     const editor = vscode.window.activeTextEditor;
@@ -35,7 +37,7 @@ export function findingCommands(
     }
     const trace = timelines.newest ?? newestTrace(activeRuns, view);
     if (trace === null) return showNoRuns();
-    await showCursorLine(timelines, trace, editor, step);
+    await withSources(traces.acquire(trace), (sources) => showCursorLine(timelines, trace, editor, step, sources));
   }
 
   /** Shows the findings of the selected, active or newest trace in the Problems panel. */
@@ -63,9 +65,19 @@ async function showFinding(timelines: Timelines, trace: unknown, id: unknown): P
   if (shown?.total === 0) void vscode.window.showInformationMessage(vscode.l10n.t('This finding is no longer in {0}.', nameOfTrace(uri)));
 }
 
-async function showCursorLine(timelines: Timelines, trace: vscode.Uri, editor: vscode.TextEditor, step: 1 | -1): Promise<void> {
+async function showCursorLine(
+  timelines: Timelines,
+  trace: vscode.Uri,
+  editor: vscode.TextEditor,
+  step: 1 | -1,
+  sources?: RecordedSources,
+): Promise<void> {
   const line = editor.selection.active.line;
-  const range = await sourceRangeAt(editor.document, line);
+  const range = await sourceRangeAt(editor.document, line, sources);
+  for (const file of range.files) {
+    const local = sources?.find(file);
+    if (local?.isChanged) showDifference(file, local);
+  }
   // Keeps the focus in the source, so that repeating the shortcut selects the next item.
   const shown = await showTarget(timelines, trace, { kind: 'source', range }, { step, preserveFocus: true });
   if (shown === null) return;
@@ -85,12 +97,13 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
   let hasValues = false;
   const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
     const [findings, overview] = await Promise.all([source.findings(), source.overview()]);
+    const sources = new RecordedSources(await source.recordedFiles(), sourceAccessOf(trace));
     count = findings.length;
     isComplete = overview.gaps.length === 0 && overview.excerpt === null;
     hasValues = overview.values === 'recorded';
     // The findings of another run stay if this trace is unreadable, or the user cancels.
     show ??= problems.follow(run, () => false);
-    show(findings);
+    show(findings, sources);
     runFindings.set(pathOf(trace), findings, overview);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
@@ -143,10 +156,10 @@ const functionKinds: ReadonlySet<vscode.SymbolKind> = new Set([
 ]);
 
 /** Converts a line in an editor to a source range for queries on a trace. @param line - from 0 */
-async function sourceRangeAt(document: vscode.TextDocument, line: number): Promise<SourceRange> {
+async function sourceRangeAt(document: vscode.TextDocument, line: number, sources?: RecordedSources): Promise<SourceRange> {
   const body = await functionAround(document, line);
   return {
-    files: namesOf(document.uri),
+    files: namesOf(document.uri, sources),
     line: line + 1,
     body: body === null ? null : { firstLine: body.start.line + 1, lastLine: body.end.line + 1 },
   };

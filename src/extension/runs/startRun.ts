@@ -15,6 +15,7 @@ import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { recordingOf, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { TimelinePanel } from '../editor/timelinePanel.ts';
+import { markAsOwnRun } from '../editor/traceSources.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
@@ -77,6 +78,7 @@ export async function startRun(program: Program, dependencies: RunDependencies):
 export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies: RunDependencies): Promise<readonly Finding[]> {
   const { activeRuns, log } = dependencies;
   activeRuns.add(activeRun);
+  markAsOwnRun(vscode.Uri.file(activeRun.file));
   activeRun.ended
     .then(({ trace, code, signal }) => {
       log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
@@ -111,17 +113,20 @@ export function tracePathInWorkspace(program: Program, context: vscode.Extension
   } catch (error) {
     const storage = pathOf(context.storageUri ?? context.globalStorageUri);
     const path = newTracePath(storage, name, new Date());
-    const shown = vscode.workspace.asRelativePath(folder);
-    void vscode.window.showWarningMessage(
-      vscode.l10n.t(
-        'Could not write to the folder {0} ({1}). The trace is saved to {2} instead and appears in the list of runs.',
-        shown,
-        describeSystemError(error),
-        storage,
-      ),
-    );
+    showSpareFolder(folder, describeSystemError(error), storage);
     return path;
   }
+}
+
+export function showSpareFolder(refused: string, reason: string, spare: string): void {
+  void vscode.window.showWarningMessage(
+    vscode.l10n.t(
+      'Could not write to the folder {0} ({1}). The trace is saved to {2} instead and appears in the list of runs.',
+      vscode.workspace.asRelativePath(refused),
+      reason,
+      spare,
+    ),
+  );
 }
 
 async function finishRun(activeRun: LaunchedRun, settings: Settings, panel: TimelinePanel): Promise<void> {

@@ -7,12 +7,14 @@ import { contentKey } from '../../model/contentKey.ts';
 import type { CallValues, LineValues, WhyQuestion } from '../../protocol/values.ts';
 import type { Timeline } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
+import { hasKey, type RecordedSources } from '../recordedSources.ts';
 import { namesOf } from '../workspaceFile.ts';
 import { askCommand, hoverMarkdown, inlineText } from './valueTexts.ts';
 
 interface Shown {
   readonly timeline: Timeline;
   readonly values: CallValues;
+  readonly sources: RecordedSources | undefined;
   readonly decoration: vscode.TextEditorDecorationType;
 }
 
@@ -21,13 +23,13 @@ export class SourceValues implements vscode.Disposable {
   #resources: vscode.Disposable | undefined;
 
   /** Null removes the values, unless another timeline has replaced them. */
-  show(timeline: Timeline, values: CallValues | null): void {
+  show(timeline: Timeline, values: CallValues | null, sources?: RecordedSources): void {
     if (values === null && this.#shown?.timeline !== timeline) return;
     this.dispose();
     if (values === null) return;
     const [color, backgroundColor] = ['Foreground', 'Background'].map((part) => new vscode.ThemeColor(`editor.inlineValues${part}`));
     const after = { color: color!, backgroundColor: backgroundColor!, margin: '0 1em' };
-    const shown = { timeline, values, decoration: vscode.window.createTextEditorDecorationType({ after }) };
+    const shown = { timeline, values, sources, decoration: vscode.window.createTextEditorDecorationType({ after }) };
     const paint = (changed?: vscode.TextDocument): void => {
       for (const editor of vscode.window.visibleTextEditors)
         if (changed === undefined || changed === editor.document)
@@ -44,12 +46,12 @@ export class SourceValues implements vscode.Disposable {
   }
 
   /** About the run of the line whose values are shown, if there is one. @param line - from 1 */
-  questionAt(trace: vscode.Uri, document: vscode.TextDocument, line: number): WhyQuestion {
-    const values = this.#shown?.timeline.uri.toString() === trace.toString() ? this.#shown.values : null;
-    const found = values && !hasChanged(document, values) && linesIn(document, values).get(line);
+  questionAt(trace: vscode.Uri, document: vscode.TextDocument, line: number, sources: RecordedSources | undefined): WhyQuestion {
+    const shown = this.#shown?.timeline.uri.toString() === trace.toString() ? this.#shown : null;
+    const found = shown && !hasChanged(document, shown) && linesIn(document, shown).get(line);
     return found
-      ? { kind: 'row', row: found.statement, numbering: values.numbering }
-      : { kind: 'line', files: namesOf(document.uri), line, key: keyOf(document) };
+      ? { kind: 'row', row: found.statement, numbering: shown.values.numbering }
+      : { kind: 'line', files: namesOf(document.uri, sources), line, key: contentKey(textOf(document)) };
   }
 
   dispose(): void {
@@ -59,8 +61,11 @@ export class SourceValues implements vscode.Disposable {
 }
 
 /** Of a function that was called several times, the first call counts. */
-function linesIn({ uri }: vscode.TextDocument, { calls }: CallValues): ReadonlyMap<number, LineValues & { readonly call: string }> {
-  const names = uri.scheme === 'file' ? namesOf(uri) : [];
+function linesIn(
+  { uri }: vscode.TextDocument,
+  { values: { calls }, sources }: Shown,
+): ReadonlyMap<number, LineValues & { readonly call: string }> {
+  const names = uri.scheme === 'file' ? namesOf(uri, sources) : [];
   const found = new Map<number, LineValues & { readonly call: string }>();
   for (const { title, lines } of calls) {
     const own = lines.filter(({ file, line }) => line > 0 && names.includes(file));
@@ -69,15 +74,16 @@ function linesIn({ uri }: vscode.TextDocument, { calls }: CallValues): ReadonlyM
   return found;
 }
 
-function decorationsOf(document: vscode.TextDocument, { values, timeline }: Shown): vscode.DecorationOptions[] {
+function decorationsOf(document: vscode.TextDocument, shown: Shown): vscode.DecorationOptions[] {
+  const { values, timeline } = shown;
   // Debug This Recording shows the values of its own moment, which these would contradict.
   if (vscode.debug.activeDebugSession?.type === 'trace-concurrency-recording') return [];
-  const lines = [...linesIn(document, values).values()].filter(({ line }) => line <= document.lineCount);
+  const lines = [...linesIn(document, shown).values()].filter(({ line }) => line <= document.lineCount);
   const after = (line: number, contentText: string): vscode.DecorationOptions => ({
     range: document.lineAt(line - 1).range,
     renderOptions: { after: { contentText } },
   });
-  if (lines[0] !== undefined && hasChanged(document, values))
+  if (lines[0] !== undefined && hasChanged(document, shown))
     return [after(lines[0].line, vscode.l10n.t('Values are hidden because this file has changed since the run'))];
   return lines.map((each) => {
     const hoverMessage = new vscode.MarkdownString(hoverMarkdown(each.call, each, timeline.uri.toString(), values.numbering));
@@ -87,13 +93,13 @@ function decorationsOf(document: vscode.TextDocument, { values, timeline }: Show
 }
 
 /** From the disk, because the editor's text has no byte order mark, and only one kind of line break. */
-function keyOf(document: vscode.TextDocument): string {
-  return contentKey(document.isDirty ? document.getText() : (attempt(() => readFileSync(pathOf(document.uri), 'utf8')) ?? ''));
+function textOf(document: vscode.TextDocument): string {
+  return document.isDirty ? document.getText() : (attempt(() => readFileSync(pathOf(document.uri), 'utf8')) ?? '');
 }
 
-function hasChanged(document: vscode.TextDocument, { files, startedAt }: CallValues): boolean {
-  const names = namesOf(document.uri);
+function hasChanged(document: vscode.TextDocument, { values: { files, startedAt }, sources }: Shown): boolean {
+  const names = namesOf(document.uri, sources);
   const key = files.find(({ file }) => names.includes(file))?.key ?? null;
-  if (key !== null) return key !== keyOf(document);
+  if (key !== null) return !hasKey(textOf(document), key);
   return document.isDirty || (attempt(() => statSync(pathOf(document.uri)).mtimeMs) ?? Infinity) > Date.parse(startedAt);
 }

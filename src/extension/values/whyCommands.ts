@@ -3,13 +3,16 @@
 import * as vscode from 'vscode';
 import { isWhyQuestion, type WhyQuestion } from '../../protocol/values.ts';
 import type { CommandHandler } from '../commandHandler.ts';
+import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { withSources } from '../editor/traceSources.ts';
 import type { SourceValues } from './sourceValues.ts';
 import { readLink } from './valueTexts.ts';
 
 export function whyCommands(
   timelines: Timelines,
+  traces: OpenedTraces,
   values: SourceValues,
   newestTrace: () => vscode.Uri | null,
 ): Readonly<Record<string, CommandHandler>> {
@@ -21,7 +24,8 @@ export function whyCommands(
       if (editor?.document.uri.scheme !== 'file')
         return void vscode.window.showInformationMessage(vscode.l10n.t('Place the cursor on a line of source code, then try again.'));
       if (trace === null) return void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
-      await ask(trace, values.questionAt(trace, editor.document, editor.selection.active.line + 1));
+      const line = editor.selection.active.line + 1;
+      await withSources(traces.acquire(trace), (sources) => ask(trace, values.questionAt(trace, editor.document, line, sources)));
     },
     async askAboutValue(link) {
       const [trace, question] = typeof link === 'string' ? readLink(link) : [];

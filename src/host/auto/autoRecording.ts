@@ -24,6 +24,8 @@ export interface AutoRecording
   readonly dist: string;
   /** The folder for traces. */
   readonly traces: string;
+  /** A private folder that takes its place if it is refused, or can't be written. */
+  readonly spareTraces?: string;
   /** A private folder outside the workspace, which has an {@link Announcement} for each run that is not packed yet. */
   readonly inbox: string;
   /** Identifies the feature that asked for the run. */
@@ -48,6 +50,8 @@ export interface Announcement extends Pick<AutoRecording, 'tag' | 'limits'> {
   readonly folder: string;
   readonly file: string;
   readonly program: ProcessIdentity;
+  /** Set if the run is in the spare folder. */
+  readonly refused?: { readonly folder: string; readonly reason: string };
   /** The process that monitors and packs the run; added by the extension. */
   readonly adopter?: ProcessIdentity;
 }

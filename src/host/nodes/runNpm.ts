@@ -2,6 +2,7 @@
 
 import { describeSystemError } from '../errors.ts';
 import { startCommand } from '../system/commands.ts';
+import { withoutEditorVariable } from '../system/environment.ts';
 import { endTree } from '../system/processTree.ts';
 
 /** Part of an error report that npm prints. */
@@ -20,7 +21,8 @@ export interface NpmRequest {
 /** Resolves to null, or to the reason of the failure.  */
 export async function runNpm(args: readonly string[], { cwd, environment, signal, onOutput }: NpmRequest): Promise<string | null> {
   const output: string[] = [];
-  const { child: npm, started } = startCommand('npm', args, { cwd, env: environment, isCaptured: true, hasOwnGroup: true });
+  const env = withoutEditorVariable(environment);
+  const { child: npm, started } = startCommand('npm', args, { cwd, env, isCaptured: true, hasOwnGroup: true });
   const stop = (): void => void endTree(npm, 'SIGTERM');
   signal.addEventListener('abort', stop);
   for (const stream of [npm.stdout!, npm.stderr!]) {

@@ -2,7 +2,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { lifelineVariable } from '../launch/lifeline.ts';
-import { withVariables } from './environment.ts';
+import { withoutEditorVariable, withVariables } from './environment.ts';
 
 const lifelineDescriptor = 3;
 /** The command line has ended its runs and written their traces by then. */
@@ -28,7 +28,7 @@ export function startCommandLine(
   const isWindows = process.platform === 'win32';
   const child = spawn(node, args, {
     cwd,
-    env: withVariables(process.env, { ...variables, [lifelineVariable]: String(lifelineDescriptor) }),
+    env: withVariables(withoutEditorVariable(process.env), { ...variables, [lifelineVariable]: String(lifelineDescriptor) }),
     stdio: [input, 'pipe', 'pipe', 'pipe'],
     // Otherwise Windows kills it together with this process, before it has written its trace.
     detached: isWindows,

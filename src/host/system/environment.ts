@@ -34,6 +34,12 @@ export function withVariables(
   return copy;
 }
 
+/** A desktop editor sets this variable for its extensions. It would turn Electron or Cypress in the user's program into plain Node.js. */
+export function withoutEditorVariable(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const { ELECTRON_RUN_AS_NODE: _, ...others } = environment;
+  return others;
+}
+
 /** The folders of the PATH, in its order. Relative entries, such as the current folder, are skipped. */
 export function readPath(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): readonly string[] {
   const { delimiter, isAbsolute } = platform === 'win32' ? win32 : posix;

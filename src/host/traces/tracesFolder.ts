@@ -7,6 +7,8 @@ import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
 
 const writableByAll = 0o002;
+/** In a folder with this bit, such as /tmp, only the owner of an entry can replace it. */
+const sticky = 0o1000;
 
 /**
  * Creates a folder for traces that only its owner can read, and excludes it from Git. Does not change an existing folder, which may
@@ -18,12 +20,17 @@ export function makeTracesFolder(folder: string, mode = 0o700): void {
     throw new HostError('OUTPUT_UNWRITABLE', `${folder}: expected a folder that no other user can write; delete it, or use --out FILE`);
 }
 
-/** The owner of the parent folder is trusted, because that user could also change the program. */
+/**
+ * Whoever can replace the entries of the parent folder is trusted, because they could also replace this folder, or change the program.
+ * That is its owner, and on a mount where every folder has the mode 0777, everybody. Code is never loaded from there: see `readCacheFile`.
+ */
 function isTrusted(folder: string): boolean {
   // Windows has no user ids. There, the folder's access control list protects the files.
   if (process.geteuid === undefined) return true;
   const { uid, mode } = statSync(folder);
-  return (mode & writableByAll) === 0 && (uid === process.geteuid() || uid === statSync(dirname(folder)).uid);
+  const parent = statSync(dirname(folder));
+  const isParentOpen = (parent.mode & (writableByAll | sticky)) === writableByAll;
+  return ((mode & writableByAll) === 0 || isParentOpen) && (uid === process.geteuid() || uid === parent.uid);
 }
 
 /** Returns a name for the trace of a program, without extension: `2026-11-21T09-15-30-crawler`, in local time. */

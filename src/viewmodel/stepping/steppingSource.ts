@@ -9,10 +9,11 @@ import { scopeIndexOf } from '../../analysis/values/scopeIndex.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { writersOf } from '../../analysis/values/writers.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { RecordingStart } from '../../protocol/recordingStart.ts';
 import type { Selection } from '../../protocol/selection.ts';
-import type { Recording, RecordingCursor, SteppingSource } from '../../protocol/steppingSource.ts';
+import type { RecordedFiles, Recording, RecordingCursor, SteppingSource } from '../../protocol/steppingSource.ts';
 import { bookmarkOf } from '../bookmarks.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describeStack } from './describeStack.ts';
@@ -33,6 +34,7 @@ export function createSteppingSource(current: () => OpenTrace): SteppingSource {
     return momentAt(log, positionOfThread(log, log.threadOf(row), at));
   };
   return {
+    recordedFiles: async () => filesOf(current().index.trace),
     startStepping: async (start) => openRecording(current().index, start),
     stepFrom: async (at, thread, motion, breakpoints) => move(logWith(at), at, thread, motion, breakpoints),
     checkBreakpoint: async (breakpoint) => checkBreakpoint(logWith(), breakpoint),
@@ -42,6 +44,12 @@ export function createSteppingSource(current: () => OpenTrace): SteppingSource {
     recordedValue: async (at, frame, expression) => describePath(momentOf(at, frame), frame, expression),
     cursorAt: async (at) => cursorAt(logWith(at), at),
   };
+}
+
+function filesOf(trace: Trace): RecordedFiles {
+  const keys = valueLogOf(trace)?.recorded.files;
+  const paths = new Set([...Array.from(new Set(trace.sources.file), (file) => trace.strings[file]), ...(keys?.keys() ?? [])]);
+  return { cwd: trace.header.cwd, files: Array.from(paths, (path) => ({ path, key: keys?.get(path) ?? null })) };
 }
 
 function openRecording(index: TraceIndex, start: RecordingStart): Recording | null {

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { RecordedSources } from '../../../src/extension/recording/recordedSources.ts';
+import { RecordedSources } from '../../../src/extension/recordedSources.ts';
 import { findInWorkspace } from '../../../src/extension/workspacePath.ts';
 import { contentKey } from '../../../src/model/contentKey.ts';
 

@@ -1,11 +1,11 @@
-// Finds the files of a recording in the workspace, also if it was made in another folder, and tells whether they have changed since.
+// Finds the files of a trace in the workspace, also if it was made in another folder, and tells whether they have changed since.
 
 import { readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { valueOrNull } from '../../host/valueOrNull.ts';
-import { contentKey } from '../../model/contentKey.ts';
-import { entryOf } from '../../model/entryOf.ts';
-import type { Recording } from '../../protocol/steppingSource.ts';
+import { valueOrNull } from '../host/valueOrNull.ts';
+import { contentKey } from '../model/contentKey.ts';
+import { entryOf } from '../model/entryOf.ts';
+import type { RecordedFiles } from '../protocol/steppingSource.ts';
 
 /** A trace is untrusted, so no file is read or shown unless one of these functions has returned its path. */
 export interface SourceAccess {
@@ -20,6 +20,8 @@ export interface SourceAccess {
 export interface LocalSource {
   readonly path: string;
   readonly isChanged: boolean;
+  /** It was found in another folder by its name alone, because the trace has no key of its content. */
+  readonly isPresumed: boolean;
 }
 
 /** The tracer has no key for a larger file. */
@@ -34,7 +36,7 @@ export class RecordedSources {
   readonly #asked = new Set<string>();
   readonly #comparisons = new Map<string, boolean>();
 
-  constructor({ files, cwd }: Pick<Recording, 'files' | 'cwd'>, access: SourceAccess) {
+  constructor({ files, cwd }: RecordedFiles, access: SourceAccess) {
     this.#keys = new Map(files.map(({ path, key }) => [path, key]));
     this.#cwd = cwd;
     this.#access = access;
@@ -43,7 +45,9 @@ export class RecordedSources {
   /** Null if the workspace does not have the file. */
   find(file: string): LocalSource | null {
     const path = entryOf(this.#paths, file, () => this.#search(file));
-    return path === null ? null : { path, isChanged: this.#keys.get(file) !== null && !this.#isSame(file, path) };
+    if (path === null) return null;
+    if (this.#keys.get(file)) return { path, isChanged: !this.#isSame(file, path), isPresumed: false };
+    return { path, isChanged: false, isPresumed: this.#access.inWorkspace(file) !== path };
   }
 
   /** Like {@link find}, but asks once about a file outside the workspace. */
@@ -72,25 +76,30 @@ export class RecordedSources {
       const end = segments.slice(at);
       return folders.flatMap((folder) => existing(join(folder, ...end))).map((path) => ({ path, length: end.length }));
     });
-    const same = candidates.find(({ path }) => this.#isSame(file, path));
+    const same = this.#keys.get(file) ? candidates.find(({ path }) => this.#isSame(file, path)) : undefined;
+    // A file that was deleted from the workspace is not another one of its name.
+    if (inWorkspace(file) !== null && !this.#keys.get(file)) return null;
     return (same ?? candidates.find(({ length }) => length >= all.length - shared))?.path ?? null;
   }
 
-  /** Git can check a file out with other line endings. */
   #isSame(file: string, path: string): boolean {
     const [key, version] = [this.#keys.get(file), versionOf(path)];
     return entryOf(this.#comparisons, `${key} ${version} ${path}`, () => {
       const text = version === null ? null : valueOrNull(() => readFileSync(path, 'utf8'));
-      return (
-        text !== null && [text, text.replaceAll('\r\n', '\n'), text.replaceAll(/\r?\n/g, '\r\n')].some((each) => contentKey(each) === key)
-      );
+      return text !== null && hasKey(text, key);
     });
   }
 }
 
+/** Git can check a file out with other line endings. */
+export function hasKey(text: string, key: string | null | undefined): boolean {
+  return [text, text.replaceAll('\r\n', '\n'), text.replaceAll(/\r?\n/g, '\r\n')].some((each) => contentKey(each) === key);
+}
+
 /** The path can be from another platform. */
 function segmentsOf(path: string): readonly string[] {
-  return posix.normalize(path.replaceAll('\\', '/')).split('/').filter(Boolean);
+  const plain = path.startsWith('file:') ? (valueOrNull(() => decodeURIComponent(new URL(path).pathname)) ?? path) : path;
+  return posix.normalize(plain.replaceAll('\\', '/')).split('/').filter(Boolean);
 }
 
 /** Null unless it is a regular file that may be a source. */
