@@ -30,7 +30,9 @@ export function stepInto(log: ValueLog, from: ValueIndex): ValueIndex {
 
 /** From the first statement of a call, to the statement that has made or scheduled it. */
 export function stepBack(log: ValueLog, from: ValueIndex): ValueIndex {
-  const stop = stopInCall(log, from, -1);
+  // From within a statement, its own start would look like no step at all.
+  const start = isStop(log, from) ? from : stopInCall(log, from, -1);
+  const stop = start < 0 ? -1 : stopInCall(log, start, -1);
   if (stop >= 0) return stop;
   for (const { row } of callersOf(log, from)) {
     const outer = isStop(log, row) ? row : stopInCall(log, row, -1);

@@ -28,11 +28,30 @@ const scopeTitles: Readonly<Record<Scope['kind'], string>> = {
   outside: translatable('Imports and globals'),
 };
 
+/** A debugger opens only the first scope, so that one also lists the outer variables that the function uses. */
 export function describeScopes(moment: Moment, row: ValueIndex): readonly RecordedScope[] {
-  return Array.from(scopesAt(moment, row), ({ kind, name, variables }, at) => ({
-    name: t(scopeTitles[kind], name),
-    variables: [...(at === 0 ? resultAt(moment, row) : []), ...variables].map((value) => describe(moment, value)),
-  })).filter(({ variables }, at) => at === 0 || variables.length > 0);
+  const [own, ...outer] = scopesAt(moment, row);
+  const used = usedOuterVariables(moment, row, own, outer);
+  const first = {
+    name: used.length === 0 ? t(scopeTitles[own.kind], own.name) : t('Used in {0}', own.name),
+    variables: [...resultAt(moment, row), ...own.variables, ...used],
+  };
+  const others = outer.map(({ kind, name, variables }) => ({ name: t(scopeTitles[kind], name), variables }));
+  return [first, ...others.filter(({ variables }) => variables.length > 0)].map(({ name, variables }) => ({
+    name,
+    variables: variables.map((value) => describe(moment, value)),
+  }));
+}
+
+/** Without functions, and without those that an inner variable of the same name hides. */
+function usedOuterVariables({ log }: Moment, row: ValueIndex, own: Scope, outer: readonly Scope[]): readonly NamedValue[] {
+  const uses = log.spotOf(row).siblings.filter(({ role }) => role === 'variable' || role === 'setVariable');
+  const visible = [own, ...outer.filter(({ kind }) => kind !== 'outside')].flatMap(({ variables }) => variables);
+  const used = uses.flatMap(({ key, block }) => {
+    const found = visible.find(({ name }) => name === key);
+    return found !== undefined && log.spotOf(found.row).block === block ? found : [];
+  });
+  return [...new Set(used)].filter((value) => !own.variables.includes(value) && log.shapeOf(value.row) !== 'function');
 }
 
 function resultAt({ log }: Moment, at: ValueIndex): readonly NamedValue[] {
