@@ -115,7 +115,7 @@ export function activate(context: vscode.ExtensionContext): void {
     ),
   );
   void panel.restore();
-  void openWalkthroughOnce(context);
+  openWalkthroughOnce(context);
 }
 
 /** Shows an unexpected error, and writes it to the output channel with its stack. */

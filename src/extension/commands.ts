@@ -27,7 +27,7 @@ import { pullFromStore } from './runs/pullFromStore.ts';
 import { newestTrace, runCommands, traceOfTarget } from './runs/runCommands.ts';
 import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
-import { testAtCursor } from './tests/testAtCursor.ts';
+import { testOfTarget } from './tests/testAtCursor.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
 export function commandHandlers(
@@ -46,7 +46,7 @@ export function commandHandlers(
     pullFromStore: () => pullFromStore(context, dist),
     ...compareCommands(context, timelines, view),
     ...exploreCommands(dependencies, timelines, debugRuns),
-    ...runCommands(dependencies, view),
+    ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runSample: async (origin) => startRun(await openSample(context, origin === 'walkthrough'), dependencies),
     runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
@@ -60,7 +60,8 @@ export function commandHandlers(
       timeline?.switchView();
     },
     attachToProcess: async () => startChosen(await pickProcess()),
-    runTestAtCursor: async () => startChosen(await testAtCursor(dist)),
+    runTestAtCursor: async () => startChosen((await testOfTarget(dist))?.program),
+    runTest: async (item) => startChosen((await testOfTarget(dist, item))?.program),
     newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
     openTrace: () => openTrace(context),
     async exportTrace(target) {

@@ -27,8 +27,19 @@ export function completeSearchStep(step: 'flaky' | 'break', { kind }: Pick<Explo
   if (kind === 'failure') completeStep(step);
 }
 
+let opening: Promise<void> = Promise.resolve();
+
+export function openWalkthroughOnce(context: vscode.ExtensionContext): void {
+  opening = openIfNew(context).catch(() => {});
+}
+
+/** For a command that may have activated the extension: an editor that it opens earlier would be covered. */
+export function whenWalkthroughHasOpened(): Promise<void> {
+  return opening;
+}
+
 /** VS Code does so itself only for an installation into a window that has the focus, and leaves it behind the active editor. */
-export async function openWalkthroughOnce({ globalState, extensionMode }: vscode.ExtensionContext): Promise<void> {
+async function openIfNew({ globalState, extensionMode }: vscode.ExtensionContext): Promise<void> {
   if (extensionMode !== vscode.ExtensionMode.Production || globalState.get(openedKey) === true) return;
   if (vscode.workspace.getConfiguration('workbench.welcomePage.walkthroughs').get('openOnInstall') === false) return;
   // It would cover the timeline or the stop that has activated the extension.

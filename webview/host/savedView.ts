@@ -26,6 +26,8 @@ export interface Arrangement {
   /** The CSS variables that the splitters have set. */
   readonly sizes: string;
   readonly isPanelHidden: boolean;
+  /** The command whose next run opens in the Messages view; null if the timeline was shown. */
+  readonly messagesOf: string | null;
   /** For another run of the same command; null unless the user has zoomed or panned. */
   readonly zoom: { readonly command: string; readonly window: TimeWindow } | null;
 }

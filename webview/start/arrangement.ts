@@ -1,15 +1,17 @@
-// Hands what the user has arranged from one view on to the next: the sizes of its parts and the zoom.
+// Hands what the user has arranged from one view on to the next: the sizes of its parts, the zoom, and the choice of Messages.
 
 import type { Arrangement } from '../host/savedView.ts';
+import type { StoredMessages } from '../host/storedDiagram.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 
-export function captureArrangement(parts: ViewParts): Arrangement {
+export function captureArrangement(parts: ViewParts, messages: StoredMessages | null): Arrangement {
   const { store, navigation, host } = parts.context;
   // A live trace can be opened again from its file before the zoom of the last run has returned.
   const inherited = navigation.canRestore('undo') ? null : (host.arrangement?.zoom ?? null);
   return {
     sizes: parts.frame.element.style.cssText,
     isPanelHidden: parts.panels.side.element.hasAttribute('hidden'),
+    messagesOf: messages?.isShown ? commandOf(parts) : null,
     zoom: navigation.isChosen ? { command: commandOf(parts), window: store.get().window } : inherited,
   };
 }
@@ -30,6 +32,11 @@ export function applyArrangement(parts: ViewParts, { sizes, isPanelHidden, zoom 
   };
   store.subscribe(restoreZoom);
   restoreZoom();
+}
+
+/** Null unless the last run of the same command was left in the Messages view. */
+export function inheritedMessages(parts: ViewParts): StoredMessages | null {
+  return parts.context.host.arrangement?.messagesOf === commandOf(parts) ? { isShown: true, diagram: null } : null;
 }
 
 function commandOf({ trace: { overview } }: ViewParts): string {

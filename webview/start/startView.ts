@@ -25,7 +25,7 @@ import { showExcerpt, showOpenedTrace, type ViewParts } from '../view/showTrace.
 import { createTimings } from '../view/timings.ts';
 import { followViewHeight } from '../view/viewHeight.ts';
 import { createViewPanels } from '../view/viewPanels.ts';
-import { applyArrangement, captureArrangement } from './arrangement.ts';
+import { applyArrangement, captureArrangement, inheritedMessages } from './arrangement.ts';
 import { addViewTools, canLookCloser } from './viewTools.ts';
 
 /**
@@ -45,7 +45,7 @@ export async function startView(
   const parts: ViewParts = buildView(root, source, host, () => tools!);
   const opened = await opening;
   showOpenedTrace(parts, opened);
-  tools = addViewTools(parts, opened.savedView?.messages ?? null, () => saveView(parts, tools));
+  tools = addViewTools(parts, opened.savedView?.messages ?? inheritedMessages(parts), () => saveView(parts, tools));
   if (host.arrangement !== undefined) applyArrangement(parts, host.arrangement);
   // The splitters and the key that hides the panel change no state.
   new ResizeObserver(() => saveView(parts, tools)).observe(parts.area.lanes.timeline);
@@ -60,8 +60,8 @@ type Tools = ReturnType<typeof addViewTools>;
 /** Before the tools exist, the Messages view is still as it was saved. */
 function saveView(parts: ViewParts, tools: Tools | undefined): void {
   const { host, store } = parts.context;
-  const messages = tools === undefined ? (host.savedView?.messages ?? null) : tools.views.capture();
-  host.saveView(captureView(store.get(), parts.trace.overview, parts.live.following, messages), captureArrangement(parts));
+  const messages = tools === undefined ? (host.savedView?.messages ?? inheritedMessages(parts)) : tools.views.capture();
+  host.saveView(captureView(store.get(), parts.trace.overview, parts.live.following, messages), captureArrangement(parts, messages));
 }
 
 /** Builds the page without data. */

@@ -5,6 +5,7 @@ import { basename, dirname, sep } from 'node:path';
 import { parseEnv } from 'node:util';
 import * as vscode from 'vscode';
 import { autoVariable } from '../../host/auto/autoRecording.ts';
+import type { RecordingRequest } from '../../host/options/readRecording.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { pathOf } from '../pathOf.ts';
 import { currentFile } from '../program.ts';
@@ -13,6 +14,7 @@ import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings } from '../settings.ts';
 import { debugTag, noDebugTag } from './debugRuns.ts';
 import { hasRecordedTerminal } from './debugTerminals.ts';
+import { readLaunchOptions } from './launchOptions.ts';
 import { withSupportedNode } from './supportedNode.ts';
 
 /** The types of js-debug. It has replaced `node` by the first one when variables are substituted. */
@@ -29,14 +31,22 @@ export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode
   const provider: vscode.DebugConfigurationProvider = {
     async resolveDebugConfigurationWithSubstitutedVariables(folder, given) {
       if (!shouldRecord(folder, given)) return withoutRecording(folder, given);
+      const options = optionsOf(folder, given);
+      if (options === null) return null;
       const config = await withSupportedNode(folder, given, accepted);
       if (config === undefined) return undefined;
       const isDebugged = config.noDebug !== true;
-      const request = { folder, tag: isDebugged ? debugTag : noDebugTag, isDebugged, replacesTool: config[currentFileKey] === true };
+      const request = {
+        folder,
+        options,
+        tag: isDebugged ? debugTag : noDebugTag,
+        isDebugged,
+        replacesTool: config[currentFileKey] === true,
+      };
       const env = { ...config.env, ...autoRuns.environmentFor(request, configuredEnvironment(config)) };
       const skipFiles = [...(config.skipFiles ?? []), `${dist.replaceAll(sep, '/')}/**`];
       // With validation, js-debug would show the instrumented code, because it differs from the file.
-      return { ...config, traceConcurrency: true, env, skipFiles, enableContentValidation: false };
+      return { ...config, traceConcurrency: config.traceConcurrency || true, env, skipFiles, enableContentValidation: false };
     },
   };
   return vscode.Disposable.from(
@@ -49,7 +59,7 @@ export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode
 export function isRecordedThread({ parentSession }: vscode.DebugSession): boolean {
   if (parentSession === undefined) return false;
   const { configuration } = parentSession;
-  return configuration.traceConcurrency === true || configuration[replayKey] === true || isRecordedThread(parentSession);
+  return Boolean(configuration.traceConcurrency) || configuration[replayKey] === true || isRecordedThread(parentSession);
 }
 
 export async function debugCurrentFile(uri: vscode.Uri | undefined): Promise<void> {
@@ -61,7 +71,25 @@ function shouldRecord(folder: vscode.WorkspaceFolder | undefined, config: vscode
   if (config.__pendingTargetId !== undefined) return false;
   // js-debug attaches to the programs of a debug terminal.
   if (config.request === 'attach') return config.type === 'node-terminal' && hasRecordedTerminal();
-  return (config.traceConcurrency ?? readSettings(folder?.uri).recordDebugSessions) === true;
+  return Boolean(config.traceConcurrency ?? readSettings(folder?.uri).recordDebugSessions);
+}
+
+/** Undefined if only the settings apply. Null after an error message, for which VS Code then opens launch.json. */
+function optionsOf(folder: vscode.WorkspaceFolder | undefined, config: vscode.DebugConfiguration): RecordingRequest | null | undefined {
+  if (typeof (config.traceConcurrency ?? true) === 'boolean') return undefined;
+  try {
+    const options = readLaunchOptions(config.traceConcurrency, readSettings(folder?.uri).choices, folder ? pathOf(folder.uri) : '');
+    if (options.variablesIn !== undefined && config.noDebug !== true)
+      void vscode.window.showInformationMessage(
+        vscode.l10n.t('Variables are not recorded under a debugger. Choose Run Without Debugging.'),
+      );
+    return options;
+  } catch (error) {
+    void vscode.window.showErrorMessage(
+      vscode.l10n.t('Invalid "traceConcurrency" in the launch configuration {0}: {1}', config.name, (error as Error).message),
+    );
+    return null;
+  }
 }
 
 /** The empty variable exempts the terminal of a configuration from the setting that records all debug terminals. */
@@ -77,7 +105,7 @@ function configuredEnvironment({ envFile, env }: vscode.DebugConfiguration): Rec
 
 /** Without a launch.json, `config` has no request. */
 async function resolveOwnType(_folder: unknown, config: vscode.DebugConfiguration): Promise<vscode.DebugConfiguration | undefined> {
-  if (config.request !== undefined) return { ...config, type: 'node', traceConcurrency: true };
+  if (config.request !== undefined) return { ...config, type: 'node', traceConcurrency: config.traceConcurrency || true };
   const generated = await configurationFor(undefined);
   return generated && { ...config, ...generated };
 }

@@ -14,7 +14,7 @@ import { currentFile, type Program, programOfFile } from '../program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
-import { cursorLineIn, testAtLine } from '../tests/testAtCursor.ts';
+import { testAtLine, testOfTarget } from '../tests/testAtCursor.ts';
 import { completeSearchStep } from '../walkthrough.ts';
 import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
@@ -111,17 +111,10 @@ async function showOrder(timelines: Timelines, file: string | null | undefined, 
 /**
  * Determines what to explore from the arguments of a command: a test, a test file or a program.
  * Like `chooseFile`, shows a message and resolves to undefined if nothing can be run.
- * @param target - a file, or an item of any test controller; else the cursor applies
- * @param line - in that file, from 0
  */
 async function chooseTest(dist: string, target: unknown, line: unknown): Promise<ExploredProgram | undefined> {
-  const item = target instanceof vscode.Uri ? undefined : (target as Partial<vscode.TestItem> | undefined);
-  const file = await currentFile(target instanceof vscode.Uri ? target : item?.uri);
-  if (file === null) return undefined;
-  // The item of a file has no range.
-  const chosenLine = item?.uri === undefined ? (typeof line === 'number' ? line : cursorLineIn(file)) : (item.range?.start.line ?? null);
-  const program = await testAtLine(dist, file, chosenLine);
-  return program && toExplored(program, file);
+  const test = await testOfTarget(dist, target, line);
+  return test && toExplored(test.program, test.file);
 }
 
 async function chooseFile(dist: string, target: unknown): Promise<ExploredProgram | undefined> {

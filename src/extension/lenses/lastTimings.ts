@@ -1,4 +1,4 @@
-// The times of functions and awaits in each source file, from the last run that executed the file.
+// The times of functions and awaits in each source file, from the last run. They disappear when the next one starts.
 
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
@@ -22,18 +22,25 @@ export interface FileTimings {
 export const timingsSetting = 'timingsInSource';
 
 export class LastTimings implements vscode.Disposable {
-  /** By path. */
-  readonly #files = new Map<string, FileTimings>();
+  /** By path. A new run replaces the map, so that a trace that is still being read does not reach it. */
+  #files = new Map<string, FileTimings>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
   readonly #listener: vscode.Disposable;
 
   constructor(activeRuns: ActiveRuns, traces: OpenedTraces, onError: (error: unknown) => void) {
-    this.#listener = activeRuns.onTraceWritten((file) => {
-      if (!isEnabled()) return;
-      const trace = vscode.Uri.file(file);
-      readRepeatedly(traces.acquire(trace), (source) => this.#read(trace, source)).done.catch(onError);
+    const started = activeRuns.onStart(() => {
+      this.#files = new Map();
+      this.#changed.fire();
     });
+    const written = activeRuns.onTraceWritten((file) => {
+      // After a restart, the old run can end while the new one is on the screen.
+      if (!isEnabled() || activeRuns.running.at(-1)?.file !== file) return;
+      const files = this.#files;
+      const trace = vscode.Uri.file(file);
+      readRepeatedly(traces.acquire(trace), (source) => this.#read(trace, source, files)).done.catch(onError);
+    });
+    this.#listener = vscode.Disposable.from(started, written);
   }
 
   /** Undefined if they are switched off, or their trace no longer exists. */
@@ -49,12 +56,12 @@ export class LastTimings implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #read(trace: vscode.Uri, source: TimelineSource): Promise<void> {
+  async #read(trace: vscode.Uri, source: TimelineSource, files: Map<string, FileTimings>): Promise<void> {
     await source.whenComplete();
     const [{ startedAt, excerpt }, all] = await Promise.all([source.overview(), source.siteTimings()]);
     for (const [path, sites] of Map.groupBy(all, ({ location }) => workspacePathOf(location.file))) {
       if (path !== null)
-        this.#files.set(pathOf(vscode.Uri.file(path)), { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
+        files.set(pathOf(vscode.Uri.file(path)), { trace, startedAtMs: Date.parse(startedAt), isExcerpt: excerpt !== null, sites });
     }
     this.#changed.fire();
   }

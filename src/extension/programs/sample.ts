@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
+import { whenWalkthroughHasOpened } from '../walkthrough.ts';
 
 const entry = 'crawler.ts';
 
@@ -12,7 +13,7 @@ export function sampleFolder({ globalStorageUri }: vscode.ExtensionContext): str
   return join(pathOf(globalStorageUri), 'sample');
 }
 
-/** Opens the source of the sample and returns its program. Keeps the user's changes. @param keepsEditor - opens it behind the active tab */
+/** Opens the source of the sample and returns its program. Keeps the user's changes. @param keepsEditor - opens it beside the active tab */
 export async function openSample(context: vscode.ExtensionContext, keepsEditor: boolean): Promise<Program> {
   const cwd = sampleFolder(context);
   cpSync(context.asAbsolutePath('media/sample'), cwd, { recursive: true, force: false });
@@ -20,7 +21,10 @@ export async function openSample(context: vscode.ExtensionContext, keepsEditor: 
   // The folder has no types of Node.js, so the editor would report each import. Unlike a tsconfig.json, this file doesn't affect the run.
   writeFileSync(join(cwd, 'jsconfig.json'), '{ "compilerOptions": { "module": "nodenext", "noCheck": true } }\n');
   const file = vscode.Uri.file(join(cwd, entry));
-  await vscode.commands.executeCommand('vscode.open', file, { viewColumn: vscode.ViewColumn.One, preview: false, background: keepsEditor });
+  await whenWalkthroughHasOpened();
+  const { One, Two } = vscode.ViewColumn;
+  const viewColumn = keepsEditor && vscode.window.tabGroups.activeTabGroup.viewColumn === One ? Two : One;
+  await vscode.commands.executeCommand('vscode.open', file, { viewColumn, preview: false });
   await (await vscode.workspace.openTextDocument(file)).save();
   return { name: entry, kind: 'program', args: [pathOf(file)], cwd, folder: undefined };
 }

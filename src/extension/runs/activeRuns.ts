@@ -11,6 +11,8 @@ export class ActiveRuns implements vscode.Disposable {
   readonly #endedWithoutTrace = new Map<string, ActiveRun>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
+  readonly #started = new vscode.EventEmitter<void>();
+  readonly onStart: vscode.Event<void> = this.#started.event;
   readonly #written = new vscode.EventEmitter<string>();
   /** Fires with the path of the trace when a run has ended. */
   readonly onTraceWritten: vscode.Event<string> = this.#written.event;
@@ -32,6 +34,7 @@ export class ActiveRuns implements vscode.Disposable {
   /** Adds a run, and removes it when it has ended. */
   add(activeRun: ActiveRun): void {
     this.#running.add(activeRun);
+    this.#started.fire();
     this.#notify();
     void activeRun.visible.then(() => this.#updateLookCloser());
     void activeRun.ended.then(({ trace }) => {
@@ -52,6 +55,7 @@ export class ActiveRuns implements vscode.Disposable {
   dispose(): void {
     for (const activeRun of this.#running) if (activeRun.endsWithWindow) activeRun.stop();
     this.#changed.dispose();
+    this.#started.dispose();
     this.#written.dispose();
   }
 

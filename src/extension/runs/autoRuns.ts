@@ -7,6 +7,7 @@ import { type AutoRecording, autoVariable } from '../../host/auto/autoRecording.
 import { listAnnouncements, readAnnouncement } from '../../host/auto/inbox.ts';
 import { describeSystemError } from '../../host/errors.ts';
 import { createFolders } from '../../host/files/createFolders.ts';
+import type { RecordingRequest } from '../../host/options/readRecording.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
@@ -19,6 +20,8 @@ import { type RunDependencies, showSpareFolder, trackRun } from './startRun.ts';
 export interface AutoRunRequest extends Pick<AutoRecording, 'tag' | 'isDebugged' | 'replacesTool'> {
   /** Determines the settings and the traces folder. Without one, traces are saved in the extension's storage. */
   readonly folder: vscode.WorkspaceFolder | undefined;
+  /** Default: those of the settings. */
+  readonly options?: RecordingRequest | undefined;
 }
 
 export class AutoRuns implements vscode.Disposable {
@@ -55,10 +58,10 @@ export class AutoRuns implements vscode.Disposable {
   }
 
   /** Starts to watch for runs, and returns their configuration. @throws the Node.js system error if the storage can't be written */
-  prepare({ folder, tag, isDebugged, replacesTool = false }: AutoRunRequest): AutoRecording {
+  prepare({ folder, tag, isDebugged, replacesTool = false, options: given }: AutoRunRequest): AutoRecording {
     this.#watch();
     const { storageUri, globalStorageUri } = this.#dependencies.context;
-    const { options } = recordingOf(readSettings(folder?.uri).choices);
+    const options = given ?? recordingOf(readSettings(folder?.uri).choices).options;
     const spareTraces = pathOf(storageUri ?? globalStorageUri);
     const traces = folder === undefined ? spareTraces : tracesFolderOf(folder);
     return { dist: this.#dist, inbox: this.#inbox, traces, spareTraces, tag, isDebugged, replacesTool, ...options };

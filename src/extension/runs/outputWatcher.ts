@@ -41,8 +41,8 @@ export class OutputWatcher implements vscode.Disposable {
     return this.#read.has(terminal);
   }
 
-  /** Stops showing the line of this terminal. */
-  hide(terminal: vscode.Terminal): void {
+  /** Stops showing the line of this terminal, or of any. */
+  hide(terminal: vscode.Terminal | undefined = this.#terminal): void {
     if (terminal !== this.#terminal) return;
     this.#terminal = undefined;
     this.#item.hide();

@@ -7,7 +7,9 @@ import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { lookCloserAt } from '../editor/lookCloserAt.ts';
+import { revealRun } from '../editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
+import type { Timelines } from '../editor/timelines.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ListedRun } from '../readRun.ts';
@@ -21,8 +23,8 @@ import type { RunDependencies } from './startRun.ts';
 
 type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
 
-export function runCommands(dependencies: RunDependencies, view: RunsView): Readonly<Record<string, CommandHandler>> {
-  const { activeRuns } = dependencies;
+export function runCommands(dependencies: RunDependencies, view: RunsView, timelines: Timelines): Readonly<Record<string, CommandHandler>> {
+  const { activeRuns, panel } = dependencies;
   // A key passes no node.
   const thenRefresh =
     (act: RunAction): CommandHandler =>
@@ -30,8 +32,8 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
       await forRun(act)(node ?? view.selected);
       view.refresh();
     };
-  const runAgainWith = async (target: unknown, decide: DecideChange): Promise<void> => {
-    const trace = traceOfTarget(target) ?? activeTrace() ?? newestTrace(activeRuns, view);
+  const runAgainWith = async (target: unknown, decide?: DecideChange): Promise<void> => {
+    const trace = traceOfTarget(target) ?? activeTrace() ?? panel.trace ?? newestTrace(activeRuns, view);
     if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
     else await runAgainFromTrace(trace, dependencies, decide);
   };
@@ -42,9 +44,12 @@ export function runCommands(dependencies: RunDependencies, view: RunsView): Read
     lookCloser: (node) => lookCloser(activeRuns, node as RunNode | undefined),
     refreshRuns: async () => view.refresh(),
     openRun: forRun(async ({ run }) => {
-      await openTimeline(vscode.Uri.file(run.file));
+      const trace = vscode.Uri.file(run.file);
+      // A tab would cover the source, or be a second viewer above the panel.
+      const isTabFree = activeTrace() !== null || (panel.trace === null && vscode.window.visibleTextEditors.length === 0);
+      await (isTabFree ? openTimeline(trace) : revealRun(trace, panel, timelines, true));
     }),
-    runAgain: forRun(({ run }) => runAgainFromTrace(vscode.Uri.file(run.file), dependencies)),
+    runAgain: (target) => runAgainWith(target),
     runAgainFromTrace: async (trace, added) =>
       trace instanceof vscode.Uri
         ? runAgainFromTrace(trace, dependencies, (program) =>

@@ -78,6 +78,8 @@ export async function startRun(program: Program, dependencies: RunDependencies):
 export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies: RunDependencies): Promise<readonly Finding[]> {
   const { activeRuns, log } = dependencies;
   activeRuns.add(activeRun);
+  // Its output goes elsewhere, so the line in the status bar is that of an earlier run.
+  if (!(activeRun instanceof LaunchedRun)) dependencies.output.hide();
   markAsOwnRun(vscode.Uri.file(activeRun.file));
   activeRun.ended
     .then(({ trace, code, signal }) => {

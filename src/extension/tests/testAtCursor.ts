@@ -9,20 +9,33 @@ import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program } from '../program.ts';
 import { testCommand } from './testCommand.ts';
 
-/** Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run. */
-export async function testAtCursor(dist: string): Promise<Program | undefined> {
-  const file = await currentFile(undefined);
-  return file === null ? undefined : testAtLine(dist, file, cursorLineIn(file));
+/**
+ * Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run.
+ * @param target - a file, or an item of any test controller; else the cursor applies
+ * @param line - in that file, from 0
+ */
+export async function testOfTarget(
+  dist: string,
+  target?: unknown,
+  line?: unknown,
+): Promise<{ program: Program; file: vscode.Uri } | undefined> {
+  const item = target instanceof vscode.Uri ? undefined : (target as Partial<vscode.TestItem> | undefined);
+  const file = await currentFile(target instanceof vscode.Uri ? target : item?.uri);
+  if (file === null) return undefined;
+  // The item of a file has no range.
+  const chosenLine = item?.uri === undefined ? (typeof line === 'number' ? line : cursorLineIn(file)) : (item.range?.start.line ?? null);
+  const program = await testAtLine(dist, file, chosenLine);
+  return program && { program, file };
 }
 
 /** Starts at 0. Null if the file is not visible. */
-export function cursorLineIn(file: vscode.Uri): number | null {
+function cursorLineIn(file: vscode.Uri): number | null {
   const { activeTextEditor, visibleTextEditors } = vscode.window;
   const editor = [activeTextEditor, ...visibleTextEditors].find((each) => each?.document.uri.toString() === file.toString());
   return editor?.selection.active.line ?? null;
 }
 
-/** Like {@link testAtCursor}. `line` starts at 0, and is null for the whole file. */
+/** Like {@link testOfTarget}. `line` starts at 0, and is null for the whole file. */
 export async function testAtLine(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
   const source = (await vscode.workspace.openTextDocument(file)).getText();
   // Loaded on demand, because the parser would slow down the activation.

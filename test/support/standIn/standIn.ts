@@ -78,7 +78,7 @@ function createDebug() {
     registerDebugAdapterDescriptorFactory: registerIn(adapters),
     async startDebugging(folder, given) {
       const configuration = await resolve(folder, given);
-      if (configuration === undefined) return false;
+      if (configuration == null) return false;
       const session = { id: `session${sessions.length}`, type: configuration.type, configuration };
       session.adapter = (await adapters.get(session.type)?.createDebugAdapterDescriptor(session))?.implementation;
       sessions.push(session);
