@@ -15,5 +15,8 @@ export function isEmptyAfterCollection(map: SafeWeakMap<object, true>): boolean 
   // This changes only the contexts that are created from now on.
   setFlags('--expose-gc');
   evaluate('gc()', createObject(null));
-  return inspect(map, onlyCount) === inspect(new SafeWeakMap(), onlyCount);
+  const empty = inspect(new SafeWeakMap(), onlyCount);
+  // In a version of Node.js that does not show the count, every map would look empty.
+  const showsCount = inspect(new SafeWeakMap().set(onlyCount, true), onlyCount) !== empty;
+  return showsCount && inspect(map, onlyCount) === empty;
 }
