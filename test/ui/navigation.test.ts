@@ -21,7 +21,8 @@ describe('navigation', () => {
   afterAll(() => fixture.stop());
 
   // The first test, because the history is empty only then.
-  it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward', async () => {
+  it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward, also after keys that move nothing', async () => {
+    expect(await page.locator('[data-command=undo]').isDisabled()).toBe(true);
     const start = await windowText(page);
     await page.keyboard.press('w');
     await waitForPaint(page);
@@ -31,7 +32,7 @@ describe('navigation', () => {
     await waitForPaint(page);
     expect(await windowText(page)).toBe(start);
     expect(await page.locator('[data-command=undo]').isDisabled()).toBe(true);
-    await page.keyboard.press('Control+Shift+z');
+    for (const key of ['0', 's', 'a', 'Control+Shift+z']) await page.keyboard.press(key);
     await waitForPaint(page);
     expect(await windowText(page)).toBe(zoomed);
   });
@@ -44,6 +45,25 @@ describe('navigation', () => {
     await page.keyboard.press('s');
     await waitForPaint(page);
     expect(await windowWidth(page)).toBeCloseTo(whole, -1);
+  });
+
+  it.each([
+    ['Option on a Mac', true, 'MacIntel', { altKey: true }],
+    ['AltGr on Windows', true, 'Win32', { altKey: true, ctrlKey: true, modifierAltGraph: true }],
+    ['Alt on Linux', false, 'Linux x86_64', { altKey: true }],
+    ['Ctrl+Alt on Linux', false, 'Linux x86_64', { altKey: true, ctrlKey: true }],
+  ])('[ with %s runs the command of [: %s', async (_, runs, platform, modifiers) => {
+    const hasRun = await page.evaluate(
+      ({ platform, modifiers }) => {
+        Object.defineProperty(navigator, 'platform', { value: platform, configurable: true });
+        const event = new KeyboardEvent('keydown', { key: '[', cancelable: true, ...modifiers });
+        document.dispatchEvent(event);
+        Reflect.deleteProperty(navigator, 'platform');
+        return event.defaultPrevented;
+      },
+      { platform, modifiers },
+    );
+    expect(hasRun).toBe(runs);
   });
 
   it('A and D pan', async () => {

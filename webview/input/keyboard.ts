@@ -11,6 +11,12 @@ export function keyName(event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey'
   return `${event.ctrlKey || event.metaKey ? 'Mod+' : ''}${event.altKey ? 'Alt+' : ''}${shift ? 'Shift+' : ''}${key}`;
 }
 
+/** Whether AltGr or the Option key of a Mac has only served to type the character, as for `[` on a German keyboard. */
+function isTypedWithAlt(event: KeyboardEvent): boolean {
+  const hasOption = navigator.platform.startsWith('Mac') && event.altKey && !event.ctrlKey;
+  return /^[\p{P}\p{S}]$/u.test(event.key) && !event.metaKey && (hasOption || event.getModifierState('AltGraph'));
+}
+
 /** Buttons, lists and scrolled panels need these keys too, so they run commands only while the picture has the focus. */
 const pictureKeys = /^(Shift\+)?(Arrow|Enter|Home)/;
 
@@ -24,7 +30,8 @@ export function listenToKeys<Id>(
     // A dialog that has just closed keeps the focus until the next frame.
     const target = event.target instanceof Element && event.target.closest('dialog:not([open])') === null ? event.target : document.body;
     const name = keyName(event);
-    const command = commands.find(({ keys }) => keys.includes(name));
+    const boundTo = (key: string) => commands.find(({ keys }) => keys.includes(key));
+    const command = boundTo(name) ?? (isTypedWithAlt(event) ? boundTo(event.key) : undefined);
     if (command === undefined) return;
     // VS Code listens on the window, and would run its own Undo or Go Back. It still gets plain keys, which can end a chord.
     if (event.ctrlKey || event.metaKey || event.altKey) event.stopPropagation();

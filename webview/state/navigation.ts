@@ -35,6 +35,8 @@ export interface Navigation {
   goTo(window: TimeWindow): void;
   /** Like {@link goTo}, as part of the undo step of the selection that has just changed. */
   goToSelection(window: TimeWindow): void;
+  /** Like {@link goTo}, before the rows are replaced. That is an undo step even if the time range stays. */
+  goToRows(window: TimeWindow): void;
   fit(interval: TimeWindow): void;
   fitAll(): void;
   scrollToRow(row: number): void;
@@ -58,10 +60,11 @@ export function createNavigation(
 
   const steps = createUndoSteps(store, target);
   const move = (window: TimeWindow, moveTo: (window: TimeWindow) => void): void => {
-    steps.record();
+    const clamped = clampWindow(window, bounds);
+    if (clamped.fromNs !== target().fromNs || clamped.toNs !== target().toNs) steps.record();
     isChosen = moveTo === jumpTo;
     onUserMove();
-    moveTo(clampWindow(window, bounds));
+    moveTo(clamped);
   };
   const show = (window: TimeWindow): void => move(window, jumpTo);
   const goTo = (window: TimeWindow): void => move(window, animateTo);
@@ -99,6 +102,10 @@ export function createNavigation(
     show,
     goTo,
     goToSelection: goWithoutStep,
+    goToRows(window) {
+      steps.record();
+      goWithoutStep(window);
+    },
     fit: (interval) => goTo(fitInterval(interval, bounds)),
     fitAll: () => goTo(bounds),
     scrollToRow: (row) => scrollToRow(store, row, getLaneHeight()),

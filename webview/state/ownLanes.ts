@@ -41,7 +41,7 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
     // Something else was selected in the meantime.
     if (selection !== item || link === null) return;
     if (subject()?.kind !== 'span') earlier = window;
-    (wasSelected ? navigation.goTo : navigation.goToSelection)(fitInterval(link, navigation.bounds));
+    (wasSelected ? navigation.goToRows : navigation.goToSelection)(fitInterval(link, navigation.bounds));
     await rowControl.setSubject(item);
     const row = store.get().position?.row ?? -1;
     if (row >= 0) navigation.scrollToRow(row);
@@ -58,7 +58,7 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
     },
     async leave() {
       // The time of a stop stays in view.
-      if (subject()?.kind === 'span') navigation.goTo(earlier ?? navigation.bounds);
+      if (subject()?.kind === 'span') navigation.goToRows(earlier ?? navigation.bounds);
       await rowControl.setSubject(null);
     },
   };
