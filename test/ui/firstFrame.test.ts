@@ -25,14 +25,16 @@ afterAll(() => fixture.stop());
 /** Runs in the page. The worker gets no message until {@link release}. */
 function holdWorker(): void {
   const released = new Promise((resolve) => document.addEventListener('release', resolve));
-  const { postMessage } = Worker.prototype;
-  Worker.prototype.postMessage = function (...parameters: unknown[]) {
+  // Behind the tracking of requests, so that the held ones count as pending.
+  const native: Worker = Object.getPrototypeOf(Worker.prototype);
+  const { postMessage } = native;
+  native.postMessage = function (...parameters: unknown[]) {
     void released.then(() => Reflect.apply(postMessage, this, parameters));
   };
 }
 
 async function openHeld(options: BrowserContextOptions = {}): Promise<Page> {
-  const { page } = await fixture.openAddress('about:blank', options);
+  const { page } = await fixture.newPage(options);
   await page.addInitScript(holdWorker);
   await page.goto(pathToFileURL(file).href);
   await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);

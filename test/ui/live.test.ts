@@ -8,6 +8,7 @@ import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
 import { storedFolder } from '../support/vscode/stored.ts';
 import { buildLivePage, openLive, timing } from './support/openLive.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
+import type { TrackedDocument } from './support/pendingWork.ts';
 
 const screenshotFolder = process.env.LIVE_SHOTS;
 async function takeScreenshot(page: Page, name: string): Promise<void> {
@@ -184,7 +185,7 @@ describe('live timeline', () => {
         for (let i = 0; i < data.length; i += 4 * 37) colors.add((data[i] << 16) | (data[i + 1] << 8) | data[i + 2]);
         counts.push(colors.size);
         // After all paint callbacks of this frame.
-        requestAnimationFrame(() => setTimeout(countColors));
+        void (document as TrackedDocument).pendingWork.nextFrame().then(countColors);
       };
       countColors();
     });

@@ -42,8 +42,7 @@ beforeAll(async () => {
 afterAll(() => fixture.stop());
 
 it('a large trace shows its first part with a banner, then the complete timeline', async () => {
-  const context = await fixture.browser.newContext();
-  const page = await context.newPage();
+  const { page } = await fixture.newPage();
   await page.addInitScript(observeLoading);
   await page.goto(`file://${file}`);
   await page.waitForFunction(() => performance.getEntriesByName('timeline indexed').length > 0);
@@ -54,5 +53,4 @@ it('a large trace shows its first part with a banner, then the complete timeline
   expect(names.filter((name) => name.startsWith('timeline '))).toEqual(
     expect.arrayContaining(['timeline first frame', 'timeline sharp', 'timeline indexed']),
   );
-  await context.close();
 });

@@ -2,6 +2,7 @@
 
 import { type BrowserContext, chromium, type Page } from 'playwright-core';
 import { leanArguments } from '../leanBrowser.ts';
+import { throttlePage } from '../throttlePage.ts';
 import { avoidBlobs, removeEffects } from './leanWindow.ts';
 import type { Server } from './server.ts';
 import { timeoutMs } from './waitFor.ts';
@@ -38,6 +39,9 @@ export async function launchBrowser(look: Look = 'lean'): Promise<BrowserContext
   });
   browser.setDefaultTimeout(timeoutMs);
   if (look === 'lean') await Promise.all([removeEffects(browser), avoidBlobs(browser)]);
+  for (const page of browser.pages()) await throttlePage(page);
+  // A page can be closed before it is throttled.
+  browser.on('page', (page) => throttlePage(page).catch(() => undefined));
   return browser;
 }
 

@@ -4,6 +4,7 @@ import { connect } from '../../../src/protocol/channel.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { createPageHost } from '../../../webview/host/pageHost.ts';
 import { startView } from '../../../webview/start/startView.ts';
+import type { TrackedDocument } from './pendingWork.ts';
 
 interface TestWindow {
   /** Sends a message from the page to the test. */
@@ -16,9 +17,18 @@ interface TestWindow {
 const testWindow = window as unknown as TestWindow & { paints: TestWindow['paints'] };
 
 Object.assign(testWindow, { paints: [] });
+const { pendingWork } = document as TrackedDocument;
 const client = connect({
-  post: (message) => void testWindow.sendToTest(message),
-  listen: (deliver) => Object.assign(testWindow, { deliver }),
+  post(message) {
+    pendingWork.sent(message);
+    void testWindow.sendToTest(message);
+  },
+  listen(listener) {
+    testWindow.deliver = (message) => {
+      pendingWork.received(message);
+      listener(message);
+    };
+  },
 });
 
 /** Logs when the returned overview has been painted, which takes up to two frames. */

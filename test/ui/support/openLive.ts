@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import type { Timing } from '../../../src/viewmodel/live/changeNotifier.ts';
 import type { LiveTrace } from '../../../src/viewmodel/live/liveTrace.ts';
 import { serve } from '../../../src/viewmodel/serve.ts';
-import { timeoutMs, type UiFixture } from './openPage.ts';
+import type { UiFixture } from './openPage.ts';
 
 interface Builder {
   buildTimeline(parts: { readonly entry: string; readonly worker: string | null; readonly outfile: string }): Promise<void>;
@@ -32,18 +32,7 @@ export async function buildLivePage(folder: string): Promise<string> {
 }
 
 export async function openLive(fixture: UiFixture, file: string, live: LiveTrace): Promise<OpenLivePage> {
-  const context = await fixture.browser.newContext({
-    viewport: { width: 1000, height: 760 },
-    colorScheme: 'dark',
-    reducedMotion: 'reduce',
-  });
-  context.setDefaultTimeout(timeoutMs);
-  const page = await context.newPage();
-  const pageErrors: string[] = [];
-  page.on('pageerror', (error) => pageErrors.push(error.message));
-  page.on('console', (message) => {
-    if (message.type() === 'error') pageErrors.push(message.text());
-  });
+  const { page, pageErrors } = await fixture.newPage({ viewport: { width: 1000, height: 760 } });
   let deliver: (message: unknown) => void = () => undefined;
   serve(
     {

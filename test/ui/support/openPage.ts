@@ -8,12 +8,15 @@ import { type Browser, type BrowserContextOptions, chromium, type Page } from 'p
 import { standalonePage } from '../../../src/cli/output/htmlExport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { leanArguments } from '../../support/leanBrowser.ts';
+import { throttlePage } from '../../support/throttlePage.ts';
+import { type TrackedDocument, trackPendingWork } from './pendingWork.ts';
 import { writeOnce } from './writeOnce.ts';
 
 export interface UiFixture {
   /** Temporary folder of the test file. */
   readonly folder: string;
-  readonly browser: Browser;
+  /** Opens an empty page. */
+  newPage(options?: BrowserContextOptions): Promise<OpenPage>;
   openAddress(address: string, options?: BrowserContextOptions): Promise<OpenPage>;
   /** Opens an HTML file. */
   openFile(file: string, options?: BrowserContextOptions): Promise<OpenPage>;
@@ -55,7 +58,7 @@ export async function createUiFixture(): Promise<UiFixture> {
   launched ??= chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium', args: launchArguments });
   const browser = await launched;
 
-  const openAddress = async (address: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
+  const newPage = async (options: BrowserContextOptions = {}): Promise<OpenPage> => {
     const context = await browser.newContext({
       viewport: { width: 1400, height: 860 },
       colorScheme: 'dark',
@@ -64,6 +67,8 @@ export async function createUiFixture(): Promise<UiFixture> {
     });
     context.setDefaultTimeout(timeoutMs);
     const page = await context.newPage();
+    await page.addInitScript(trackPendingWork);
+    await throttlePage(page);
     const pageErrors: string[] = [];
     const requests: string[] = [];
     page.on('pageerror', (error) => pageErrors.push(error.message));
@@ -74,8 +79,13 @@ export async function createUiFixture(): Promise<UiFixture> {
       const url = request.url();
       if (!url.startsWith('file:') && !url.startsWith('blob:') && !url.startsWith('data:')) requests.push(url);
     });
-    await page.goto(address);
     return { page, pageErrors, requests };
+  };
+
+  const openAddress = async (address: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
+    const opened = await newPage(options);
+    await opened.page.goto(address);
+    return opened;
   };
 
   const openTrace = async (trace: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
@@ -90,7 +100,7 @@ export async function createUiFixture(): Promise<UiFixture> {
 
   return {
     folder,
-    browser,
+    newPage,
     openAddress,
     openTrace,
     openSample: (options) => openTrace(sampleTrace, options),
@@ -102,11 +112,9 @@ export async function createUiFixture(): Promise<UiFixture> {
   };
 }
 
-/** Waits a few frames, until the page has painted the result of the last action. */
+/** Waits until the worker has answered all requests and the page has painted them. Delays, such as that of a hover card, don't count. */
 export async function waitForPaint(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    for (let frame = 0; frame < 4; frame++) await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
-  });
+  await page.evaluate(() => (document as TrackedDocument).pendingWork.whenIdle());
 }
 
 /** Returns the visible time range as the minimap announces it, for example `38.3 ms to 97.9 ms`. */
