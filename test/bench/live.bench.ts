@@ -24,12 +24,12 @@ const end = Date.now() + 4000;
 while (Date.now() < end) await step();
 `;
 
-/** Calls an async function at the rate in its argument, in bursts with pauses of 5 ms. */
+/** Calls an async function at the rate and for the seconds in its arguments, in bursts with pauses of 5 ms. */
 const busyProgram = `
 const sleep = (ms) => new Promise((resume) => setTimeout(resume, ms));
 async function work(n) { await null; return n; }
 const start = Date.now();
-for (let done = 0; Date.now() < start + ${seconds * 1000}; await sleep(5)) {
+for (let done = 0; Date.now() < start + Number(process.argv[3]) * 1000; await sleep(5)) {
   const due = (Date.now() - start) * Number(process.argv[2]) / 1000;
   while (done < due) { await work(done); done++; }
 }
@@ -37,19 +37,18 @@ for (let done = 0; Date.now() < start + ${seconds * 1000}; await sleep(5)) {
 /** About 100,000 events per second: four events for each call of `work`, and as many for the caller. */
 const callsPerSecond = 14_000;
 
-export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+/** Opens the editor on `folder`, with the two programs. `extension`: the path of a package. */
+export async function openLiveWorkbench(folder: string, extension: string, busySeconds: number): Promise<Workbench> {
   await provideWorkbench();
-  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   writeFileSync(join(folder, 'small.mjs'), shortProgram);
   writeFileSync(join(folder, 'busy.mjs'), busyProgram);
-  const workbench = await openWorkbench(
-    folder,
-    {
-      extension: process.env.BENCH_VSIX ?? packExtension(),
-      settings: { 'traceConcurrency.arguments': [String(callsPerSecond)], 'traceConcurrency.node': process.execPath },
-    },
-    'default',
-  );
+  const settings = { 'traceConcurrency.arguments': [callsPerSecond, busySeconds].map(String), 'traceConcurrency.node': process.execPath };
+  return openWorkbench(folder, { extension, settings }, 'default');
+}
+
+export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
+  const workbench = await openLiveWorkbench(folder, process.env.BENCH_VSIX ?? packExtension(), seconds);
   try {
     const parts = selected(['start', 'sustained']);
     // The first webview of a window takes longer.
@@ -97,7 +96,7 @@ async function run(workbench: Workbench, program: string): Promise<void> {
 }
 
 /** Returns the milliseconds from the first record on disk until the page has painted slices. */
-async function measureFirstLanes(workbench: Workbench, folder: string): Promise<number> {
+export async function measureFirstLanes(workbench: Workbench, folder: string): Promise<number> {
   const traces = join(folder, '.trace-concurrency');
   const known = new Set(namesIn(traces));
   const recorded = watchFirstRecord(traces, known);
@@ -140,7 +139,7 @@ function firstFrameAt(): number | null {
 /** Duration of the run on screen, and the wall-clock time of the paint. */
 type Paint = readonly [durationNs: number, atMs: number];
 
-async function measureSustained(workbench: Workbench, folder: string): Promise<Sustained> {
+export async function measureSustained(workbench: Workbench, folder: string): Promise<Sustained> {
   const traces = join(folder, '.trace-concurrency');
   const known = new Set(namesIn(traces));
   await run(workbench, 'busy.mjs');

@@ -2,6 +2,7 @@
 //
 // BENCH_EVENTS: approximate number of records in the trace, 1,000,000 by default. BENCH_TRACE: path of an existing trace to use instead.
 // BENCH_ONLY: `loading` or `using`. BENCH_BASE: a commit or a built checkout, which records its own trace and loads it in the same rounds.
+// BENCH_RATIO: the pixel ratio of the screen, 1 by default.
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { clockOf, indexClocks } from '../../src/analysis/clocks/clocks.ts';
 import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { type Figures, inTurns } from './compareRounds.ts';
 import { rounds, selected } from './pairs.ts';
 import { referenceBuild, root } from './reference.ts';
 import { launchBrowser, openTimeline, pageSize, type TimelinePage } from './timelinePage.ts';
@@ -52,10 +54,9 @@ interface Exported {
   readonly exportMs: number;
 }
 
-/** Each build records its own trace, because an earlier one may not read that of a later one. */
-function exportMix(build: string, folder: string): Exported {
+/** Records a trace unless one is given. An earlier build may not read that of a later one. */
+export function exportMix(build: string, folder: string, given: string | undefined = process.env.BENCH_TRACE): Exported {
   const cli = (...args: readonly string[]): unknown => execFileSync(process.execPath, [join(build, 'dist/cli.cjs'), ...args]);
-  const { BENCH_TRACE: given } = process.env;
   const [trace, page] = [given ?? join(folder, 'mix.ctrace'), join(folder, 'mix.html')];
   mkdirSync(folder);
   if (given === undefined) cli('run', '--quiet', '--level', 'full', '--out', trace, makeMix(folder), String(events));
@@ -66,11 +67,8 @@ function exportMix(build: string, folder: string): Exported {
 
 /** @param pages - that of this build, then that of the base. They take turns to go first. */
 async function measureLoading(browser: Browser, pages: readonly Exported[]): Promise<readonly BenchmarkResult[]> {
-  const builds = pages.map((exported) => ({ exported, opened: [] as Opened[] }));
-  for (let round = 0; round < rounds; round++)
-    for (const { exported, opened } of round % 2 === 0 ? builds : builds.toReversed())
-      opened.push(await measureOpening(await openTimeline(browser, exported.page)));
-  const [own, base = []] = builds.map(({ exported, opened }) => openingResults(opened, exported));
+  const opened = await inTurns(pages, rounds, async ({ page }) => measureOpening(await openTimeline(browser, page)));
+  const [own, base = []] = pages.map((exported, build) => openingResults(opened[build], exported));
   const ofBase = base.map(({ target: _target, ...result }) => ({ ...result, name: `${result.name}, base` }));
   return own.flatMap((result, at) => [result, ...ofBase.slice(at, at + 1)]);
 }
@@ -84,7 +82,7 @@ interface Opened {
   readonly pageMb: number;
 }
 
-async function measureOpening(timeline: TimelinePage): Promise<Opened> {
+export async function measureOpening(timeline: TimelinePage): Promise<Opened> {
   await timeline.ask('whenComplete');
   await timeline.ask('search', 'order', 100);
   const { sinceOpeningMs } = await timeline.ask('statistics', null);
@@ -115,28 +113,39 @@ function openingResults(opened: readonly Opened[], { page, exportMs }: Exported)
   ];
 }
 
-async function measureMoving(timeline: TimelinePage): Promise<readonly BenchmarkResult[]> {
+/** Waits for the analyses, and warms up the code of the page. */
+export async function prepareMoves(timeline: TimelinePage): Promise<TimelinePage> {
   const { page } = timeline;
+  await timeline.ask('whenComplete');
   await timeline.ask('runStory');
   await page.waitForTimeout(500);
   await page.mouse.move(pageSize.width / 2, pageSize.height / 2);
-  // Warm up the code of the page.
   await moveByKeys(page, 1);
-  const keys = await timeline.watch(() => moveByKeys(page, 2));
-  const wheel = await timeline.watch(() => moveByWheel(page, 2));
-  const zooms = await timeline.watch(() => zoomInSteps(timeline));
-  const scripts = [...keys.scripts, ...wheel.scripts];
-  const frames = [...keys.frames, ...wheel.frames];
-  const note = `${frames.length} frames, keys and wheel`;
-  return [
-    createResult(name('script per frame p95'), 'ms', [percentile(scripts, 0.95)], { target: targets.scriptMs, note }),
-    createResult(name('frame p50'), 'ms', [percentile(frames, 0.5)]),
-    createResult(name('frame p95'), 'ms', [percentile(frames, 0.95)], { target: 33, note }),
-    createResult(name('sharp after a zoom p95'), 'ms', [percentile(zooms.sharp, 0.95)], {
-      target: targets.sharpMs,
-      note: `${zooms.sharp.length} zooms`,
-    }),
-  ];
+  return timeline;
+}
+
+export async function measureMoves(timeline: TimelinePage, turns: number): Promise<Figures> {
+  const { page } = timeline;
+  await page.keyboard.press('0');
+  const { frames, scripts } = await timeline.watch(async () => {
+    await moveByKeys(page, turns);
+    await moveByWheel(page, turns);
+  });
+  const { sharp } = await timeline.watch(() => zoomInSteps(timeline, turns));
+  return {
+    'script per frame p95': percentile(scripts, 0.95),
+    'frame p50': percentile(frames, 0.5),
+    'frame p95': percentile(frames, 0.95),
+    'all the moves': frames.reduce((sum, frame) => sum + frame, 0),
+    'sharp after a zoom p50': percentile(sharp, 0.5),
+    'sharp after a zoom p95': percentile(sharp, 0.95),
+  };
+}
+
+async function measureMoving(timeline: TimelinePage): Promise<readonly BenchmarkResult[]> {
+  const limits: Figures = { 'script per frame p95': targets.scriptMs, 'frame p95': 33, 'sharp after a zoom p95': targets.sharpMs };
+  const figures = await measureMoves(await prepareMoves(timeline), 2);
+  return Object.entries(figures).map(([figure, ms]) => createResult(name(figure), 'ms', [ms], { target: limits[figure] }));
 }
 
 async function measureQueries({ ask }: TimelinePage): Promise<readonly BenchmarkResult[]> {
@@ -198,8 +207,8 @@ async function moveByWheel(page: Page, turns: number): Promise<void> {
 }
 
 /** Zooms in steps, and waits after each one until the page is idle. */
-async function zoomInSteps({ page, ask }: TimelinePage): Promise<void> {
-  for (let step = 0; step < 40; step++) {
+async function zoomInSteps({ page, ask }: TimelinePage, turns: number): Promise<void> {
+  for (let step = 0; step < 20 * turns; step++) {
     const key = step % 20 < 10 ? 'w' : 's';
     for (let press = 0; press < 4; press++) await page.keyboard.press(key);
     // The last tile may be requested only when the one before it has arrived.

@@ -4,7 +4,11 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
+
+const { findHeaders } = (await import(new URL('../../scripts/addonSources.mjs', import.meta.url).href)) as {
+  findHeaders(): readonly string[] | undefined;
+};
 
 export const root: string = join(import.meta.dirname, '../..');
 export const referenceName: string = process.env.BENCH_BASE ?? '98e7869a';
@@ -29,7 +33,9 @@ function buildCommit(name: string): string {
   execFileSync('tar', ['-x', '-C', part], { input: git('archive', commit) });
   const options = { cwd: part, stdio: ['ignore', 'ignore', 'inherit'] as ['ignore', 'ignore', 'inherit'] };
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], options);
-  execFileSync(process.execPath, ['scripts/build.mjs'], { ...options, env: { ...process.env, NODE_22: process.execPath } });
+  // Old commits don't find the headers of libuv in the Node.js of conda-forge.
+  const headers = (findHeaders() ?? []).filter((option) => !option.startsWith('-')).join(delimiter);
+  execFileSync(process.execPath, ['scripts/build.mjs'], { ...options, env: { ...process.env, NODE_22: process.execPath, CPATH: headers } });
   renameSync(part, folder);
   return folder;
 }

@@ -2,8 +2,10 @@
 
 import { pathToFileURL } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { throttlePage } from '../support/throttlePage.ts';
 
 export const pageSize = { width: 1600, height: 900 } as const;
+const deviceScaleFactor = Number(process.env.BENCH_RATIO ?? 1);
 const launchArguments = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-background-networking'];
 
 /** Measurements of `watch`, in milliseconds: intervals between frames, script time per frame, and time until a zoomed view is sharp. */
@@ -49,10 +51,11 @@ export async function launchBrowser(): Promise<Browser> {
 }
 
 /** Opens a page file and waits until slices are on screen. */
-export async function openTimeline(browser: Browser, file: string): Promise<TimelinePage> {
-  const context = await browser.newContext({ viewport: pageSize, reducedMotion: 'reduce' });
+export async function openTimeline(browser: Browser, file: string, slowdown = 1): Promise<TimelinePage> {
+  const context = await browser.newContext({ viewport: pageSize, deviceScaleFactor, reducedMotion: 'reduce' });
   const page = await context.newPage();
   await page.addInitScript(watchFrames);
+  await throttlePage(page, slowdown);
   const session = await context.newCDPSession(page);
   const workerIds: string[] = [];
   const answers = new Map<number, (result: unknown) => void>();

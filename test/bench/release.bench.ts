@@ -1,0 +1,127 @@
+// Compares what users feel with an earlier release, and names each figure that is worse in every round. The exit code is then 1.
+//
+// BENCH_BASE: the release. BENCH_NEW: a later one, instead of this checkout. BENCH_ONLY: `loading`, `moving`, `live` or `overhead`.
+// BENCH_SLOWDOWN: by how much the CPU of the pages is throttled, 2 by default. The variables of `opening` apply too.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { throttlePage } from '../support/throttlePage.ts';
+import { type BenchmarkResult, formatResult, percentile } from './benchmarkResult.ts';
+import { compareRounds, type Figures, inTurns } from './compareRounds.ts';
+import { measureFirstLanes, measureSustained, openLiveWorkbench } from './live.bench.ts';
+import { exportMix, measureMoves, measureOpening, prepareMoves } from './opening.bench.ts';
+import { measurePairs, selected, traced } from './pairs.ts';
+import { referenceBuild, referenceName, root } from './reference.ts';
+import { launchBrowser, openTimeline, type TimelinePage } from './timelinePage.ts';
+
+const rounds = Number(process.env.BENCH_ROUNDS ?? 4);
+const slowdown = Number(process.env.BENCH_SLOWDOWN ?? 2);
+const liveSeconds = 4;
+
+/** Each list has the later build first. */
+interface Setup {
+  readonly builds: readonly string[];
+  readonly folder: string;
+  readonly browser: Browser;
+  pages(): readonly string[];
+}
+
+type Rounds = Promise<readonly (readonly Figures[])[]>;
+
+const parts: Readonly<Record<string, (setup: Setup) => Rounds>> = { loading, moving, live, overhead };
+
+export async function benchmark(): Promise<readonly BenchmarkResult[]> {
+  const { BENCH_NEW: later } = process.env;
+  console.log(`${later ?? 'This checkout'} against ${referenceName}: ${rounds} rounds, pages slowed down ${slowdown} times`);
+  const builds = [later === undefined ? root : referenceBuild(later), referenceBuild()];
+  const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
+  const browser = await launchBrowser();
+  let pages: readonly string[] | undefined;
+  const setup = { builds, folder, browser, pages: () => (pages ??= exportPages(builds, folder)) };
+  const worse: string[] = [];
+  try {
+    for (const part of selected(Object.keys(parts)))
+      for (const result of compareRounds(part, await parts[part](setup))) {
+        console.log(formatResult(result));
+        if (result.isWorse) worse.push(result.name);
+      }
+  } finally {
+    await browser.close();
+    rmSync(folder, { recursive: true });
+  }
+  console.log(worse.length === 0 ? '\nNo figure is worse in every round.' : ['\nWorse in every round:', ...worse].join('\n  '));
+  if (worse.length > 0) process.exitCode = 1;
+  return [];
+}
+
+/** Both show the trace that the earlier build has recorded, because two recordings differ in what there is to draw. */
+function exportPages([own, base]: readonly string[], folder: string): readonly string[] {
+  const { trace, page } = exportMix(base, join(folder, 'base'));
+  return [exportMix(own, join(folder, 'own'), trace).page, page];
+}
+
+/** A throttled page uses the CPU even while it is idle, which would disturb the other build. */
+async function whileThrottled(page: Page, measure: () => Promise<Figures>): Promise<Figures> {
+  const endThrottling = await throttlePage(page, slowdown);
+  return measure().finally(endThrottling);
+}
+
+function loading({ browser, pages }: Setup): Rounds {
+  return inTurns(pages(), rounds, async (page) => {
+    const { firstFrameMs, sharpMs, indexedMs, storyMs } = await measureOpening(await openTimeline(browser, page, slowdown));
+    return { 'first frame': firstFrameMs, 'first sharp frame': sharpMs, indexed: indexedMs, 'findings and story': storyMs };
+  });
+}
+
+async function moving({ browser, pages }: Setup): Rounds {
+  const timelines: TimelinePage[] = [];
+  for (const page of pages()) timelines.push(await prepareMoves(await openTimeline(browser, page)));
+  const figures = await inTurns(timelines, rounds, (timeline) => whileThrottled(timeline.page, () => measureMoves(timeline, 1)));
+  for (const timeline of timelines) await timeline.close();
+  return figures;
+}
+
+async function live({ builds, folder }: Setup): Rounds {
+  const windows = [];
+  try {
+    for (const build of builds) {
+      execFileSync(process.execPath, ['scripts/package.mjs'], { cwd: build });
+      const workspace = mkdtempSync(join(folder, 'live-'));
+      const workbench = await openLiveWorkbench(workspace, join(build, 'build/trace-concurrency.vsix'), liveSeconds);
+      windows.push({ workbench, workspace });
+      // The first webview of a window takes longer.
+      await measureFirstLanes(workbench, workspace);
+    }
+    return await inTurns(windows, rounds, ({ workbench, workspace }) =>
+      whileThrottled(workbench.page, async () => {
+        const firstMs = await measureFirstLanes(workbench, workspace);
+        const { latencies } = await measureSustained(workbench, workspace);
+        await workbench.execute('workbench.action.closeAllEditors', 'traceConcurrency.closeTimelinePanel');
+        return {
+          'first record to lanes': firstMs,
+          'event to pixel p50': percentile(latencies, 0.5),
+          'event to pixel p95': percentile(latencies, 0.95),
+        };
+      }),
+    );
+  } finally {
+    for (const { workbench } of windows) await workbench.stop();
+  }
+}
+
+/** Two workloads of `tracing`: the CPU time of all processes. */
+async function overhead({ builds, folder }: Setup): Rounds {
+  const figures = builds.map(() => Array.from({ length: rounds }, (): Record<string, number> => ({})));
+  for (const workload of ['await', 'http'])
+    for (const level of ['full', 'watch']) {
+      const program = { command: [process.execPath, join(import.meta.dirname, `workloads/${workload}.mjs`)] };
+      const [own, base] = builds.map((build) => traced(build, folder, ['--quiet', '--level', level], program));
+      const measured = await measurePairs({ own, base }, rounds);
+      for (const [build, byRound] of [measured.own, measured.base].entries())
+        for (const [round, seconds] of byRound.entries()) figures[build][round][`CPU time of ${workload} at ${level}`] = seconds * 1000;
+    }
+  return figures;
+}
