@@ -1,6 +1,6 @@
 // The data of the minimap that needs no analysis: the load of each process over the whole run, and where its window begins.
 
-import { cpuTime, visitSteps } from '../analysis/account/threadStates.ts';
+import { timeBySteps } from '../analysis/account/threadStates.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { runDuration } from '../model/trace/excerpt.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -18,19 +18,14 @@ export function minimapOf(index: TraceIndex, columns: number): Minimap {
 function busyByProcess(index: TraceIndex, columns: number): Minimap['series'] {
   const { lanes, laneOrder, threads, header } = index.trace;
   const stepNs = Math.max(1, runDuration(header)) / columns;
-  const busy = new Map<number, Float32Array>();
-  threads.forEach((thread, at) => {
-    const process = lanes[thread.lane].parent;
-    const values = busy.get(process) ?? new Float32Array(columns);
-    busy.set(process, values);
-    visitSteps(index.trace, at, { fromNs: 0, toNs: columns * stepNs, stepNs }, (column, times) => {
-      values[column] += cpuTime(times) / stepNs;
-    });
-  });
-  const idle = new Float32Array(columns);
+  const byProcess = Map.groupBy(threads.keys(), (thread) => lanes[threads[thread].lane].parent);
+  const busyOf = (process: number): Float32Array => {
+    const { onCpu } = timeBySteps(index.trace, byProcess.get(process) ?? [], { fromNs: 0, toNs: columns * stepNs, stepNs });
+    return new Float32Array(columns).map((_, column) => onCpu[column] / stepNs);
+  };
   return laneOrder
     .filter((lane) => lanes[lane].kind === 'process')
-    .map((lane) => ({ name: lanes[lane].name, hue: index.hueOfLane[lane], values: busy.get(lane) ?? idle }));
+    .map((lane) => ({ name: lanes[lane].name, hue: index.hueOfLane[lane], values: busyOf(lane) }));
 }
 
 /** The first frame waits for this search. */

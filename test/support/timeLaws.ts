@@ -1,7 +1,7 @@
 // The laws of the account of time, which hold for every trace.
 
 import { heldFrom, readyFrom, readyLength } from '../../src/analysis/account/readiness.ts';
-import { threadStates, timeByState } from '../../src/analysis/account/threadStates.ts';
+import { cpuTime, threadStates, timeByState, timeBySteps } from '../../src/analysis/account/threadStates.ts';
 import { pointOfTask, waitBefore } from '../../src/analysis/blocks/blocks.ts';
 import { findCauses } from '../../src/analysis/causes/findCauses.ts';
 import { minStepNs } from '../../src/analysis/causes/stepCollector.ts';
@@ -31,6 +31,22 @@ export function stateProblems(trace: Trace): readonly string[] {
         return Math.abs(sumNs - ns) <= toleranceNs ? [] : [`thread ${thread}: ${JSON.stringify(times)} in ${ns} ns`];
       },
     );
+  });
+}
+
+/** The pixels of a strip have the times that the account gives for each of them, also if the tile starts within the thread's life. */
+export function stepProblems(trace: Trace, steps = 40): readonly string[] {
+  return [...trace.threads.keys()].flatMap((thread) => {
+    const { fromNs, toNs } = threadLife(trace, thread);
+    const stepNs = Math.max(1, toNs - fromNs) / steps;
+    const range = { fromNs: fromNs + stepNs, toNs: toNs + stepNs, stepNs };
+    const { onCpu, blocked, offCpu, cpuWait } = timeBySteps(trace, [thread], range);
+    return [...onCpu.keys()].flatMap((at) => {
+      const startNs = (Math.floor(range.fromNs / stepNs) + at) * stepNs;
+      const times = timeByState(trace, thread, startNs, startNs + stepNs);
+      const errors = [onCpu[at] - cpuTime(times), blocked[at] - times.blocked, offCpu[at] - times.offCpu, cpuWait[at] - times.cpuWait];
+      return errors.every((ns) => Math.abs(ns) <= toleranceNs) ? [] : [`thread ${thread}: step ${at} is off by ${errors} ns`];
+    });
   });
 }
 

@@ -12,6 +12,7 @@ import { dueTimeOf, unpolledFrom } from '../blocks/busyTurns.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { timeUntilEnd } from '../time/selfTime.ts';
+import { atomicsTime } from './atomicsTime.ts';
 
 const maxSkippedBlocks = 64;
 const minStallNs = 10e6;
@@ -40,11 +41,14 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   if (waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs) return recordedNs;
   const block = detailOf(trace, tasks.thread[waits.task[wait]], startNs, endNs) === 'full' ? callbackBehind(trace, wait) : -1;
   if (block < 0) return recordedNs;
-  const [sentNs = 0] = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
-  const readyNs = Math.max(heldFrom(trace, block, startNs), sentNs);
-  // If the callback has taken longer than its delay, the task has waited for the code of the callback.
   const calledNs = slices.startNs.at(block);
-  return calledNs - readyNs > endNs - calledNs ? readyNs : recordedNs;
+  // If the callback has taken longer than its delay, the task has waited for the code of the callback.
+  const latestNs = calledNs - (endNs - calledNs);
+  const heldNs = heldFrom(trace, block, startNs);
+  if (heldNs >= latestNs) return recordedNs;
+  const [sentNs = 0] = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
+  const readyNs = Math.max(heldNs, sentNs);
+  return readyNs < latestNs ? readyNs : recordedNs;
 }
 
 /** How long the task of a wait was ready before it ran; 0 if unknown. */
@@ -82,6 +86,7 @@ export function busyBefore(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds
 
 /** The start of a long `Atomics.wait` that a callback followed without a break. Infinite if there is none. */
 function sleepBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
+  if (atomicsTime(trace, threadOfSlice(trace, callback), 0, Infinity) === 0) return Number.POSITIVE_INFINITY;
   const { reason, startNs, endNs } = trace.waits;
   const sleptNs = (block: SliceIndex): Nanoseconds => {
     const wait = waitBefore(trace, block);

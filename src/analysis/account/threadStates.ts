@@ -15,10 +15,9 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { nonzeroParts, type OffCpu } from '../../model/trace/offCpu.ts';
-import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { busyTimeUntil } from '../blocks/blocks.ts';
+import { BusyCursor, busyTimeUntil } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { atomicsTime } from './atomicsTime.ts';
 import { type Period, periodsOf, type Sample } from './periods.ts';
@@ -66,24 +65,47 @@ export function timeByState(trace: Trace, thread: ThreadIndex, fromNs: Nanosecon
   return timesBetween(timesUntil(trace, thread, fromNs), timesUntil(trace, thread, toNs));
 }
 
-/** Like {@link timeByState}, for each multiple of `stepNs` whose step overlaps both the range and the life of the thread. */
-export function visitSteps(
-  trace: Trace,
-  thread: ThreadIndex,
-  range: TimeRange & { readonly stepNs: Nanoseconds },
-  visit: (step: number, times: StateTimes) => void,
-): void {
-  const [life, { stepNs }] = [threadLife(trace, thread), range];
-  const end = Math.ceil(Math.min(life.toNs, range.toNs) / stepNs);
-  let step = Math.floor(Math.max(life.fromNs, range.fromNs) / stepNs);
-  for (let earlier = timesUntil(trace, thread, step * stepNs); step < end; step++) {
-    const later = timesUntil(trace, thread, (step + 1) * stepNs);
-    visit(step, timesBetween(earlier, later));
-    earlier = later;
+/** By step, from the first one that overlaps a range. Steps start at the multiples of their length. `onCpu`: see {@link cpuTime}. */
+export type StepTimes = Readonly<Record<'onCpu' | 'blocked' | 'offCpu' | 'cpuWait', Float64Array>>;
+
+/** The sums of {@link timeByState} for some threads, in each step. O(threads × (steps + periods in the range)), without allocations for either. */
+export function timeBySteps(trace: Trace, threads: readonly ThreadIndex[], range: TimeRange & { readonly stepNs: Nanoseconds }): StepTimes {
+  const { stepNs } = range;
+  const [first, end] = [Math.floor(range.fromNs / stepNs), Math.ceil(range.toNs / stepNs)];
+  const [onCpu, blocked, offCpu, cpuWait] = Array.from({ length: 4 }, () => new Float64Array(end - first));
+  const times = { ...noTimes };
+  function addPeriod(thread: ThreadIndex, cursor: BusyCursor, entry: Entry): void {
+    const { fromNs, toNs } = entry.period;
+    const hasAtomics = atomicsTime(trace, thread, fromNs, toNs) > 0;
+    const endStep = Math.min(end, Math.ceil(toNs / stepNs)) - first;
+    // Until then, each whole step has the times of the one before it.
+    let steadyUntilNs = -Infinity;
+    for (let step = Math.max(0, Math.floor(fromNs / stepNs) - first); step < endStep; step++) {
+      const stepEndNs = (first + step + 1) * stepNs;
+      if (stepEndNs > steadyUntilNs) {
+        const startNs = Math.max(fromNs, (first + step) * stepNs);
+        const endNs = Math.min(toNs, stepEndNs);
+        const beforeNs = cursor.busyUntil(startNs);
+        if (startNs > fromNs && !hasAtomics) steadyUntilNs = Math.min(toNs, cursor.nextChange(startNs));
+        times.running = times.tracer = times.blocked = times.offCpu = times.cpuWait = 0;
+        const atomicsNs = hasAtomics ? atomicsTime(trace, thread, startNs, endNs) : 0;
+        addTimes(times, entry, endNs - startNs, cursor.busyUntil(endNs) - beforeNs, atomicsNs);
+      }
+      onCpu[step] += cpuTime(times);
+      blocked[step] += times.blocked;
+      offCpu[step] += times.offCpu;
+      cpuWait[step] += times.cpuWait;
+    }
   }
+  for (const thread of threads) {
+    const [account, cursor] = [accountOf(trace, thread), new BusyCursor(trace, thread)];
+    let at = countBefore(account.length, (each) => account[each].period.toNs <= first * stepNs);
+    for (; at < account.length && account[at].period.fromNs < end * stepNs; at++) addPeriod(thread, cursor, account[at]);
+  }
+  return { onCpu, blocked, offCpu, cpuWait };
 }
 
-/** The names are written out, because a loop over them is slow, and a tile calls this for each pixel. */
+/** The names are written out, because a loop over them is slow, and a critical path calls this for each step. */
 function timesBetween(earlier: StateTimes, later: StateTimes): StateTimes {
   return {
     running: Math.max(0, later.running - earlier.running),
@@ -139,7 +161,8 @@ function sharesOf(trace: Trace, thread: ThreadIndex, sample: Sample | undefined,
     const ns = period.toNs - period.fromNs;
     if (period.state !== 'unknown') allNs += ns;
     if (period.state === 'unknown' || period.state === 'stopped') continue;
-    const ownBusyNs = busyUntil(trace, thread, period, period.toNs);
+    const recordedNs = busyTimeUntil(trace, thread, period.toNs) - period.busyBeforeNs;
+    const ownBusyNs = busyPart(period, ns, recordedNs, atomicsTime(trace, thread, period.fromNs, period.toNs));
     busyNs += ownBusyNs;
     freeNs += ns - ownBusyNs;
   }
@@ -168,12 +191,9 @@ function explainRest({ runnable, maxStolenNs }: Sample, ns: Nanoseconds, errorNs
   return { cpuWait: 0, blocked: ns - maxStolenNs, offCpu: maxStolenNs };
 }
 
-function busyUntil(trace: Trace, thread: ThreadIndex, period: Period, atNs: Nanoseconds): Nanoseconds {
-  const { fromNs, state, unrecorded, busyBeforeNs } = period;
-  if (state === 'tracer') return atNs - fromNs;
-  const recordedNs = busyTimeUntil(trace, thread, atNs) - busyBeforeNs;
-  if (unrecorded === 0) return recordedNs;
-  return recordedNs + unrecorded * (atNs - fromNs - recordedNs - atomicsTime(trace, thread, fromNs, atNs));
+/** Of a time `ns` within a period, which has `recordedNs` in slices and `atomicsNs` in `Atomics.wait`. */
+function busyPart({ state, unrecorded }: Period, ns: Nanoseconds, recordedNs: Nanoseconds, atomicsNs: Nanoseconds): Nanoseconds {
+  return state === 'tracer' ? ns : recordedNs + unrecorded * (ns - recordedNs - atomicsNs);
 }
 
 function timesUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): StateTimes {
@@ -183,15 +203,27 @@ function timesUntil(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): State
 }
 
 /** The sums up to a time within the period of an entry. */
-function timesWith(trace: Trace, thread: ThreadIndex, { period, shares: { busy, free }, before }: Entry, atNs: Nanoseconds): StateTimes {
-  const times = { ...before };
-  const ns = atNs - period.fromNs;
+function timesWith(trace: Trace, thread: ThreadIndex, entry: Entry, atNs: Nanoseconds): StateTimes {
+  const { fromNs, busyBeforeNs } = entry.period;
+  const recordedNs = busyTimeUntil(trace, thread, atNs) - busyBeforeNs;
+  return addTimes({ ...entry.before }, entry, atNs - fromNs, recordedNs, atomicsTime(trace, thread, fromNs, atNs));
+}
+
+/** Divides a time within the period of an entry, and adds its parts to `times`. See {@link busyPart}. */
+function addTimes(
+  times: StateTimes,
+  { period, shares }: Entry,
+  ns: Nanoseconds,
+  recordedNs: Nanoseconds,
+  sleptNs: Nanoseconds,
+): StateTimes {
+  const { busy, free } = shares;
   if (period.state === 'unknown' || period.state === 'stopped') {
     times[period.state] += ns;
     return times;
   }
   if (period.sample === undefined) times.unsampled += ns;
-  const busyNs = busyUntil(trace, thread, period, atNs);
+  const busyNs = busyPart(period, ns, recordedNs, sleptNs);
   const freeNs = ns - busyNs;
   times.cpuWait += busyNs * busy.cpuWait + freeNs * free.cpuWait;
   if (period.state === 'tracer') {
@@ -199,7 +231,7 @@ function timesWith(trace: Trace, thread: ThreadIndex, { period, shares: { busy, 
     return times;
   }
   const asleep = 1 - free.cpuWait - free.running;
-  const atomicsNs = Math.min(freeNs, atomicsTime(trace, thread, period.fromNs, atNs));
+  const atomicsNs = Math.min(freeNs, sleptNs);
   times.running += busyNs * (1 - busy.cpuWait - busy.blocked - busy.offCpu) + freeNs * free.running;
   times.offCpu += busyNs * busy.offCpu;
   times.blocked += busyNs * busy.blocked + atomicsNs * asleep;

@@ -123,3 +123,46 @@ export function busyTimeUntil(trace: Trace, thread: ThreadIndex, atNs: Nanosecon
   const last = countBlocksBefore(own.length, (at) => startNs.at(own[at]) < atNs) - 1;
   return last < 0 ? 0 : busyBefore(trace)[thread][last] + Math.min(atNs, endNs.at(own[last])) - startNs.at(own[last]);
 }
+
+/** {@link busyTimeUntil} for times in ascending order. It searches only when a time has passed the start of another block. */
+export class BusyCursor {
+  readonly #slices: Trace['slices'];
+  readonly #blocks: RowList<SliceIndex>;
+  readonly #before: Float64Array;
+  /** The last block that has started. */
+  #last = -1;
+  #startNs = 0;
+  #endNs = 0;
+  #nextStartNs = -Infinity;
+
+  constructor(trace: Trace, thread: ThreadIndex) {
+    this.#slices = trace.slices;
+    this.#blocks = blocksOf(trace)[thread];
+    this.#before = busyBefore(trace)[thread];
+  }
+
+  busyUntil(atNs: Nanoseconds): Nanoseconds {
+    if (atNs >= this.#nextStartNs) this.#advance(atNs);
+    return this.#last < 0 ? 0 : this.#before[this.#last] + Math.min(atNs, this.#endNs) - this.#startNs;
+  }
+
+  /** When a block next starts or ends, after the time of the last call of {@link busyUntil}. */
+  nextChange(atNs: Nanoseconds): Nanoseconds {
+    return atNs < this.#endNs ? Math.min(this.#endNs, this.#nextStartNs) : this.#nextStartNs;
+  }
+
+  /** Doubles its stride and then halves it: O(log blocks that are passed). */
+  #advance(atNs: Nanoseconds): void {
+    let stride = 1;
+    for (; this.#startOf(this.#last + stride) <= atNs; stride *= 2) this.#last += stride;
+    for (stride >>= 1; stride > 0; stride >>= 1) if (this.#startOf(this.#last + stride) <= atNs) this.#last += stride;
+    this.#nextStartNs = this.#startOf(this.#last + 1);
+    if (this.#last < 0) return;
+    this.#startNs = this.#startOf(this.#last);
+    this.#endNs = this.#slices.endNs.at(this.#blocks[this.#last]);
+  }
+
+  #startOf(at: number): Nanoseconds {
+    return at < this.#blocks.length ? this.#slices.startNs.at(this.#blocks[at]) : Infinity;
+  }
+}

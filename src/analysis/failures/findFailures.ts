@@ -54,16 +54,18 @@ export function findFailures(trace: Trace, wanted: FailureKind): readonly Failur
   return failuresOf(trace).filter(({ kind }) => kind === wanted);
 }
 
+/** Most runs have no error, and never need it. */
+const workerErrorsOf = oncePerTrace((trace) => new WorkerErrors(trace));
+
 function findOccurrences(trace: Trace): readonly Occurrence[] {
   const { events, tasks, threads } = trace;
   const found: Occurrence[] = [];
-  const workerErrors = new WorkerErrors(trace);
   let handledSince: Float64Array | undefined;
   for (const thread of threads.keys()) {
     let rejectedTasks: number[] = [];
     let reported = 0;
     const add = (kind: FailureKind, event: EventIndex, failed: TaskIndex): void => {
-      const isExpected = workerErrors.isHandledByCreator(thread, event) || isExpectedError(trace, thread, event);
+      const isExpected = workerErrorsOf(trace).isHandledByCreator(thread, event) || isExpectedError(trace, thread, event);
       found.push({ ...findOrigin(trace, failed, events.source[event]), kind, event, failed, isExpected });
     };
     visitEvents(threads[thread], (event) => {
@@ -77,7 +79,7 @@ function findOccurrences(trace: Trace): readonly Occurrence[] {
         while (handledSince[rejectedTasks[reported]] <= events.timeNs.at(event)) reported++;
         add('unhandledRejection', event, rejectedTasks[reported++] ?? -1);
       } else if (kind === eventCode.mark && events.detail[event] === markCode.uncaughtException) {
-        if (!workerErrors.isThrownAgain(thread, event)) add('uncaughtException', event, task);
+        if (!workerErrorsOf(trace).isThrownAgain(thread, event)) add('uncaughtException', event, task);
       }
     });
   }

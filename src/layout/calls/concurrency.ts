@@ -1,6 +1,6 @@
 // Counts the intervals that are open at the same time, at any zoom level. Intervals can be added in any order, and can end later.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import { createFingerSearch } from '../../model/columns/binarySearch.ts';
 import { freeColumn, minFreedRows } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { sortTimes } from '../../model/columns/orderByTime.ts';
@@ -82,6 +82,8 @@ class SortedTimes {
   #times = Times.view(new Float64Array(0));
   /** What `#times` is a view of, with room for more; null while they are packed. */
   #plain: Float64Array | null = null;
+  /** A chart asks for one pixel after the other. */
+  readonly #search = createFingerSearch();
 
   at(position: number): Nanoseconds {
     return this.#times.at(position);
@@ -104,11 +106,11 @@ class SortedTimes {
   }
 
   countBefore(timeNs: Nanoseconds): number {
-    return countBefore(this.count, (at) => this.at(at) < timeNs);
+    return this.#search(this.count, (at) => this.at(at) < timeNs);
   }
 
   countUpTo(timeNs: Nanoseconds): number {
-    return countBefore(this.count, (at) => this.at(at) <= timeNs);
+    return this.#search(this.count, (at) => this.at(at) <= timeNs);
   }
 
   #mergeInto(earlier: Float64Array, added: Float64Array): Float64Array {

@@ -152,7 +152,9 @@ describe('the time of a callback', () => {
     );
     const request = { fromNs: 0, toNs: 2000 * ms, firstRow: 0, endRow: 3, nsPerPixel: 2 ** 22 };
     const [{ states }] = layoutTile(index, layoutRows(index, defaultRowOptions), request).threads;
-    expect([states.from[0] / 1e9, states.running[9], states.blocked[9], states.cpuWait[9]]).toEqual([expect.closeTo(1, 1), 0.25, 0.5, 1]);
+    // One column for all equal pixels, between the two that the state covers in part.
+    expect(states.from).toHaveLength(3);
+    expect([states.from[0] / 1e9, states.running[1], states.blocked[1], states.cpuWait[1]]).toEqual([expect.closeTo(1, 1), 0.25, 0.5, 1]);
   });
 });
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { root } from '../../e2e/support/runs.ts';
-import { causeProblems, readerProblems, stateProblems } from '../../support/timeLaws.ts';
+import { causeProblems, readerProblems, stateProblems, stepProblems } from '../../support/timeLaws.ts';
 
 const fixtures = join(root, 'test/fixtures');
 
@@ -13,7 +13,9 @@ it.each(['rules', 'recorded', 'releases'])('in %s, the states of a thread add up
   const files = globSync(`${folder}/**/*.ctrace`, { cwd: fixtures });
   const problems = files.flatMap((file) => {
     const { trace } = loadTrace(join(fixtures, file));
-    return [...stateProblems(trace), ...causeProblems(trace), ...readerProblems(trace)].map((problem) => `${file}: ${problem}`);
+    return [...stateProblems(trace), ...stepProblems(trace), ...causeProblems(trace), ...readerProblems(trace)].map(
+      (problem) => `${file}: ${problem}`,
+    );
   });
   expect([files.length > 10, problems]).toEqual([true, []]);
 });
