@@ -64,7 +64,6 @@ export function drawStrips(ctx: CanvasRenderingContext2D, tile: Tile, scale: Sca
       const right = Math.min(heights.length, Math.max(left + 1, Math.round((to[i] - startNs) / nsPerPixel)));
       for (let x = Math.max(0, left); x < right; x++) heights[x] = Math.max(heights[x], height);
     }
-    ctx.fillStyle = theme.hues[hue[first]].fill;
-    fillColumns(ctx, heights, barTopOf(scale, row[first]) + fullHeight);
+    fillColumns(ctx, [{ heights, color: theme.hues[hue[first]].fill }], barTopOf(scale, row[first]), fullHeight);
   }
 }

@@ -1,32 +1,56 @@
-// Diagonal hatching and dots as canvas patterns, cached by theme and hue.
+// Diagonal hatching and dots, as canvas patterns and as pixels. They repeat after a whole number of device pixels, so they are never scaled.
 
+import { entryOf } from '../../src/model/entryOf.ts';
 import type { Theme } from '../theme/theme.ts';
 
 /** `faintLines` are for large areas, beside which the fill must stand out. */
 type Kind = 'lines' | 'faintLines' | 'dots';
 
-const patternsByTheme = new WeakMap<Theme, Map<string, CanvasPattern>>();
-const step = 5;
-const pixelsPerUnit = 2;
-
-export function hatchOf(ctx: CanvasRenderingContext2D, theme: Theme, hue: number, kind: Kind = 'lines'): CanvasPattern | string {
-  const patterns = patternsByTheme.get(theme) ?? new Map<string, CanvasPattern>();
-  patternsByTheme.set(theme, patterns);
-  const known = patterns.get(kind + hue);
-  if (known !== undefined) return known;
-  const pattern = makePattern(ctx, theme.hues[hue].fill, kind);
-  if (pattern === null) return theme.hues[hue].fill;
-  patterns.set(kind + hue, pattern);
-  return pattern;
+/** A color, a hatching, or a hatching on a color. */
+export interface Paint {
+  readonly color?: string;
+  readonly hatch?: { readonly kind: Kind; readonly color: string };
 }
 
-function makePattern(ctx: CanvasRenderingContext2D, color: string, kind: Kind): CanvasPattern | null {
-  const tile = document.createElement('canvas');
-  tile.width = step * pixelsPerUnit;
-  tile.height = step * pixelsPerUnit;
-  const pen = tile.getContext('2d');
-  if (pen === null) return null;
-  pen.scale(pixelsPerUnit, pixelsPerUnit);
+/** A square that repeats from the corner of the canvas. */
+export interface Texture {
+  /** In device pixels. */
+  readonly size: number;
+  /** Row by row, with the bytes of `ImageData`. */
+  readonly pixels: Int32Array;
+  /** For a context that draws in CSS pixels. */
+  readonly style: CanvasPattern | string;
+}
+
+const textures = new Map<string, Texture>();
+const step = 5;
+
+export function hatchOf(ctx: CanvasRenderingContext2D, theme: Theme, hue: number, kind: Kind = 'lines'): CanvasPattern | string {
+  return textureOf({ hatch: { kind, color: theme.hues[hue].fill } }, pixelRatioOf(ctx)).style;
+}
+
+/** The device pixels in a CSS pixel. */
+export function pixelRatioOf(ctx: CanvasRenderingContext2D): number {
+  return ctx.getTransform().a;
+}
+
+export function textureOf(paint: Paint, ratio: number): Texture {
+  return entryOf(textures, `${ratio} ${paint.color} ${paint.hatch?.kind} ${paint.hatch?.color}`, () => createTexture(paint, ratio));
+}
+
+function createTexture({ color = 'transparent', hatch }: Paint, ratio: number): Texture {
+  const size = hatch === undefined ? 1 : Math.ceil(step * ratio);
+  const pen = new OffscreenCanvas(size, size).getContext('2d', { willReadFrequently: true })!;
+  pen.fillStyle = color;
+  pen.fillRect(0, 0, size, size);
+  pen.scale(size / step, size / step);
+  if (hatch !== undefined) strokeHatch(pen, hatch.kind, hatch.color);
+  const pattern = hatch && pen.createPattern(pen.canvas, 'repeat');
+  pattern?.setTransform(new DOMMatrix().scale(1 / ratio));
+  return { size, pixels: new Int32Array(pen.getImageData(0, 0, size, size).data.buffer), style: pattern ?? color };
+}
+
+function strokeHatch(pen: OffscreenCanvasRenderingContext2D, kind: Kind, color: string): void {
   pen.strokeStyle = color;
   pen.lineWidth = kind === 'faintLines' ? 0.6 : 1.4;
   pen.beginPath();
@@ -37,7 +61,4 @@ function makePattern(ctx: CanvasRenderingContext2D, color: string, kind: Kind): 
   }
   if (kind === 'dots') pen.arc(step / 2, step / 2, 0.4, 0, 2 * Math.PI);
   pen.stroke();
-  const pattern = ctx.createPattern(tile, 'repeat');
-  pattern?.setTransform(new DOMMatrix().scale(1 / pixelsPerUnit));
-  return pattern;
 }

@@ -6,8 +6,7 @@ import { grayHue } from '../../../src/layout/hue.ts';
 import type { Interval, ShareColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
 import { countBefore } from '../../../src/model/columns/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
-import { fillColumns } from '../fillColumns.ts';
-import { hatchOf } from '../hatch.ts';
+import { type ColumnLayer, fillColumns } from '../fillColumns.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
 import { fitText, setFont, textWidth } from '../text.ts';
 
@@ -67,16 +66,16 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
 }
 
 /** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
-function sharesByPixel({ from, to, share }: ShareColumns, { fromNs, nsPerPixel }: Scale, shares: Float32Array): Float32Array {
+function sharesByPixel({ from, to, share }: ShareColumns, scale: Scale, shares: Float32Array): Float32Array {
   shares.fill(0);
-  const end = countBefore(from.length, (i) => from[i] <= fromNs + shares.length * nsPerPixel);
-  for (let i = countBefore(end, (each) => to[each] < fromNs); i < end; i++) {
-    let left = Math.max(0, (from[i] - fromNs) / nsPerPixel);
-    let right = Math.min(shares.length, (to[i] - fromNs) / nsPerPixel);
+  const end = countBefore(from.length, (i) => xOf(scale, from[i]) <= shares.length);
+  for (let i = countBefore(end, (each) => xOf(scale, to[each]) < 0); i < end; i++) {
+    let left = Math.max(0, xOf(scale, from[i]));
+    let right = Math.min(shares.length, xOf(scale, to[i]));
     // Next to idle time, a wide slice has a straight edge instead of a lower column.
     if (right - left >= minSolidWidth) {
-      if (i === 0 || from[i] - to[i - 1] > nsPerPixel) left = Math.round(left);
-      if (i === from.length - 1 || from[i + 1] - to[i] > nsPerPixel) right = Math.round(right);
+      if (i === 0 || left - xOf(scale, to[i - 1]) > 1) left = Math.round(left);
+      if (i === from.length - 1 || xOf(scale, from[i + 1]) - right > 1) right = Math.round(right);
     }
     for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
   }
@@ -95,55 +94,41 @@ function stackOn(heights: Uint8Array, shares: Float32Array, fullHeight: number):
   return heights.map((height, x) => height + Math.round(Math.min(1, shares[x]) * (fullHeight - height)));
 }
 
-/** Lowers or raises the columns that are hidden to their left neighbor, so that they need no rectangles of their own. */
-function levelHidden(heights: Uint8Array, inFront: Uint8Array): Uint8Array {
-  for (let x = 1; x < heights.length; x++) if (heights[x] <= inFront[x]) heights[x] = heights[x - 1] <= inFront[x] ? heights[x - 1] : 0;
-  return heights;
-}
-
 function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares, busy, user }: Buffers, scale: Scale, theme: Theme): void {
   const fullHeight = barHeightOf(scale, strip.row);
-  const bottom = barTopOf(scale, strip.row) + fullHeight;
+  const { fill, calling, waiting } = theme.hues[strip.hue];
   fillHeights(busy, sharesByPixel(strip.busy, scale, shares), fullHeight);
   fillHeights(user, sharesByPixel(strip.user, scale, shares), fullHeight);
-  const faint = strip.unrecorded.from.length > 0 ? stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight) : null;
+  const layers: ColumnLayer[] = [
+    { heights: user, color: fill },
+    { heights: busy, color: theme.hues[grayHue].fill },
+  ];
+  if (strip.unrecorded.from.length > 0)
+    layers.push({ heights: stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight), color: calling });
   if (strip.states.from.length > 0) {
-    const limits = drawStates(ctx, strip, shares, scale, theme);
-    for (const heights of faint === null ? [busy, user] : [faint, busy, user])
-      for (let x = 0; x < heights.length; x++) heights[x] = Math.min(heights[x], limits[x]);
+    const [running, blocked, offCpu, cpuWait] = heightsOfStates(strip, shares, scale);
+    for (const { heights } of layers) limitHeights(heights, running, cpuWait);
+    layers.push(
+      { heights: blocked, color: waiting, hatch: { kind: 'dots', color: fill } },
+      { heights: offCpu, color: waiting },
+      { heights: cpuWait, hatch: { kind: 'faintLines', color: fill } },
+    );
   }
-  ctx.fillStyle = theme.hues[strip.hue].calling;
-  if (faint !== null) fillColumns(ctx, faint, bottom);
-  ctx.fillStyle = theme.hues[grayHue].fill;
-  fillColumns(ctx, levelHidden(busy.slice(), user), bottom);
-  ctx.fillStyle = theme.hues[strip.hue].fill;
-  fillColumns(ctx, user, bottom);
+  fillColumns(ctx, layers, barTopOf(scale, strip.row), fullHeight);
 }
 
-/** Returns by pixel how high the columns of running code may be. */
-function drawStates(
-  ctx: CanvasRenderingContext2D,
-  { row, hue, states }: ThreadStrip,
-  shares: Float32Array,
-  scale: Scale,
-  theme: Theme,
-): Uint8Array {
-  const fullHeight = barHeightOf(scale, row);
-  const [running, blocked, offCpu, cpuWait] = [states.running, states.blocked, states.offCpu, states.cpuWait].map((share) => {
+function heightsOfStates({ row, states }: ThreadStrip, shares: Float32Array, scale: Scale): readonly Uint8Array[] {
+  const { from, to } = states;
+  return [states.running, states.blocked, states.offCpu, states.cpuWait].map((share) => {
     const heights = new Uint8Array(shares.length);
-    fillHeights(heights, sharesByPixel({ ...states, share }, scale, shares), fullHeight);
+    fillHeights(heights, sharesByPixel({ from, to, share }, scale, shares), barHeightOf(scale, row));
     return heights;
   });
-  const layers = [
-    [cpuWait, hatchOf(ctx, theme, hue, 'faintLines')],
-    [offCpu, theme.hues[hue].waiting],
-    [blocked, hatchOf(ctx, theme, hue, 'dots')],
-  ] as const;
-  for (const [heights, style] of layers) {
-    ctx.fillStyle = style;
-    fillColumns(ctx, heights, barTopOf(scale, row) + fullHeight);
-  }
-  return running.map((height, x) => (cpuWait[x] > 0 ? height : fullHeight));
+}
+
+/** In a pixel that has states, code is only as high as the thread has really run. */
+function limitHeights(heights: Uint8Array, running: Uint8Array, allStates: Uint8Array): void {
+  for (let x = 0; x < heights.length; x++) if (allStates[x] > 0 && heights[x] > running[x]) heights[x] = running[x];
 }
 
 /** `solid`: by pixel, the height of the running code. */
