@@ -17,3 +17,8 @@ export const leanArguments: readonly string[] = [
   '--num-raster-threads=1',
   `--js-flags=${engineFlags.join(' ')}`,
 ];
+
+/** For a page with only the timeline. Its loops over pixels and records do repay the faster of the optimizing compilers. */
+export const timelineArguments: readonly string[] = leanArguments.map((argument) =>
+  argument.replace('--no-maglev', '--invocation-count-for-maglev=4000'),
+);

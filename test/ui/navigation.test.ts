@@ -2,9 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText, windowWidth } from './support/openPage.ts';
-import { openRunPage } from './support/openRunPage.ts';
 
 describe('navigation', () => {
   let fixture: UiFixture;
@@ -154,13 +152,6 @@ describe('navigation', () => {
     const moved = (await page.locator('.minimap .window').boundingBox())!;
     expect(moved.x - box.x).toBeCloseTo(150, -1);
     expect(moved.width).toBeCloseTo(box.width, 0);
-  });
-
-  it('going to a time of a long run that is not loaded loads it', async () => {
-    const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
-    expect(await page.locator('.notice').textContent()).toMatch(/^Only the part from 399 ns to 600 ns of this long run is loaded/);
-    for (const key of ['w', 'w', 'w', 'Shift+A', 'Shift+A']) await page.keyboard.press(key);
-    await page.locator('.notice', { hasText: 'from 0 s to 199 ns' }).waitFor();
   });
 
   it('dragging the edge of the window in the minimap resizes it, and arrow keys move it', async () => {

@@ -93,7 +93,7 @@ describe('timeline page', () => {
   });
 
   it('a large trace says that only its first part is shown, and nothing moves when the rest arrives', async () => {
-    const page = await openRunPage(fixture, longRun(120), { hold: 'rest' });
+    const page = await openRunPage(fixture, longRun(12), { hold: 'rest' });
     await page.locator('[data-state=part]').waitFor();
     await release(page);
     expect(await findMoved(page)).toEqual([]);

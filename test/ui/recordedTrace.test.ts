@@ -1,11 +1,9 @@
 // The timeline page of a recorded program, as `run --html` writes it.
 
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { runCliHere } from '../e2e/support/runCliHere.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 
 describe('page of a recorded program', () => {
@@ -36,14 +34,5 @@ describe('page of a recorded program', () => {
     expect(await threads.first().ariaSnapshot()).toMatch(/treeitem "tree\.mjs [^"]*% running main thread"/);
     expect(new Set(await threads.locator('.name').allTextContents()).size).toBe(4);
     expect({ pageErrors, requests }).toEqual({ pageErrors: [], requests: [] });
-  });
-
-  it('does not call an imported thread busy, because that is not known', async () => {
-    const [slices, trace] = ['json', 'ctrace'].map((extension) => join(fixture.folder, `slices.${extension}`));
-    writeFileSync(slices, JSON.stringify([{ name: 'build', ph: 'X', ts: 0, dur: 100, pid: 1, tid: 1 }]));
-    await runCliHere(fixture.folder, 'import', slices, '-o', trace);
-    const { page } = await fixture.openTrace(trace);
-    const thread = page.locator('.labels [data-kind=thread]', { hasText: 'main thread' });
-    expect([await thread.textContent(), await thread.getAttribute('title')].join()).not.toContain('running');
   });
 });

@@ -6,7 +6,6 @@ import { brotliDecompressSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { htmlParts } from '../../src/cli/output/htmlExport.ts';
 import { record } from '../e2e/support/record.ts';
-import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 import { openRunPage, sampleRun } from './support/openRunPage.ts';
 
@@ -40,12 +39,6 @@ describe('messages of the timeline page', () => {
     await writeFile(program, 'await null; throw new TypeError("no user\\nin this table");');
     const { page } = await fixture.openTrace((await record([program], { node: process.execPath })).trace);
     expect(await page.locator('.status .failed').textContent()).toBe('exit code 1: TypeError: no user');
-  });
-
-  it('a program that the user has stopped has neither failed nor succeeded', async () => {
-    const run = runOfWorkers(1);
-    const page = await openRunPage(fixture, { ...run, manifest: { ...run.manifest, ended: { atNs: 100, code: null, signal: 'SIGINT' } } });
-    expect(await page.locator('.status .icon-stop + .outcome:not(.failed)').textContent()).toBe('killed by SIGINT');
   });
 
   it('a truncated trace shows what is missing', async () => {

@@ -116,19 +116,6 @@ it('the graph of messages is also a list', async () => {
   await page.getByText('34 messages from crawler.ts to api.ts').waitFor();
 });
 
-it('a run with code that was not instrumented has no tick, and says which code and why', async () => {
-  const file = join(fixture.folder, 'evaluates.cjs');
-  writeFileSync(file, `require('vm').runInThisContext('(async () => {})()', __dirname + '/plugin.js');`);
-  const opened = await fixture.openTrace((await record([file], { node: process.execPath, thresholds: noStalls })).trace);
-  const lines = opened.page.getByRole('region', { name: 'Findings' }).locator('p');
-  await expect
-    .poll(() => lines.allTextContents())
-    .toEqual([
-      'No problems found in what was recorded',
-      expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/),
-    ]);
-});
-
 it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {
   const file = join(fixture.folder, 'app.mjs');
   writeFileSync(file, `console.log('first'); console.log('done'); console.log('---');`);

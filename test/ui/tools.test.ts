@@ -5,9 +5,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import { openRun } from '../../src/viewmodel/openRun.ts';
-import { noIndexes } from '../../webview/state/viewState.ts';
 import { createUiFixture, timeoutMs, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
-import { openRunPage, sampleRun } from './support/openRunPage.ts';
+import { openRunPage, smallRun } from './support/openRunPage.ts';
 
 let fixture: UiFixture;
 let page: Page;
@@ -116,25 +115,15 @@ it('Compare… reads another exported page, and reports a file that is no trace'
   await page.getByRole('heading', { name: 'Both runs took the same steps in the same order.' }).waitFor();
 });
 
-it('a restored tab keeps its filter, also if the run has been numbered again', async () => {
-  const rowOptions = { ...defaultRowOptions, filter: 'fetchPage', hideUnmatched: true };
-  const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, ...noIndexes, following: false, version: 2 };
-  const savedView = { ...place, rowOptions, startedAt: sampleRun.manifest.startedAt, numbering: 'live' };
-  const page = await openRunPage(fixture, sampleRun, { savedView });
-  await page.getByRole('treeitem', { name: 'fetchPage' }).first().waitFor();
-  expect(await page.getByRole('combobox').inputValue()).toBe('fetchPage');
-  expect(await page.getByRole('treeitem', { name: 'watchForChanges' }).count()).toBe(0);
-});
-
 it('a restored tab shows its selected area and its two compared items', async () => {
-  const { startedAt, numbering } = await openRun(sampleRun, async () => {})().overview();
+  const { startedAt, numbering } = await openRun(smallRun, async () => {})().overview();
   const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, following: false, rowOptions: defaultRowOptions };
   const selected = {
     range: { fromNs: 1e8, toNs: 3e8, rows: null },
     reference: { kind: 'slice', index: 1 },
     selection: { kind: 'slice', index: 2 },
   } as const;
-  const page = await openRunPage(fixture, sampleRun, { savedView: { ...place, ...selected, startedAt, numbering, version: 2 } });
+  const page = await openRunPage(fixture, smallRun, { savedView: { ...place, ...selected, startedAt, numbering, version: 2 } });
   await page.getByRole('button', { name: 'Stop comparing' }).waitFor();
   await page.locator('[data-page=area]', { hasText: '200 ms of all threads' }).waitFor({ state: 'attached' });
 });

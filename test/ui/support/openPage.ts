@@ -7,7 +7,8 @@ import { pathToFileURL } from 'node:url';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { standalonePage } from '../../../src/cli/output/htmlExport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
-import { leanArguments } from '../../support/leanBrowser.ts';
+import { timelineArguments } from '../../support/leanBrowser.ts';
+import { storedPathOf } from '../../support/storedRuleTraces.ts';
 import { throttlePage } from '../../support/throttlePage.ts';
 import { type TrackedDocument, trackPendingWork } from './pendingWork.ts';
 import { writeOnce } from './writeOnce.ts';
@@ -37,6 +38,9 @@ interface OpenPage {
 
 const sampleTrace = 'test/fixtures/sample.ctrace';
 
+/** A much smaller run with a finding. Its page takes less CPU time than that of the sample. */
+export const smallTrace: string = storedPathOf('deadlock/example.ts');
+
 const launchArguments = [
   '--headless',
   '--no-sandbox',
@@ -44,7 +48,7 @@ const launchArguments = [
   '--disable-software-rasterizer',
   '--disable-background-networking',
   '--force-color-profile=srgb',
-  ...leanArguments,
+  ...timelineArguments,
 ];
 
 /** Long enough for a busy machine. */

@@ -11,7 +11,7 @@ import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import type { RecordedRun } from '../../../src/model/stored/recordedRun.ts';
 import type { Translations } from '../../../src/text/translate.ts';
 import type { SavedView } from '../../../webview/host/savedView.ts';
-import { type UiFixture, waitForPaint } from './openPage.ts';
+import { smallTrace, type UiFixture, waitForPaint } from './openPage.ts';
 import { writeOnce } from './writeOnce.ts';
 
 export interface PageChoices {
@@ -25,6 +25,7 @@ export interface PageChoices {
 }
 
 export const sampleRun: RecordedRun = readRecordedRun('test/fixtures/sample.ctrace');
+export const smallRun: RecordedRun = readRecordedRun(smallTrace);
 
 export async function openRunPage(fixture: UiFixture, run: RecordedRun, choices: PageChoices = {}): Promise<Page> {
   const [template, file] = ['run', randomUUID()].map((name) => join(fixture.folder, `${name}.html`));
