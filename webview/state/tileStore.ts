@@ -22,7 +22,7 @@ export interface TileStore {
   prefetch(viewport: Viewport): Promise<Tile>;
   /** Sets a tile that was computed in advance, until one has been fetched. */
   showMeanwhile(tile: Tile, generation: number): void;
-  /** Fetches a tile if the newest one does not cover `viewport`. */
+  /** Fetches a tile if neither the newest one nor one from before a zoom covers `viewport`. */
   setViewport(viewport: Viewport): void;
 }
 
@@ -31,13 +31,16 @@ export function quantize(nsPerPixel: number): number {
   return 2 ** Math.floor(Math.log2(nsPerPixel));
 }
 
-/** Requests three times the visible time range and about twice the visible rows. */
-export function requestFor(viewport: Viewport): TileRequest {
-  const span = viewport.window.toNs - viewport.window.fromNs;
-  const rowMargin = Math.ceil((viewport.endRow - viewport.firstRow) / 2) + 2;
+/** When zooming in, the user waits for each tile, and the next step discards it. Zooming out needs the whole margin. */
+const zoomMargin = 0.5;
+
+/** With a `margin` of 1, requests three times the visible time range and about twice the visible rows. */
+export function requestFor(viewport: Viewport, margin = 1): TileRequest {
+  const marginNs = margin * (viewport.window.toNs - viewport.window.fromNs);
+  const rowMargin = Math.ceil((margin * (viewport.endRow - viewport.firstRow)) / 2) + 2;
   return {
-    fromNs: viewport.window.fromNs - span,
-    toNs: viewport.window.toNs + span,
+    fromNs: viewport.window.fromNs - marginNs,
+    toNs: viewport.window.toNs + marginNs,
     firstRow: Math.max(0, viewport.firstRow - rowMargin),
     endRow: Math.min(viewport.rowCount, viewport.endRow + rowMargin),
     nsPerPixel: quantize(viewport.nsPerPixel),
@@ -67,26 +70,37 @@ export function isSharp(request: TileRequest, viewport: Viewport): boolean {
   );
 }
 
+interface Fetched {
+  readonly tile: Tile;
+  readonly generation: number;
+}
+
 export function createTileStore(
   fetchTile: (request: TileRequest) => Promise<Tile>,
   onChange: () => void,
   onError: (error: unknown) => void,
 ): TileStore {
-  let newest: { readonly tile: Tile; readonly generation: number } | null = null;
+  let newest: Fetched | null = null;
+  /** The last tile of each resolution on the way into a zoom, so that the way back is sharp at once. */
+  let wayBack: readonly Fetched[] = [];
   let inFlight: { readonly request: TileRequest; readonly generation: number } | null = null;
   let pending: Viewport | null = null;
 
   function fetchNext(): void {
-    if (inFlight !== null || pending === null) return;
+    if (pending === null) return;
     const viewport = pending;
+    newest = wayBack.find(({ tile, generation }) => generation === viewport.generation && isSharp(tile.request, viewport)) ?? newest;
+    if (inFlight !== null) return;
     pending = null;
     if (newest !== null && newest.generation === viewport.generation && covers(newest.tile.request, viewport)) return;
-    const current = { request: requestFor(viewport), generation: viewport.generation };
+    const isZoomingIn = newest !== null && newest.tile.request.nsPerPixel > quantize(viewport.nsPerPixel);
+    const current = { request: requestFor(viewport, isZoomingIn ? zoomMargin : 1), generation: viewport.generation };
     inFlight = current;
     fetchTile(current.request).then(
       (tile) => {
         inFlight = null;
         newest = { tile, generation: current.generation };
+        wayBack = [...wayBack.filter((each) => each.tile.request.nsPerPixel > tile.request.nsPerPixel), newest];
         onChange();
         fetchNext();
       },
@@ -105,6 +119,7 @@ export function createTileStore(
       const tile = prefetched !== undefined && covers(prefetched.request, viewport) ? prefetched : await fetchTile(requestFor(viewport));
       return () => {
         newest = { tile, generation: viewport.generation };
+        wayBack = [newest];
       };
     },
     showMeanwhile(tile, generation) {

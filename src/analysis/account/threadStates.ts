@@ -15,6 +15,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { nonzeroParts, type OffCpu } from '../../model/trace/offCpu.ts';
+import { threadLife } from '../../model/trace/threadLife.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { BusyCursor, busyTimeUntil } from '../blocks/blocks.ts';
@@ -65,44 +66,71 @@ export function timeByState(trace: Trace, thread: ThreadIndex, fromNs: Nanosecon
   return timesBetween(timesUntil(trace, thread, fromNs), timesUntil(trace, thread, toNs));
 }
 
-/** By step, from the first one that overlaps a range. Steps start at the multiples of their length. `onCpu`: see {@link cpuTime}. */
-export type StepTimes = Readonly<Record<'onCpu' | 'blocked' | 'offCpu' | 'cpuWait', Float64Array>>;
+/** Steps start at the multiples of their length. */
+type StepRange = TimeRange & { readonly stepNs: Nanoseconds };
 
-/** The sums of {@link timeByState} for some threads, in each step. O(threads × (steps + periods in the range)), without allocations for either. */
-export function timeBySteps(trace: Trace, threads: readonly ThreadIndex[], range: TimeRange & { readonly stepNs: Nanoseconds }): StepTimes {
-  const { stepNs } = range;
-  const [first, end] = [Math.floor(range.fromNs / stepNs), Math.ceil(range.toNs / stepNs)];
-  const [onCpu, blocked, offCpu, cpuWait] = Array.from({ length: 4 }, () => new Float64Array(end - first));
-  const times = { ...noTimes };
-  function addPeriod(thread: ThreadIndex, cursor: BusyCursor, entry: Entry): void {
-    const { fromNs, toNs } = entry.period;
-    const hasAtomics = atomicsTime(trace, thread, fromNs, toNs) > 0;
-    const endStep = Math.min(end, Math.ceil(toNs / stepNs)) - first;
-    // Until then, each whole step has the times of the one before it.
-    let steadyUntilNs = -Infinity;
-    for (let step = Math.max(0, Math.floor(fromNs / stepNs) - first); step < endStep; step++) {
-      const stepEndNs = (first + step + 1) * stepNs;
-      if (stepEndNs > steadyUntilNs) {
-        const startNs = Math.max(fromNs, (first + step) * stepNs);
-        const endNs = Math.min(toNs, stepEndNs);
-        const beforeNs = cursor.busyUntil(startNs);
-        if (startNs > fromNs && !hasAtomics) steadyUntilNs = Math.min(toNs, cursor.nextChange(startNs));
-        times.running = times.tracer = times.blocked = times.offCpu = times.cpuWait = 0;
-        const atomicsNs = hasAtomics ? atomicsTime(trace, thread, startNs, endNs) : 0;
-        addTimes(times, entry, endNs - startNs, cursor.busyUntil(endNs) - beforeNs, atomicsNs);
-      }
-      onCpu[step] += cpuTime(times);
-      blocked[step] += times.blocked;
-      offCpu[step] += times.offCpu;
-      cpuWait[step] += times.cpuWait;
+/**
+ * Like {@link timeByState}, for each step that overlaps both the range and the life of the thread. The steps [first, end) within which
+ * nothing changes are visited at once, with the times of one of them. `times` is reused. O(visits + periods in the range).
+ */
+export function visitSteps(
+  trace: Trace,
+  thread: ThreadIndex,
+  range: StepRange,
+  visit: (first: number, end: number, times: StateTimes) => void,
+): void {
+  const [life, { stepNs }] = [threadLife(trace, thread), range];
+  const [account, cursor, times] = [accountOf(trace, thread), new BusyCursor(trace, thread), { ...noTimes }];
+  const hasAtomics = atomicsTime(trace, thread, 0, Infinity) > 0;
+  const sleptIn = (fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds => (hasAtomics ? atomicsTime(trace, thread, fromNs, toNs) : 0);
+  const first = Math.floor(Math.max(life.fromNs, range.fromNs) / stepNs);
+  const count = Math.ceil(Math.min(life.toNs, range.toNs) / stepNs) - first;
+  let at = countBefore(account.length, (each) => account[each].period.toNs <= first * stepNs);
+  for (let step = 0, next = 1; step < count; step = next++) {
+    const startNs = (first + step) * stepNs;
+    const endNs = (first + next) * stepNs;
+    let steadyNs = 0;
+    clearTimes(times);
+    for (; at < account.length; at++) {
+      const { period } = account[at];
+      if (period.toNs <= startNs) continue;
+      const fromNs = Math.max(period.fromNs, startNs);
+      const toNs = Math.min(period.toNs, endNs);
+      const beforeNs = cursor.busyUntil(fromNs);
+      if (fromNs === startNs) steadyNs = Math.min(period.toNs, cursor.nextChange(fromNs)) - fromNs;
+      addTimes(times, account[at], toNs - fromNs, cursor.busyUntil(toNs) - beforeNs, sleptIn(fromNs, toNs));
+      if (period.toNs >= endNs) break;
     }
+    const sleptNs = sleptIn(startNs, startNs + steadyNs);
+    if (steadyNs > stepNs && (sleptNs === 0 || sleptNs === steadyNs)) next = Math.min(count, step + Math.floor(steadyNs / stepNs));
+    visit(first + step, first + next, times);
   }
-  for (const thread of threads) {
-    const [account, cursor] = [accountOf(trace, thread), new BusyCursor(trace, thread)];
-    let at = countBefore(account.length, (each) => account[each].period.toNs <= first * stepNs);
-    for (; at < account.length && account[at].period.fromNs < end * stepNs; at++) addPeriod(thread, cursor, account[at]);
-  }
+}
+
+/** By step, from the first one that overlaps a range. `onCpu`: see {@link cpuTime}. */
+type StepTimes = Readonly<Record<'onCpu' | 'blocked' | 'offCpu' | 'cpuWait', Float64Array>>;
+
+/** The sums of {@link visitSteps} for several threads. */
+export function timeBySteps(trace: Trace, threads: readonly ThreadIndex[], range: StepRange): StepTimes {
+  const origin = Math.floor(range.fromNs / range.stepNs);
+  const count = Math.ceil(range.toNs / range.stepNs) - origin;
+  const [onCpu, blocked, offCpu, cpuWait] = Array.from({ length: 4 }, () => new Float64Array(count));
+  for (const thread of threads)
+    visitSteps(trace, thread, range, (first, end, times) => {
+      for (let at = first - origin; at < end - origin; at++) {
+        onCpu[at] += cpuTime(times);
+        blocked[at] += times.blocked;
+        offCpu[at] += times.offCpu;
+        cpuWait[at] += times.cpuWait;
+      }
+    });
   return { onCpu, blocked, offCpu, cpuWait };
+}
+
+/** `Object.assign` is too slow for each pixel of a tile. */
+function clearTimes(times: StateTimes): void {
+  times.running = times.cpuWait = times.blocked = times.offCpu = times.stopped = 0;
+  times.tracer = times.idle = times.unknown = times.unsampled = 0;
 }
 
 /** The names are written out, because a loop over them is slow, and a critical path calls this for each step. */

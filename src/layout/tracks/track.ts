@@ -55,8 +55,8 @@ export function endOf(intervals: Intervals, item: number): Nanoseconds {
   return intervals.openEnd;
 }
 
-export function weightOf(intervals: Intervals, item: number): Nanoseconds {
-  const weight = endOf(intervals, item) - intervals.weightFrom.at(item);
+export function weightOf(intervals: Intervals, item: number, end: Nanoseconds = endOf(intervals, item)): Nanoseconds {
+  const weight = end - intervals.weightFrom.at(item);
   if (weight > 0) return weight;
   return 0;
 }

@@ -94,7 +94,7 @@ class TrackWalk {
         this.#visitor.single(item, start, end);
         this.#reportedUntil = end;
       } else {
-        this.#addToStrip(start, end, weightOf(intervals, item), item, end - start, 1);
+        this.#addToStrip(start, end, weightOf(intervals, item, end), item, end - start, 1);
       }
     }
   }

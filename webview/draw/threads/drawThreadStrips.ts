@@ -24,6 +24,9 @@ interface Buffers {
   readonly shares: Float32Array;
   readonly busy: Uint8Array;
   readonly user: Uint8Array;
+  /** Both for `running`, `blocked`, `offCpu` and `cpuWait`. */
+  readonly stateShares: readonly Float32Array[];
+  readonly stateHeights: readonly Uint8Array[];
 }
 
 export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
@@ -34,7 +37,9 @@ export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, scree
 export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
   const scale = scaleOf(tile, screen);
   const pixels = Math.ceil(scale.width);
-  const buffers = { shares: new Float32Array(pixels), busy: new Uint8Array(pixels), user: new Uint8Array(pixels) };
+  const [shares, ...stateShares] = Array.from({ length: 5 }, () => new Float32Array(pixels));
+  const [busy, user, ...stateHeights] = Array.from({ length: 6 }, () => new Uint8Array(pixels));
+  const buffers = { shares, busy, user, stateShares, stateHeights };
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
     drawColumns(ctx, strip, buffers, scale, theme);
@@ -65,11 +70,21 @@ function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStr
   }
 }
 
+function visibleColumns({ from, to }: Omit<ShareColumns, 'share'>, scale: Scale): readonly [first: number, end: number] {
+  const end = countBefore(from.length, (i) => xOf(scale, from[i]) <= scale.width);
+  return [countBefore(end, (i) => xOf(scale, to[i]) < 0), end];
+}
+
+/** How much of the pixel `x` is between two edges. `Math.min` and `Math.max` are slower, because they handle NaN and −0. */
+function overlapOf(x: number, left: number, right: number): number {
+  return (right < x + 1 ? right : x + 1) - (left > x ? left : x);
+}
+
 /** A tile has up to two columns per pixel. Drawn separately, they would be blurred. */
 function sharesByPixel({ from, to, share }: ShareColumns, scale: Scale, shares: Float32Array): Float32Array {
   shares.fill(0);
-  const end = countBefore(from.length, (i) => xOf(scale, from[i]) <= shares.length);
-  for (let i = countBefore(end, (each) => xOf(scale, to[each]) < 0); i < end; i++) {
+  const [first, end] = visibleColumns({ from, to }, scale);
+  for (let i = first; i < end; i++) {
     let left = Math.max(0, xOf(scale, from[i]));
     let right = Math.min(shares.length, xOf(scale, to[i]));
     // Next to idle time, a wide slice has a straight edge instead of a lower column.
@@ -77,7 +92,7 @@ function sharesByPixel({ from, to, share }: ShareColumns, scale: Scale, shares: 
       if (i === 0 || left - xOf(scale, to[i - 1]) > 1) left = Math.round(left);
       if (i === from.length - 1 || xOf(scale, from[i + 1]) - right > 1) right = Math.round(right);
     }
-    for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * (Math.min(right, x + 1) - Math.max(left, x));
+    for (let x = Math.floor(left); x < right; x++) shares[x] += share[i] * overlapOf(x, left, right);
   }
   return shares;
 }
@@ -94,7 +109,8 @@ function stackOn(heights: Uint8Array, shares: Float32Array, fullHeight: number):
   return heights.map((height, x) => height + Math.round(Math.min(1, shares[x]) * (fullHeight - height)));
 }
 
-function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares, busy, user }: Buffers, scale: Scale, theme: Theme): void {
+function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, buffers: Buffers, scale: Scale, theme: Theme): void {
+  const { shares, busy, user } = buffers;
   const fullHeight = barHeightOf(scale, strip.row);
   const { fill, calling, waiting } = theme.hues[strip.hue];
   fillHeights(busy, sharesByPixel(strip.busy, scale, shares), fullHeight);
@@ -106,7 +122,7 @@ function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares
   if (strip.unrecorded.from.length > 0)
     layers.push({ heights: stackOn(busy, sharesByPixel(strip.unrecorded, scale, shares), fullHeight), color: calling });
   if (strip.states.from.length > 0) {
-    const [running, blocked, offCpu, cpuWait] = heightsOfStates(strip, shares, scale);
+    const [running, blocked, offCpu, cpuWait] = heightsOfStates(strip, buffers, scale);
     for (const { heights } of layers) limitHeights(heights, running, cpuWait);
     layers.push(
       { heights: blocked, color: waiting, hatch: { kind: 'dots', color: fill } },
@@ -117,13 +133,24 @@ function drawColumns(ctx: CanvasRenderingContext2D, strip: ThreadStrip, { shares
   fillColumns(ctx, layers, barTopOf(scale, strip.row), fullHeight);
 }
 
-function heightsOfStates({ row, states }: ThreadStrip, shares: Float32Array, scale: Scale): readonly Uint8Array[] {
+/** Like {@link sharesByPixel}, for all states in one pass. */
+function heightsOfStates({ row, states }: ThreadStrip, { stateShares, stateHeights }: Buffers, scale: Scale): readonly Uint8Array[] {
   const { from, to } = states;
-  return [states.running, states.blocked, states.offCpu, states.cpuWait].map((share) => {
-    const heights = new Uint8Array(shares.length);
-    fillHeights(heights, sharesByPixel({ from, to, share }, scale, shares), barHeightOf(scale, row));
-    return heights;
-  });
+  const [running, blocked, offCpu, cpuWait] = stateShares.map((shares) => shares.fill(0));
+  const [first, end] = visibleColumns(states, scale);
+  for (let i = first; i < end; i++) {
+    const left = Math.max(0, xOf(scale, from[i]));
+    const right = Math.min(running.length, xOf(scale, to[i]));
+    for (let x = left | 0; x < right; x++) {
+      const part = overlapOf(x, left, right);
+      running[x] += states.running[i] * part;
+      blocked[x] += states.blocked[i] * part;
+      offCpu[x] += states.offCpu[i] * part;
+      cpuWait[x] += states.cpuWait[i] * part;
+    }
+  }
+  for (const [state, heights] of stateHeights.entries()) fillHeights(heights, stateShares[state], barHeightOf(scale, row));
+  return stateHeights;
 }
 
 /** In a pixel that has states, code is only as high as the thread has really run. */

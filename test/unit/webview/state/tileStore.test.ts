@@ -56,6 +56,30 @@ describe('createTileStore', () => {
     expect(requests[1].request.fromNs).toBe(49_000);
   });
 
+  it('requests half the margins when zooming in, and no second tile', async () => {
+    const { requests, store, reply } = createStore();
+    store.setViewport({ ...viewport, nsPerPixel: 2 });
+    await reply(0);
+    store.setViewport(viewport);
+    await reply(1);
+    store.setViewport(viewport);
+    expect(requests.slice(1).map(({ request }) => request)).toEqual([{ fromNs: 500, toNs: 2500, firstRow: 5, endRow: 25, nsPerPixel: 1 }]);
+  });
+
+  it('zooms back out with the earlier tile, unless the rows have changed', async () => {
+    const { requests, store, reply } = createStore();
+    const coarse = { ...viewport, nsPerPixel: 2 };
+    store.setViewport(coarse);
+    await reply(0);
+    store.setViewport(viewport);
+    await reply(1);
+    store.setViewport(coarse);
+    expect(store.tileFor(1)?.request).toBe(requests[0].request);
+    expect(requests).toHaveLength(2);
+    store.setViewport({ ...coarse, generation: 2 });
+    expect(requests).toHaveLength(3);
+  });
+
   it('shows the previous tile until the next one arrives, except after a change of rows', async () => {
     const { requests, store, reply } = createStore();
     store.setViewport(viewport);
