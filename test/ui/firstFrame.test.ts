@@ -8,7 +8,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { standalonePage } from '../../src/cli/output/htmlExport.ts';
 import { viewElement } from '../../src/protocol/pageElements.ts';
 import { byEffort } from '../support/thorough.ts';
-import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
+import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture, waitForEntry, waitForPaint } from './support/openPage.ts';
 import { release, sampleRun } from './support/openRunPage.ts';
 
 let fixture: UiFixture;
@@ -37,7 +37,7 @@ async function openHeld(options: BrowserContextOptions = {}): Promise<Page> {
   const { page } = await fixture.newPage(options);
   await page.addInitScript(holdWorker);
   await page.goto(pathToFileURL(file).href);
-  await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);
+  await waitForEntry(page, 'timeline first frame');
   return page;
 }
 
@@ -74,7 +74,7 @@ it.each(
   };
   const first = await read();
   await release(page);
-  await page.waitForFunction(() => performance.getEntriesByName('timeline sharp').length > 0);
+  await waitForEntry(page, 'timeline sharp');
   await waitForPaint(page);
   const final = await read();
   expect(first.rows).toEqual(final.rows);

@@ -81,7 +81,7 @@ describe('live timeline', () => {
       async grow(to: number) {
         const before = await painted();
         push(to);
-        while ((await painted()) === before) await new Promise((resume) => setTimeout(resume, 20));
+        await page.waitForFunction((count) => (window as unknown as { paints: unknown[] }).paints.length > count, before, { polling: 20 });
         await waitForPaint(page);
       },
       push,

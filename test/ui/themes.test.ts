@@ -6,7 +6,7 @@ import { grayHue, hueCount } from '../../src/layout/hue.ts';
 import { contrastRatio, luminanceOf } from '../../webview/theme/contrast.ts';
 import { worstChroma, worstDistance } from './support/colorVision.ts';
 import { legendSample } from './support/legendSamples.ts';
-import { type Color, createUiFixture, isNear, themeColor, type UiFixture } from './support/openPage.ts';
+import { type Color, createUiFixture, isNear, smallTrace, themeColor, type UiFixture } from './support/openPage.ts';
 
 const contrast = (one: Color, other: Color): number =>
   contrastRatio(luminanceOf(`rgb(${one.join(', ')})`), luminanceOf(`rgb(${other.join(', ')})`));
@@ -15,7 +15,7 @@ let fixture: UiFixture;
 let page: Page;
 beforeAll(async () => {
   fixture = await createUiFixture();
-  ({ page } = await fixture.openSample());
+  ({ page } = await fixture.openTrace(smallTrace));
 });
 afterAll(() => fixture.stop());
 

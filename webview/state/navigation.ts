@@ -61,7 +61,7 @@ export function createNavigation(
   const steps = createUndoSteps(store, target);
   const move = (window: TimeWindow, moveTo: (window: TimeWindow) => void): void => {
     const clamped = clampWindow(window, bounds);
-    if (clamped.fromNs !== target().fromNs || clamped.toNs !== target().toNs) steps.record();
+    if (!isSameWindow(clamped, target())) steps.record();
     isChosen = moveTo === jumpTo;
     onUserMove();
     moveTo(clamped);
@@ -114,6 +114,11 @@ export function createNavigation(
     redo: () => restore(steps.restore('redo')),
     canRestore: steps.canRestore,
   };
+}
+
+/** Folding and unfolding a window can round its ends. */
+function isSameWindow(one: TimeWindow, other: TimeWindow): boolean {
+  return Math.abs(one.fromNs - other.fromNs) + Math.abs(one.toNs - other.toNs) <= spanOf(one) * 1e-9;
 }
 
 function scrollToRow(store: Store<ViewState>, row: number, height: number): void {

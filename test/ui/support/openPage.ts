@@ -97,7 +97,7 @@ export async function createUiFixture(): Promise<UiFixture> {
     const write = () => writeFile(file, standalonePage('dist/timeline.html.br', readRecordedRun(trace)));
     await (trace === sampleTrace ? writeOnce(trace, file, write) : write());
     const opened = await openAddress(pathToFileURL(file).href, options);
-    await opened.page.waitForFunction(() => performance.getEntriesByName('timeline indexed').length > 0);
+    await waitForEntry(opened.page, 'timeline indexed');
     await waitForPaint(opened.page);
     return opened;
   };
@@ -114,6 +114,11 @@ export async function createUiFixture(): Promise<UiFixture> {
       await rm(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** Waits for a performance entry of the page. By default, Playwright would poll with frames, which take more CPU time. */
+export async function waitForEntry(page: Page, name: string): Promise<void> {
+  await page.waitForFunction((name) => performance.getEntriesByName(name).length > 0, name, { polling: 50 });
 }
 
 /** Waits until the worker has answered all requests and the page has painted them. Delays, such as that of a hover card, don't count. */

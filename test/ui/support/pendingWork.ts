@@ -29,10 +29,12 @@ export function trackPendingWork(): void {
     nextFrame: () => new Promise((done) => requestAnimationFrame(() => setTimeout(done))),
     async whenIdle() {
       for (;;) {
-        const [wasIdle, begunBefore] = [pending.size === 0, begun];
+        // A timer takes less CPU time than a frame.
+        while (pending.size > 0) await new Promise((later) => setTimeout(later, 10));
+        const begunBefore = begun;
         // Scroll events and resize observers come with a frame.
         await pendingWork.nextFrame();
-        if (wasIdle && begun === begunBefore) return;
+        if (begun === begunBefore) return;
       }
     },
   };
