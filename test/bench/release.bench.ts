@@ -19,7 +19,7 @@ import { launchBrowser, openTimeline, type TimelinePage } from './timelinePage.t
 
 const rounds = Number(process.env.BENCH_ROUNDS ?? 4);
 const slowdown = Number(process.env.BENCH_SLOWDOWN ?? 2);
-const liveSeconds = 4;
+const liveSeconds = 8;
 
 /** Each list has the later build first. */
 interface Setup {
@@ -31,7 +31,7 @@ interface Setup {
 
 type Rounds = Promise<readonly (readonly Figures[])[]>;
 
-const parts: Readonly<Record<string, (setup: Setup) => Rounds>> = { loading, moving, live, overhead };
+const parts: Readonly<Record<string, (setup: Setup) => Rounds>> = { loading, moving, overhead, live };
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const { BENCH_NEW: later } = process.env;

@@ -8,7 +8,16 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { standalonePage } from '../../src/cli/output/htmlExport.ts';
 import { viewElement } from '../../src/protocol/pageElements.ts';
 import { byEffort } from '../support/thorough.ts';
-import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixture, waitForEntry, waitForPaint } from './support/openPage.ts';
+import {
+  createUiFixture,
+  isNear,
+  pixelRow,
+  themeColor,
+  timeoutMs,
+  type UiFixture,
+  waitForEntry,
+  waitForPaint,
+} from './support/openPage.ts';
 import { release, sampleRun } from './support/openRunPage.ts';
 
 let fixture: UiFixture;

@@ -93,10 +93,7 @@ describe('timeline page', () => {
   });
 
   it('a large trace says that only its first part is shown, and nothing moves when the rest arrives', async () => {
-    // The reader goes by the number of records that the frames declare.
-    const run = longRun(12);
-    const frames = run.threads[0].frames.map((frame) => ({ ...frame, records: 10 * frame.records }));
-    const page = await openRunPage(fixture, { ...run, threads: [{ frames, cutBytes: 0 }] }, { hold: 'rest' });
+    const page = await openRunPage(fixture, longRun(101), { hold: 'rest' });
     await page.locator('[data-state=part]').waitFor();
     await release(page);
     expect(await findMoved(page)).toEqual([]);
