@@ -112,12 +112,13 @@ async function live({ builds, folder }: Setup): Rounds {
   }
 }
 
-/** Two workloads of `tracing`: the CPU time of all processes. */
+/** Two workloads of `tracing`, at about a tenth of their size: the CPU time of all processes. */
 async function overhead({ builds, folder }: Setup): Rounds {
   const figures = builds.map(() => Array.from({ length: rounds }, (): Record<string, number> => ({})));
-  for (const workload of ['await', 'http'])
+  for (const [workload, size] of Object.entries({ await: 300_000, http: 5_000 }))
     for (const level of ['full', 'watch']) {
-      const program = { command: [process.execPath, join(import.meta.dirname, `workloads/${workload}.mjs`)] };
+      const command = [process.execPath, join(import.meta.dirname, `workloads/${workload}.mjs`)];
+      const program = { command, environment: { ROUNDS: String(size) } };
       const [own, base] = builds.map((build) => traced(build, folder, ['--quiet', '--level', level], program));
       const measured = await measurePairs({ own, base }, rounds);
       for (const [build, byRound] of [measured.own, measured.base].entries())
