@@ -153,7 +153,7 @@ class Spans {
   *#ofMessages(range: TimeRange): Generator<Span, void> {
     const trace = this.#trace;
     for (const [index, { send, receive, name, isPresumed }] of deliveriesOf(trace, range).entries()) {
-      const attributes = isPresumed ? { 'trace_concurrency.basis': 'presumed' } : undefined;
+      const attributes = isPresumed ? { 'trace_concurrency.basis': 'presumed' } : {};
       let parent = this.#around(threadOfEvent(trace, send), trace.events.task[send]);
       for (const [event, kind] of [
         [send, otlpSpanKinds.producer],

@@ -80,10 +80,10 @@ export function createToolbar(
       status,
       // These change when the program ends, which moves all that is at their left.
       live,
+      main,
       hostTools,
       element('div', { class: 'views segments', role: 'group' }, ...views),
       search,
-      main,
       menu.element,
     ),
     showHostCommands(shown) {
