@@ -1,6 +1,7 @@
 // The names of threads in the timeline, in findings and in the summary, and the families of threads that run the same code.
 
 import { clusterOf } from '../model/contract/cluster.ts';
+import { isSimulated } from '../model/stored/machine.ts';
 import { compareLabels, givenPortKey, labelCopies, labelNodes, ordinalOf, type Traits } from '../model/texts/copyNames.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { machineNameOf, processLaneOf, programThreadOf, runOf } from '../model/trace/runs.ts';
@@ -18,11 +19,20 @@ export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
   return restarts === 0 ? name : `${name} (restart ${restarts})`;
 }
 
-/** Like {@link threadName} for the first thread of a node, without its title. Equal commands of a cluster are `server (1st)` and so on, as in its output. */
+/** Like {@link threadName} for the first thread of a node, without its title. In a cluster, a mere position reads `server (1st)`, because the program has its own ids. */
 export function nodeName(trace: ThreadTables, thread: ThreadIndex): string {
-  const { names, labeled } = namesOf(trace);
-  const isNumbered = clusterOf(trace.header.command) === null && !labeled.has(thread);
+  const { names, labeled, hasOrdinals } = namesOf(trace);
+  const isNumbered = !hasOrdinals && !labeled.has(thread);
   return commandNamesOf(trace).get(thread) ?? (isNumbered ? names[thread] : ownNodeName(trace, thread));
+}
+
+/** Whether invariants or schedules can refer to the threads. */
+function isCluster({ header, threads }: ThreadTables): boolean {
+  return (
+    clusterOf(header.command) !== null ||
+    isSimulated(header) ||
+    threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'))
+  );
 }
 
 /** Like {@link nodeName}, but never after the port in a variable, and with each position as an ordinal. Invariants can also use this name. */
@@ -185,7 +195,7 @@ const namesOf = oncePerTrace((trace: ThreadTables) => {
   }
   const labeled = new Set(positioned.keys());
   numberCopies(trace, names, inOrderOfCreation(trace), (thread, name) => positioned.has(thread) || positioned.set(thread, name));
-  return { positioned, names, labeled };
+  return { positioned, names, labeled, hasOrdinals: isCluster(trace) };
 });
 
 /** By first thread: its name after the port in a variable of its command, where that is the best label, as it is in the output. */

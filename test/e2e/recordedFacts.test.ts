@@ -78,6 +78,8 @@ const inOtherTests = {
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
   'e2e/otherMachines.test.ts': ['nodeLoading'],
+  'e2e/sendLines.test.ts': ['sendSite'],
+  'e2e/swimLanes.test.ts': ['importsRead', 'writePutOff'],
   'e2e/suspended.test.ts': ['processStopped'],
   'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],
   'e2e/workerEntry.test.ts': ['moduleEntry'],

@@ -6,7 +6,7 @@ import { graphOf, graphWithOutputOf } from '../../analysis/nodes/graphOf.ts';
 import { fateCode, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { t, translateText } from '../../text/translate.ts';
-import { grayHue } from '../hue.ts';
+import { grayHue, hueOfThread } from '../hue.ts';
 import { type BandLabel, labelStates } from './bandLabels.ts';
 import { chooseNames } from './chooseNames.ts';
 import { type Chosen, choosePoints, shownCode } from './choosePoints.ts';
@@ -39,7 +39,15 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
       (each, at) => each === event[point] && graph.points.kind[at] === kind[point] && graph.points.node[at] === node[point],
     );
   const violated = isPartial ? [] : checkInvariants(trace).filter(({ points }) => points.length > 0);
-  return arrange(graph, options, graph === plain ? violated : violated.map((each) => ({ ...each, points: each.points.map(samePoint) })));
+  const arranged = arrange(
+    graph,
+    options,
+    graph === plain ? violated : violated.map((each) => ({ ...each, points: each.points.map(samePoint) })),
+  );
+  const hues = arranged.nodes
+    .map((at) => graph.nodes[at].threads[0])
+    .map((thread) => (thread === undefined ? grayHue : hueOfThread(trace, thread)));
+  return { ...arranged, diagram: { ...arranged.diagram, hues } };
 }
 
 /** O(points log points). */

@@ -58,6 +58,8 @@ export interface Diagram extends Extent {
   readonly axis: DiagramOptions['axis'];
   /** One for each row. */
   readonly nodes: readonly string[];
+  /** By row: the color that its thread has in the timeline. */
+  readonly hues?: readonly number[];
   /** The number of nodes that have no row, because there are too many. */
   readonly omittedNodes: number;
   /** The number of nodes within threads that are at neither end of any message. */

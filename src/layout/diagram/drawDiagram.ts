@@ -5,7 +5,7 @@ import type { Diagram, DiagramSlice, Extent, Order, Violation } from './diagram.
 import { arrowShapes, dotShapes, linkShapes } from './drawArrows.ts';
 import { labelShapes } from './drawLabels.ts';
 import { pauseShapes } from './faultMarks.ts';
-import { bottomOf, boxOf, cutInMiddle, type Frame, heightOf, margins, middleOf, pixelOf, type SignedShape } from './shapes.ts';
+import { bottomOf, boxOf, cutInMiddle, type Frame, fontSize, heightOf, margins, middleOf, pixelOf, type SignedShape } from './shapes.ts';
 
 const bandHeight = 18;
 
@@ -33,6 +33,10 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     ...diagram.violations.filter(({ x, row }) => row >= 0 && isVisible({ fromX: x, toX: x })).map((each) => violationFrame(each, frame)),
     ...labelShapes(diagram, visible, frame, order),
     { sign: 'line', kind: 'box', x: 0, y: 0, width: frame.left, height: heightOf(frame), ink: 'background', style: 'filled' },
+    ...(diagram.hues ?? []).map((hue, row): SignedShape => {
+      const y = middleOf(frame, row);
+      return { sign: 'line', kind: 'line', points: [2, y - fontSize, 2, y + fontSize], ink: { hue, strength: 'fill' }, width: 4 };
+    }),
     ...diagram.nodes.map(
       (name, row): SignedShape => ({
         kind: 'text',

@@ -412,6 +412,8 @@ const rows = {
   importsRead: { atNs: 'time' },
   /** The site has made the send or write before this record, or is about to make that of the `messageAhead`. Replay gives it to that event. */
   sendSite: { isAhead: 'flag' },
+  /** The task writes at the site to a socket that still connects. Node.js sends that from the callback of the connection. */
+  writePutOff: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -78,6 +78,7 @@ export class ErrorPlaces {
   #inUserCode(sites: readonly object[], count: number): readonly Frame[] {
     const frames: Frame[] = [];
     for (let index = 0; index < sites.length && frames.length < count; index++) {
+      if (frames.length > 0 && this.#callSites.corrector.isPromiseAll(sites[index]!)) break;
       const frame = this.#callSites.corrector.locateInUserCode(sites[index]!);
       if (frame !== undefined) frames[frames.length] = frame;
     }

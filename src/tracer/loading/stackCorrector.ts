@@ -19,6 +19,7 @@ const methodNames = [
   'getEnclosingColumnNumber',
   'getPosition',
   'getEvalOrigin',
+  'isPromiseAll',
   'toString',
 ] as const;
 type CallSiteMethods = Readonly<Record<(typeof methodNames)[number], Native | undefined>>;
@@ -83,6 +84,11 @@ export class StackCorrector {
       if (script !== this.tracerFile && script !== 'node:internal/promise_hooks') return this.locateInUserCode(sites[at]!);
     }
     return undefined;
+  }
+
+  /** The frames below it only await the result of `Promise.all`. They have not called those above. */
+  isPromiseAll(site: object): boolean {
+    return this.#call('isPromiseAll', site) === true;
   }
 
   /** Empty if it is anonymous. */

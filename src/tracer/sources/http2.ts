@@ -24,6 +24,9 @@ export const http2Source: Feature = {
       isPatched = true;
       topicOf('http2StreamCreated').publish(handle, asyncId);
     });
+    subscribe<{ readonly stream: { readonly pending: boolean } }>(name, 'http2.client.stream.created', ({ stream }) => {
+      if (stream.pending) topicOf('http2RequestPutOff').publish(stream);
+    });
     // The side that opens a stream sends the request. That is the server for a push, whose stream has an even id.
     publishHeaders('client.stream.start', 'requestSent', 'requestReceived');
     publishHeaders('server.stream.start', 'requestReceived', 'requestSent');

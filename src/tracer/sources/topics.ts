@@ -109,6 +109,8 @@ export interface Events {
   http2StreamCreated: [handle: object, asyncId: number];
   /** `stream` is the `Http2Stream`, not its handle. */
   http2Headers: [stream: object, headers: unknown, mark: HttpMark];
+  /** The program has made a request that waits for its session to connect. */
+  http2RequestPutOff: [stream: object];
   http2TrailersSending: [handle: object];
   http2StreamDestroying: [handle: object];
 

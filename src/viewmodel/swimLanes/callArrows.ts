@@ -11,6 +11,7 @@ import { startsOf } from '../../analysis/attribution/startedSpans.ts';
 import { arrivalsIn } from '../../analysis/blocks/arrivals.ts';
 import { blockOf, nextInBlock, pointOfEvent } from '../../analysis/blocks/blocks.ts';
 import { graphOf } from '../../analysis/nodes/graphOf.ts';
+import { observationsOf } from '../../analysis/observations.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { transportCode } from '../../model/codes.ts';
@@ -50,10 +51,20 @@ export function arrowOf(index: TraceIndex, message: MessageIndex, calls: Readonl
   return {
     message,
     name: labelOfMessage(trace, message, arrowNamesOf(trace).get(message) || transportLabel(transport[message])),
-    from: callBehind(trace, client?.end === 'from' ? client.task : (trace.events.task[send[message]] ?? -1), calls),
+    from: callBehind(trace, client?.end === 'from' ? client.task : writerOf(trace, send[message], calls), calls),
     to: receiverOf(index, message, calls) ?? callBehind(trace, client?.end === 'to' ? client.task : -1, calls),
   };
 }
+
+/** The task of a send, or the one that has opened its socket and written to it at once. */
+function writerOf(trace: Trace, send: EventIndex, calls: ReadonlySet<TaskIndex>): TaskIndex {
+  const own = trace.events.task[send] ?? -1;
+  const early = callbackCodes.has(trace.tasks.kind[own]) ? earlyWritesOf(trace).get(trace.events.source[send]) : undefined;
+  const writer = early === undefined ? -1 : findAncestor(trace, own, (at) => calls.has(at));
+  return early?.some(({ task }) => task === writer) ? writer : own;
+}
+
+const earlyWritesOf = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'writePutOff'), ({ source }) => source));
 
 /** An HTTP client writes and reads in the callbacks of a connection, which any earlier call may have opened. */
 const clientsOf = oncePerTrace((trace) => {

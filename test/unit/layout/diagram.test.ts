@@ -138,10 +138,10 @@ describe('declared messages', () => {
     expect(arrowsOf(annotations)).toEqual(['a → b ping', 'a → b ping', 'b ✕ a never', 'a ✕ c dropped', '? → c ']);
   });
 
-  it('a broadcast is one event', () => {
+  it('sends of one name to several nodes are an event each', () => {
     const sends = ['b', 'c', 'b'].map((to, id) => ({ step: 'send', node: 'a', to, id: `${id}`, text: 'hello' }));
     const { kind, count } = graphOf(traceOfAnnotations(sends)).points;
-    expect(kind.subarray(0, count).filter((code) => code === pointCode.send)).toHaveLength(2);
+    expect(kind.subarray(0, count).filter((code) => code === pointCode.send)).toHaveLength(3);
   });
 
   it('that a timer sends stand where they were sent, and not at the left', () => {

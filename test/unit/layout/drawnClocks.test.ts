@@ -86,7 +86,9 @@ describe('a long run', () => {
     const { point, clock } = pictureOf(folded).slice.dots.at(-1)!;
     const selected = [folded, open].map((each) => orderOf(each, point, pastOf(each.graph, [point])).clock);
     expect([clock, ...selected]).toEqual(Array(3).fill([151, 151]));
-    expect(describePoint(trace, folded, [point]).clockNotes).toEqual(['Folded events that this clock counts: 238.']);
+    expect(describePoint(trace, folded, [point]).clockNotes).toEqual([
+      'This clock also counts the events within the folds before it: 238.',
+    ]);
     expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Clocks also count the folded events.<');
   });
 

@@ -1,7 +1,8 @@
 // The arrows between instances, as the NDJSON export has them.
 
 import { expect, it } from 'vitest';
-import { exportLinesOf } from '../../e2e/support/runs.ts';
+import { runCliHere } from '../../e2e/support/runCliHere.ts';
+import { exportLinesOf, makeFolder } from '../../e2e/support/runs.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';
 
 async function exportOf(file, ...options) {
@@ -31,6 +32,14 @@ it('each call, reply and queued object is an arrow, with the way that it took', 
     'Ledger 7 -> Ledger 9: offer (call)',
     'Ledger 7 -> Ledger 8: audit (queued)',
   ]);
+});
+
+it.each(['ndjson', 'mermaid', 'svg', 'shiviz', 'chrome', 'otlp'])('the export as %s says that the arrows are presumed', async (format) => {
+  const trace = await storedRun({
+    files: programFiles('instances', 'transports.mjs'),
+    args: ['--instances', 'Valve,Tap,Seat', 'transports.mjs'],
+  });
+  expect((await runCliHere(makeFolder(), 'export', trace, '--format', format, '-o', '-')).stdout).toMatch(/presumed/i);
 });
 
 it('a call and its reply have the chosen values', async () => {

@@ -12,7 +12,7 @@ const runOf = (file: string, ...args: string[]) => storedRun({ files: programFil
 it('a worker of a cluster and a named thread can restart, but jobs and the threads of a pool do not', async () => {
   const nodes = exportLinesOf(await runOf('restarts.mjs'), 'node') as unknown as { name: string; threads: unknown[] }[];
   const restarted = nodes.filter(({ threads }) => threads.length > 1);
-  expect(restarted.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['actor 2', 'restarts (1st) 2']);
+  expect(restarted.map(({ name, threads }) => `${name} ${threads.length}`)).toEqual(['actor 2', 'restarts 1 2']);
 });
 
 it('a node that throws after the last message is down, and the last one that is stopped is not', async () => {

@@ -37,6 +37,11 @@ describe('causes', () => {
     `);
   });
 
+  it('of a wait begin with the largest one, if that is not the last', async () => {
+    const trace = traceFromText(`A: enter(g) promise(q) await(g,q) enter(f) ${sleep} settle(q) exit(f) resume(g) exit(g) exit`);
+    expect((await sourceOfTrace(trace).causes({ kind: 'wait', index: 0 })).largest.text).toBe('f waited for a timer');
+  });
+
   it('show the equal waits of a loop as one step', async () => {
     expect(await listOf('cause', `A: enter(f) ${sleep} ${sleep} ${sleep} x exit(f) exit`)).toContain('f waited for a timer ×3');
   });

@@ -111,10 +111,10 @@ describe('detail', () => {
     expect(facts.sent).toMatch(/B$/);
     expect(facts.received).toMatch(/C$/);
   });
-  it('shows the vector clock of an event, starting with its own thread', async () => {
+  it('shows the vector clock of an event, in the order of the threads', async () => {
     const { vectorClock } = await detailOf({ kind: 'event', index: eventAt(drawn, 'c1') });
-    expect(vectorClock[0].own).toBe(true);
-    expect(vectorClock.map(({ thread }) => thread.at(-1))).toEqual(['C', 'B']);
+    expect(vectorClock.map(({ own }) => own)).toEqual([false, false, true]);
+    expect(vectorClock.map(({ thread }) => thread.at(-1))).toEqual(['A', 'B', 'C']);
   });
   it('contains every fact in its plain text', async () => {
     const detail = await source.detail({ kind: 'slice', index: 500 });

@@ -35,19 +35,42 @@ export function drawCaptions(
   };
   setFont(ctx, `600 ${tagFont(theme)}`);
   for (const end of ['send', 'receive'] as const)
-    for (const path of paths) {
-      const text = lines.captions?.[path.line][end] ?? '';
-      const places = text === '' ? [] : placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
+    for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
+      const places = placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
       const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
       write(best?.tag, theme.hues[lines.hue[path.line]].fill, true);
     }
   setFont(ctx, tagFont(theme));
   const calls = boxesOf(tile.calls, tile, scale);
   const freePlaceIn = (label: WaitLabel): Tag | undefined =>
-    [...placesIn(ctx, label, tile, scale)].find((tag) => crossings(tag) === 0 && fitsAmong(tag, tags, scale) && fitsAmong(tag, calls, scale));
+    [...placesIn(ctx, label, tile, scale)].find(
+      (tag) => crossings(tag) === 0 && fitsAmong(tag, tags, scale) && fitsAmong(tag, calls, scale),
+    );
   for (const label of tile.runLabels ?? []) write(freePlaceIn(label), theme.hues[label.hue].text, false);
   for (const label of tile.waitLabels ?? []) write(freePlaceIn(label), theme.foreground, theme.outlined);
   return tags;
+}
+
+/** Arrows between the same lanes that have one name and no room for it between them share a caption, such as `line ×10`. */
+function joinBursts(
+  ctx: CanvasRenderingContext2D,
+  paths: readonly MessagePath[],
+  textOf: (path: MessagePath) => string,
+): readonly { readonly path: MessagePath; readonly text: string }[] {
+  const keyOf = (path: MessagePath): string => `${path.segments[0].y0} ${path.segments.at(-1)!.y1} ${textOf(path)}`;
+  const bursts: { path: MessagePath; count: number }[] = [];
+  const latest = new Map<string, (typeof bursts)[number]>();
+  for (const path of paths.filter((each) => textOf(each) !== '')) {
+    const burst = latest.get(keyOf(path));
+    if (burst !== undefined && path.segments[0].x0 - burst.path.segments[0].x0 < tagWidth(ctx, textOf(path))) {
+      burst.path = path;
+      burst.count++;
+    } else {
+      bursts.push({ path, count: 1 });
+      latest.set(keyOf(path), bursts.at(-1)!);
+    }
+  }
+  return bursts.map(({ path, count }) => ({ path, text: count === 1 ? textOf(path) : `${textOf(path)} ×${count}` }));
 }
 
 function boxesOf({ from, to, row }: Tile['calls'], { originNs }: Tile, scale: Scale): readonly Tag[] {

@@ -28,10 +28,13 @@ export function foldLabel(fold: Fold): string {
   return fold.kind === 'starting' ? t('{0} starting', duration) : t('{0} waiting', duration);
 }
 
-/** Above each fold that is wholly in view. Next to another one, a label has only the length. */
+/** Above each fold of which an end is in view. Next to another one, a label has only the length. */
 export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
-  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
-  const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
+  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).some((x) => x >= 0 && x <= scale.width));
+  const middles = shown.map((fold) => {
+    const [left, right] = edgesOf(fold, scale);
+    return Math.max(tagWidth(ctx, foldLabel(fold)) / 2, (left + right) / 2);
+  });
   return shown.map((fold, at) => {
     const room = Math.min(middles[at] - (middles[at - 1] ?? -Infinity), (middles[at + 1] ?? Infinity) - middles[at]);
     const text = tagWidth(ctx, foldLabel(fold)) <= room ? foldLabel(fold) : formatDuration(spanOf(fold));

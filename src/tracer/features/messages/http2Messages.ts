@@ -32,7 +32,8 @@ export const http2Messages: Feature = {
   level: 'watch',
   start(tracer) {
     const streams = streamsOf(tracer);
-    const names = new Http2Names(streams, tracer.recorder, namesOf(tracer), sendSitesOf(tracer));
+    const sites = sendSitesOf(tracer);
+    const names = new Http2Names(streams, tracer.recorder, namesOf(tracer), sites);
     if (tracer.contract.valueFields && tracer.loading) names.followValues(tracer.loading.triggers);
     return {
       // From then on, the streams of the session are recorded instead of its socket.
@@ -40,6 +41,7 @@ export const http2Messages: Feature = {
       http2StreamCreated: (handle, asyncId) => streams.follow(handle as StreamHandle, asyncId),
       http2Headers: (stream, headers, mark) =>
         mark.startsWith('request') ? names.onRequest(stream, headers, mark) : names.onResponse(stream, headers, mark),
+      http2RequestPutOff: (stream) => sites.keep(stream, sites.current('request')),
       http2TrailersSending: (handle) => names.onTrailers(handle),
       http2StreamDestroying: (handle) => streams.of(handle) && streams.closing(streams.of(handle)!, false),
     };
@@ -118,7 +120,7 @@ class Http2Names {
     if (mark.endsWith('Sent')) this.#recorder.begin().send(time, endpoint, 0, noPorts);
     else this.#recorder.begin().receive(time, endpoint, 0, noPorts);
     recordHttp(this.#recorder, time, endpoint, mark, 0, message);
-    if (mark.endsWith('Sent')) this.#sites.record(this.#sites.current('stream'));
+    if (mark.endsWith('Sent')) this.#sites.record(this.#sites.take(stream) || this.#sites.current('stream'));
     if (mark.endsWith('Sent')) this.#name(ownName, 0);
     // Node.js passes on a body that was written before the connection, and only then reports the request.
     if (mark === 'requestSent') this.#streams.wroteEarlier(followedStream, time);

@@ -35,6 +35,12 @@ export class SendSites {
     if (site !== 0) this.#kept.set(owner, site);
   }
 
+  keepUntilConnected(socket: object): void {
+    const site = this.current('stream');
+    this.keep(socket, site);
+    if (site !== 0) this.#recorder.observe('writePutOff', site, {});
+  }
+
   take(owner: object): number {
     const site = this.#kept.get(owner) ?? 0;
     if (site !== 0) this.#kept.delete(owner);

@@ -38,7 +38,7 @@ function recordSockets(tracer: Tracer): Listening {
   };
   return {
     handleWriting,
-    socketWriting: (socket) => (socket as { readonly connecting?: boolean }).connecting && sites.keep(socket, sites.current('stream')),
+    socketWriting: (socket) => (socket as { readonly connecting?: boolean }).connecting && sites.keepUntilConnected(socket),
     callCreated: ({ request }) => sites.keep(request, sites.current('request')),
     callSent: ({ client, request, socket }) => client === 'undici' && socket && sites.keep(socket, sites.take(request)),
     pipeConnected: (handle, path, calledNs) => streams.of(handle) && pipes.connected(handle, path, calledNs, recorder.now()),

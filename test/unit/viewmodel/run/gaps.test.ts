@@ -102,13 +102,14 @@ describe('a thread that ran for half of its recorded time', () => {
 
   it('has that share in the summary', () => {
     const lines = summaryLines(summarize(totalsOfTrace(trace)), { colors: colorsFor({ isTTY: false }, {}), width: 80, showPath: String });
-    expect(lines.join('\n')).toMatch(/lifetime +recorded +running\n.* 10\.0 s +2\.00 s +1\.00 s +50%/);
+    expect(lines.join('\n')).toMatch(/lifetime +recorded +in callbacks\n.* 10\.0 s +2\.00 s +1\.00 s +50%/);
   });
 
   it('has that time in its details, beside the time that was not recorded', () => {
     const { facts } = describeLane(new TraceIndex(trace), trace.threads[0].lane);
-    expect(facts.slice(2, 5).map(({ name, value }) => `${name}: ${value[0].text}`)).toEqual([
+    expect(facts.slice(2, 6).map(({ name, value }) => `${name}: ${value[0].text}`)).toEqual([
       'running: 1.00 s · 10%',
+      'waiting for a CPU: not measured',
       'idle: 1.00 s · 10%',
       'not recorded: 8.00 s · 80%',
     ]);

@@ -22,7 +22,11 @@ const rowAt = (y: number, parts: Partial<Row>): Row => ({ y, height: 40, barTop:
 /** Returns the texts and the fill colors that `draw` has used. */
 function drawn(draw: (ctx: CanvasRenderingContext2D) => void): readonly unknown[] {
   const used: unknown[] = [];
-  const methods: Record<string | symbol, unknown> = { measureText: () => ({ width: 50 }), fillText: (text: string) => used.push(text) };
+  const methods: Record<string | symbol, unknown> = {
+    getTransform: () => ({ a: 1 }),
+    measureText: () => ({ width: 50 }),
+    fillText: (text: string) => used.push(text),
+  };
   const ctx = new Proxy({} as CanvasRenderingContext2D, {
     get: (_, name) => methods[name] ?? (() => null),
     set: (_, name, value) => name !== 'fillStyle' || used.push(value) > 0,

@@ -45,7 +45,7 @@ it('a double click opens the line of the item that its clicks selected, even if 
   const opened = new Promise<number>((resolve) => {
     const links = { reveal: ({ line }: { line: number }) => resolve(line) };
     const context = { store, host: { doubleClick: 'source' }, links, selecting: { select } };
-    const lanes = { timeline: surface, scale: () => scale };
+    const lanes = { timeline: surface, axis: new EventTarget(), scale: () => scale };
     const hovering = { leave: () => undefined };
     const area = { lanes, hovering, tiles: { tileFor: () => tile } };
     connectPointer(context as unknown as ViewContext, area as unknown as TimelineArea);

@@ -1,0 +1,57 @@
+// Which calls share a swim-lane, when a run is small, and which time is folded.
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { foldTime, unfoldTime } from '../../../src/layout/folds.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { wholeScope } from '../../../src/viewmodel/statistics/scope.ts';
+import { rowsOfSmallRun, swimLaneRows } from '../../../src/viewmodel/swimLanes/swimLaneRows.ts';
+import { testManifest } from '../../support/recordStream.ts';
+import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
+
+const indexOf = (tokens) => new TraceIndex(traceFromText(`A: ${tokens}`));
+const lanesOf = (tokens) => rowsOfSmallRun(indexOf(tokens)).rows.filter(({ kind }) => kind === 'item');
+
+it('calls that follow each other share a lane below their caller', () => {
+  expect(lanesOf('enter(f) enter(g) exit(g) enter(g) exit(g) exit(f) exit')).toMatchObject([
+    { label: 'f', level: 1 },
+    { label: 'g', level: 2, calls: { tasks: { length: 2 } } },
+  ]);
+});
+
+it('calls that overlap have a lane each', () => {
+  expect(lanesOf('enter(f) await(f) enter(f) await(f) exit').map(({ label }) => label)).toEqual(['f #1', 'f #2']);
+});
+
+it('a run with more than 32 lanes is not small', () => {
+  expect(lanesOf(`${'enter(f) await(f) '.repeat(32)} exit`)).toHaveLength(32);
+  expect(rowsOfSmallRun(indexOf(`${'enter(f) await(f) '.repeat(33)} exit`))).toBeNull();
+});
+
+it('the swim-lanes of a large run say that they are cut', () => {
+  const index = indexOf(`${'enter(f) exit(f) '.repeat(600)} exit`);
+  expect(swimLaneRows(index, wholeScope(index.trace)).rows[0].note).toContain('Only the first 500');
+});
+
+const sleep = (ms) =>
+  `enter(f) promise(p) init(t,Timeout) await(f,p) ${' '.repeat(ms * 1000)} before(t) settle(p) after(t) resume(f) exit(f)`;
+
+it('a long wait is folded, but not a short one, and none while the program runs', () => {
+  const foldsOf = (index) => rowsOfSmallRun(index).swimLanes.folds.map(({ kind }) => kind);
+  expect(foldsOf(indexOf(`${sleep(3000)} exit`))).toEqual(['waiting']);
+  expect(foldsOf(indexOf(`${sleep(300)} exit`))).toEqual([]);
+  const live = replay({ ...testManifest, ended: undefined }, segmentsFromText(`A: ${sleep(3000)}`), { live: true });
+  expect(foldsOf(new TraceIndex(live))).toEqual([]);
+});
+
+it('the start of a thread is folded', () => {
+  const trace = traceFromText(`A: enter(f) spawn(B) exit(f) exit\nB: ${' '.repeat(5000)} enter(g) exit(g) exit`);
+  expect(rowsOfSmallRun(new TraceIndex(trace)).swimLanes.folds).toMatchObject([{ kind: 'starting' }]);
+});
+
+it('folding a time can be undone', () => {
+  const folds = [10, 200].map((fromNs) => ({ kind: 'waiting', fromNs, toNs: fromNs + 100, shownNs: 4 }));
+  expect([5, 60, 150, 400].map((ns) => foldTime(folds, ns))).toEqual([5, 12, 54, 208]);
+  fc.assert(fc.property(fc.nat(500), (ns) => Math.abs(unfoldTime(folds, foldTime(folds, ns)) - ns) < 1e-6));
+});
