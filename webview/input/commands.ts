@@ -113,7 +113,7 @@ export const commands: readonly Command[] = [
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'] },
   { id: 'table', title: translatable('Show or hide the table of requests'), group: 'View', keys: ['q'] },
   { id: 'ownLanes', title: translatable('Show only the selected request or test'), group: 'View', keys: ['z'] },
-  { id: 'swimLanes', title: translatable('Switch between swim-lanes and overview'), group: 'View', keys: ['b'] },
+  { id: 'swimLanes', title: translatable('Switch between swim-lanes and overview'), group: 'View', keys: ['h'] },
   { id: 'messages', title: translatable('Switch between timeline and messages'), group: 'View', keys: ['t', 'Shift+t'] },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'] },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['Shift+l'] },
