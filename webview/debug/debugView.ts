@@ -1,6 +1,5 @@
 // Adds the debugger to a view: its bar, the line at the time of the stop, and the controls of the stopped threads.
 
-import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { DebugState } from '../../src/protocol/debugMessages.ts';
@@ -12,6 +11,7 @@ import { icon } from '../dom/icons.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import { type LinkActions, phraseNodes } from '../panels/phrases.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
+import { fractionInLanes, type ViewState } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { FocusedTask } from './followFocus.ts';
 import { followFocus } from './followFocus.ts';
@@ -39,7 +39,7 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   panels.toolbar.element.after(bar.element);
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
-  context.store.subscribe(({ window }) => placeNow(now, state, window, parts.trace.overview));
+  context.store.subscribe((view) => placeNow(now, state, view, parts.trace.overview));
   listenToKeys(document, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
   return (next) => {
     if (next?.focus) clearTimeout(resumeTimer);
@@ -50,13 +50,13 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);
     controls.show(state?.stops ?? []);
-    placeNow(now, state, context.store.get().window, parts.trace.overview);
+    placeNow(now, state, context.store.get(), parts.trace.overview);
     setFocus(state?.focus ?? null);
   };
 }
 
-function placeNow(line: HTMLElement, state: DebugState | null, window: TimeWindow, { standstills = [] }: Overview): void {
-  const fraction = state?.focus ? fractionAt(window, traceTime(standstills, state.focus.position.timeNs)) : -1;
+function placeNow(line: HTMLElement, state: DebugState | null, view: ViewState, { standstills = [] }: Overview): void {
+  const fraction = state?.focus ? fractionInLanes(view, traceTime(standstills, state.focus.position.timeNs)) : -1;
   line.hidden = fraction < 0 || fraction > 1;
   line.style.left = `${fraction * 100}%`;
 }

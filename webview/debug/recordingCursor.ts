@@ -1,10 +1,11 @@
 // Follows a debug session on the recording: a line at its position, and the selection of what ran there.
 
-import { fractionAt, revealInterval } from '../../src/layout/timeWindow.ts';
+import { revealInterval } from '../../src/layout/timeWindow.ts';
 import type { RecordingCursor } from '../../src/protocol/steppingSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { isSameItem } from '../state/undoSteps.ts';
+import { fractionInLanes } from '../state/viewState.ts';
 import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
 
 /** Null when the session has ended. */
@@ -15,7 +16,7 @@ export function addRecordingCursor(parts: ViewParts): ShowCursor {
   const line = element('div', { class: 'now' }, element('span', {}, t('now')));
   let current: RecordingCursor | null = null;
   const place = (): void => {
-    const fraction = current === null ? -1 : fractionAt(store.get().window, current.timeNs);
+    const fraction = current === null ? -1 : fractionInLanes(store.get(), current.timeNs);
     if (fraction < 0 || fraction > 1) return line.remove();
     line.style.left = `${fraction * 100}%`;
     if (!line.isConnected) parts.area.lanes.timeline.append(line);

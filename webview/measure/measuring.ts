@@ -1,7 +1,7 @@
 // Measures the time between two points, each of which is at the pointer or at a selected item.
 
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
-import { fractionAt, spanOf } from '../../src/layout/timeWindow.ts';
+import { spanOf } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
@@ -9,6 +9,7 @@ import { element } from '../dom/element.ts';
 import { timeAt } from '../draw/scale.ts';
 import { pickAt } from '../input/pick.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
+import { fractionInLanes, hasAxisChanged, type ViewState } from '../state/viewState.ts';
 import type { TimelineArea } from '../view/lanes/timelineArea.ts';
 
 export class Measuring {
@@ -40,7 +41,7 @@ export class Measuring {
     });
     context.store.subscribe((now, before) => {
       if (now.position !== null && before.position === null) this.#moveTo(null);
-      if (now.window !== before.window) this.#ruler.show(this.#measured, now.window);
+      if (hasAxisChanged(now, before)) this.#ruler.show(this.#measured, now);
     });
   }
 
@@ -89,7 +90,7 @@ export class Measuring {
     this.#measured = measured;
     this.#isOpen = isOpen;
     this.#layer.classList.toggle('open', isOpen);
-    this.#ruler.show(measured, this.#context.store.get().window);
+    this.#ruler.show(measured, this.#context.store.get());
   }
 }
 
@@ -102,7 +103,7 @@ function extend(measured: TimeWindow, target: TimeWindow | null): TimeWindow {
 interface Ruler {
   readonly element: HTMLElement;
   /** @param measured - its ends may be in either order; null hides the ruler */
-  show(measured: TimeWindow | null, window: TimeWindow): void;
+  show(measured: TimeWindow | null, view: ViewState): void;
 }
 
 function lengthText(measured: TimeWindow): string {
@@ -115,10 +116,10 @@ function createRuler(): Ruler {
   const ruler = element('div', { class: 'ruler', hidden: true }, label);
   return {
     element: ruler,
-    show(measured, window) {
+    show(measured, view) {
       ruler.hidden = measured === null;
       if (measured === null) return;
-      const [from, to] = [measured.fromNs, measured.toNs].map((timeNs) => fractionAt(window, timeNs)).sort((a, b) => a - b);
+      const [from, to] = [measured.fromNs, measured.toNs].map((timeNs) => fractionInLanes(view, timeNs)).sort((a, b) => a - b);
       // An end that is out of view stays just outside, so that the label is in the middle of the visible part.
       const [left, right] = [Math.max(from, -0.01), Math.min(to, 1.01)];
       ruler.hidden = left > right;

@@ -1,13 +1,13 @@
 // Adds notes to a view: their list, their flags, and the commands that add and restore one.
 
-import { fractionAt, zoomToInterval } from '../../src/layout/timeWindow.ts';
+import { zoomToInterval } from '../../src/layout/timeWindow.ts';
 import { maxNoteLength, maxNotes, type Note, notesOfRun } from '../../src/protocol/notes.ts';
 import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element, replaceChildren } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
-import type { Store, ViewState } from '../state/viewState.ts';
+import { fractionInLanes, hasAxisChanged, type Store, type ViewState } from '../state/viewState.ts';
 import { showCompleteExcerpt, type ViewParts } from '../view/showTrace.ts';
 import { createNotebook, type Notebook } from './notebook.ts';
 import { createNoteList, editNote } from './noteList.ts';
@@ -74,7 +74,7 @@ const flipAt = 0.85;
 function createNoteFlags(notebook: Notebook, store: Store<ViewState>, goTo: (note: Note) => void): HTMLElement {
   const layer = element('div', { class: 'note-flags', 'aria-hidden': 'true' });
   let flags: readonly HTMLElement[] = [];
-  const fractionOf = ({ timeNs }: Note): number => fractionAt(store.get().window, timeNs);
+  const fractionOf = ({ timeNs }: Note): number => fractionInLanes(store.get(), timeNs);
   const place = (): void => placeFlags(flags, notebook.get().notes.map(fractionOf));
   const flagOf = (note: Note): HTMLElement =>
     element(
@@ -89,7 +89,7 @@ function createNoteFlags(notebook: Notebook, store: Store<ViewState>, goTo: (not
   };
   // Otherwise the timeline captures the pointer.
   layer.addEventListener('pointerdown', (event) => event.stopPropagation());
-  store.subscribe((now, before) => now.window !== before.window && place());
+  store.subscribe((now, before) => hasAxisChanged(now, before) && place());
   notebook.subscribe(show);
   show();
   return layer;

@@ -1,10 +1,10 @@
 // The state of a view, and an observable store for it.
 
-import type { Fold } from '../../src/layout/folds.ts';
+import { type Fold, foldTime, foldWindow } from '../../src/layout/folds.ts';
 import type { Row } from '../../src/layout/geometry.ts';
 import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
-import type { TimeWindow } from '../../src/layout/timeWindow.ts';
+import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
 import type { LeftList } from '../../src/protocol/leftList.ts';
@@ -71,6 +71,17 @@ export function shownAnswer({ answers, detail, range }: ViewState): AskedQuestio
 /** The folds that are closed. One that fills the whole view hides nothing, and has an ordinary axis. */
 export function foldsOf({ swimLanes, unfolded, window }: ViewState): readonly Fold[] | undefined {
   return swimLanes?.folds.filter(({ fromNs, toNs }) => !unfolded.includes(fromNs) && (fromNs > window.fromNs || toNs < window.toNs));
+}
+
+/** The position of a time in the lanes: 0 at their left edge, 1 at their right one. */
+export function fractionInLanes(state: ViewState, timeNs: Nanoseconds): number {
+  const folds = foldsOf(state) ?? [];
+  return fractionAt(foldWindow(folds, state.window), foldTime(folds, timeNs));
+}
+
+/** Whether a time can have another position in the lanes than before. */
+export function hasAxisChanged(now: ViewState, before: ViewState): boolean {
+  return now.window !== before.window || now.swimLanes !== before.swimLanes || now.unfolded !== before.unfolded;
 }
 
 /** Where the user is, and what is selected. Undo, the saved view of a tab and a shared view all keep this. */

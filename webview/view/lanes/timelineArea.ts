@@ -9,7 +9,7 @@ import { createStoryActions } from '../../panels/run/storyActions.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
 import { keysBetween } from '../../state/area.ts';
 import { createTileStore, type TileStore } from '../../state/tileStore.ts';
-import { shownAnswer, type ViewState } from '../../state/viewState.ts';
+import { hasAxisChanged, shownAnswer, type ViewState } from '../../state/viewState.ts';
 import { doubleClick } from './doubleClick.ts';
 import { createHoverCard, createHovering, type Hovering } from './hovering.ts';
 import { createLanesView, type LanesView } from './lanesView.ts';
@@ -69,7 +69,7 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
   // Another item and another time are under the pointer when the view has moved.
   store.subscribe((now, before) => {
     if (now.window !== before.window || now.scrollTop !== before.scrollTop || now.rows !== before.rows) hovering.leave();
-    if (now.window !== before.window) queueMicrotask(followPointer);
+    if (hasAxisChanged(now, before)) queueMicrotask(followPointer);
   });
   listenToPointer(lanes.timeline, {
     hover(x, y) {
