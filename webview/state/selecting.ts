@@ -44,7 +44,8 @@ export function createSelectControl(
     // A later selection may be about to expand the same lanes, and toggling them twice would collapse them.
     if (position.row >= 0 || store.get().selection !== selection) return position;
     if (store.get().rowOptions.subject) return rowControl.setSubject(null).then(() => expandAndLocate(selection));
-    if (store.get().swimLanes) return rowControl.setSwimLanes({ swimLanes: undefined }).then(() => expandAndLocate(selection));
+    if (store.get().swimLanes)
+      return rowControl.setSwimLanes({ swimLanes: undefined, swimLaneArea: undefined }).then(() => expandAndLocate(selection));
     if (store.get().rowOptions.hideIdle) return rowControl.toggleIdle().then(() => expandAndLocate(selection));
     if (position.lanes.length > 0) await rowControl.expand(position.lanes);
     if (store.get().rowOptions.hideUnmatched && (await source.locate(selection)).row < 0)

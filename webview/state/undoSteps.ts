@@ -10,6 +10,8 @@ export interface UndoStep extends ViewSnapshot {
   readonly numbering: number;
   /** The item whose own lanes were shown. The caller of `restore` shows them again. */
   readonly subject: RowItem | null;
+  /** The same for the area whose swim-lanes were shown. */
+  readonly swimLaneArea: ViewState['rowOptions']['swimLaneArea'];
 }
 
 interface UndoSteps {
@@ -33,6 +35,7 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
     window: target(),
     numbering,
     subject: state.rowOptions.subject ?? null,
+    swimLaneArea: state.rowOptions.swimLaneArea,
   });
   store.subscribe((now, before) => {
     const isNew = !isSameItem(now.selection, before.selection) || (now.range === null) !== (before.range === null);
@@ -47,7 +50,7 @@ export function createUndoSteps(store: Store<ViewState>, target: () => TimeWindo
     restore(direction) {
       const found = history.restore(direction, stepOf(store.get()));
       if (found === null) return null;
-      const step = found.numbering === numbering ? found : { ...found, ...noIndexes, subject: null };
+      const step = found.numbering === numbering ? found : { ...found, ...noIndexes, subject: null, swimLaneArea: undefined };
       const { window: _, ...snapshot } = snapshotOf(step);
       isRestoring = true;
       store.update({ ...snapshot, ...(step.selection === null ? nothingSelected : {}) });

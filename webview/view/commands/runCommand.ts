@@ -140,9 +140,12 @@ function fitSelection({ range, position }: ViewState, navigation: Navigation): v
 
 /** Loads the rows, and the details of the selection, that undo or redo has restored. */
 function restore({ store, rowControl, selecting, onError }: CommandDependencies, step: ReturnType<Navigation['undo']>): void {
-  if (step !== null && !isSameItem(step.subject, store.get().rowOptions.subject ?? null))
-    rowControl.setSubject(step.subject).catch(onError);
-  if (step?.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
+  if (step === null) return;
+  const { subject, swimLaneArea } = step;
+  if (swimLaneArea !== store.get().rowOptions.swimLaneArea)
+    rowControl.setSwimLanes({ swimLanes: swimLaneArea && 'always', swimLaneArea }).catch(onError);
+  if (!isSameItem(subject, store.get().rowOptions.subject ?? null)) rowControl.setSubject(subject).catch(onError);
+  if (step.selection) void selecting.select(step.selection, { reveal: 'no' }).catch(onError);
 }
 
 /** The commands that select and resize an area without a pointer. */

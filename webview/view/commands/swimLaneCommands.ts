@@ -1,5 +1,6 @@
 // The commands that switch between the swim-lanes and the overview, and that change what the swim-lanes show.
 
+import { fitInterval } from '../../../src/layout/timeWindow.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
 
@@ -23,9 +24,9 @@ export function swimLaneCommands(context: ViewContext): Record<'swimLanes' | 'cl
 async function switchLanes({ store, rowControl, navigation, announcer }: ViewContext): Promise<void> {
   const { swimLanes, range } = store.get();
   const area = swimLanes === null ? (range ?? undefined) : undefined;
-  if (area !== undefined) navigation.fit(area);
   // The rows of an area exist in only one of the two lists.
   store.update({ range: null, scrollTop: 0 });
+  if (area !== undefined) navigation.goToSelection(fitInterval(area, navigation.bounds));
   await rowControl.setSwimLanes({ swimLanes: swimLanes === null ? 'always' : undefined, swimLaneArea: area, filter: '' });
   announcer.announce(swimLanes === null ? t('Swim-lanes') : t('Overview'));
 }
