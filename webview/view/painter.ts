@@ -16,6 +16,8 @@ export interface Painter {
   paintMinimap(): void;
   /** Call it after a change of size or theme. */
   paintAll(): void;
+  /** For a resize observer. It runs after the callbacks of its frame, which would show the cleared canvases. */
+  paintResized(): void;
 }
 
 interface PainterDependencies {
@@ -32,6 +34,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
   const { store, frames, navigation, rowControl } = context;
   const { lanes, tiles } = area;
   const { toolbar, minimap } = panels;
+  let hasPainted = false;
 
   const paintScene = (): void => {
     lanes.syncScroll();
@@ -42,6 +45,7 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     // Before the labels change: drawing text on a canvas waits for the styles of the page.
     lanes.paintFocus(theme.colors);
     lanes.paintScene(tile, theme.colors);
+    hasPainted ||= tile !== null;
     if (tile !== null && viewport.rowCount > 0) timings.painted(isSharp(tile.request, viewport), trace.overview.durationNs);
     const { window, rowOptions, selection, range } = store.get();
     area.flags.show(store.get(), lanes.scale());
@@ -54,14 +58,21 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     });
   };
   const paintMinimap = (): void => minimap.paint({ ...store.get(), map: trace.minimap }, theme.colors);
+  const paintAll = (): void => {
+    lanes.measure();
+    paintMinimap();
+    frames.request(paintScene);
+  };
   return {
     paintScene,
     paintPointerLayer: () => lanes.paintFocus(theme.colors),
     paintMinimap,
-    paintAll() {
-      lanes.measure();
-      paintMinimap();
-      frames.request(paintScene);
+    paintAll,
+    paintResized() {
+      paintAll();
+      if (!hasPainted) return;
+      lanes.paintFocus(theme.colors);
+      lanes.paintScene(tiles.tileFor(store.get().generation), theme.colors);
     },
   };
 }
