@@ -18,6 +18,8 @@ describe('navigation', () => {
   });
   afterAll(() => fixture.stop());
 
+  const minimapBox = async () => (await page.locator('.minimap').boundingBox())!;
+
   // The first test, because the history is empty only then.
   it('Ctrl+Z goes back to the previous window, and Ctrl+Shift+Z goes forward, also after keys that move nothing', async () => {
     expect(await page.locator('[data-command=undo]').isDisabled()).toBe(true);
@@ -85,8 +87,9 @@ describe('navigation', () => {
     await page.mouse.move(lanes.x + lanes.width / 4, lanes.y + 61);
     await waitForPaint(page);
     const zoomed = (await page.locator('.minimap .window').boundingBox())!;
-    expect(zoomed.x + zoomed.width / 4).toBeCloseTo(lanes.x + lanes.width / 4, -1);
-    expect(await windowWidth(page)).toBeLessThan(lanes.width * 0.8);
+    const minimap = await minimapBox();
+    expect(zoomed.x + zoomed.width / 4).toBeCloseTo(minimap.x + minimap.width / 4, -1);
+    expect(await windowWidth(page)).toBeLessThan(minimap.width * 0.8);
   });
 
   it('W zooms around the time that is under the pointer after keys have moved the view', async () => {
@@ -125,7 +128,7 @@ describe('navigation', () => {
     await page.keyboard.up('Shift');
     await waitForPaint(page);
     const after = (await page.locator('.minimap .window').boundingBox())!;
-    expect(after.x - before.x).toBeCloseTo(200 / 2.25, -1);
+    expect(after.x - before.x).toBeCloseTo(((200 / lanes.width) * (await minimapBox()).width) / 2.25, -1);
   });
 
   it('a drag selects an area, and F zooms to it', async () => {
@@ -137,7 +140,7 @@ describe('navigation', () => {
     await waitForPaint(page);
     await page.keyboard.press('f');
     await waitForPaint(page);
-    expect(await windowWidth(page)).toBeCloseTo(200 * 1.2, -1);
+    expect(await windowWidth(page)).toBeCloseTo((200 / lanes.width) * (await minimapBox()).width * 1.2, -1);
   });
 
   it('dragging the window in the minimap moves it', async () => {

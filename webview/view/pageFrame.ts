@@ -40,7 +40,7 @@ export function createFrame(parts: FrameParts): PageFrame {
   const progress = progressState();
   progress.show(t('Loading lanes and events'), null);
   let placeholder: HTMLElement | null = progress.element;
-  const overviewRow = element('div', { class: 'overview' }, caption, parts.minimap);
+  const overviewRow = element('div', { class: 'overview' }, caption, element('span', { class: 'extent' }, t('Whole run')), parts.minimap);
   const axisRow = element('div', { class: 'axis-row' }, parts.corner, parts.axis);
   const stage = element(
     'main',
