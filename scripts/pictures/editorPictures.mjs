@@ -109,7 +109,18 @@ async function stepBackToRace(workbench, folder) {
   await workbench.timeline('[data-page=selection] .headline:has-text("placeOrder")');
 }
 
+async function runSmallProgram(workbench) {
+  await workbench.page.setViewportSize({ width: 1440, height: 900 });
+  await workbench.open('kitchen.mjs');
+  await workbench.execute('workbench.action.closeSidebar');
+  await workbench.command('Trace Concurrency: Run Current File');
+  await workbench.timeline('.swim-lanes .status .outcome');
+  await scrollTo(workbench, 12);
+}
+
 export const editorPictures = {
+  'docs/concepts/swim-lanes': () =>
+    inEditor(runSmallProgram, 'kitchen', (folder) => cpSync('test/fixtures/kitchen.mjs', join(folder, 'kitchen.mjs'))),
   'docs/reference/why': () => inEditor(askAboutTotal, 'shop', recordShop),
   'docs/tutorials/deadlock-editor': () => inEditor(watchDeadlock, 'warehouse', (folder) => saveFiles('fix-a-server', folder)),
   'docs/tutorials/step-back': () => inEditor(stepBackToRace, 'shop', recordShop),
