@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { LiveTrace } from '../../src/viewmodel/live/liveTrace.ts';
+import { showOverview } from '../support/showOverview.ts';
 import { storedFolder } from '../support/vscode/stored.ts';
 import { buildLivePage, openLive, timing } from './support/openLive.ts';
 import { createUiFixture, type UiFixture, waitForPaint, windowText } from './support/openPage.ts';
@@ -27,7 +28,10 @@ describe('live timeline', () => {
 
   it('shows the lanes of a running program, and later that it has ended, with its findings', async () => {
     const { page, grow, end, pageErrors } = await openPartialRun(0.3);
-    await page.getByRole('treeitem', { name: /fetchPage/ }).waitFor();
+    await page
+      .getByRole('treeitem', { name: /fetchPage/ })
+      .first()
+      .waitFor();
     // The rows can be one update ahead of the status.
     await expect.poll(() => page.locator('.status .recording').textContent()).toMatch(/^recording \d.*s · [\d,]+ events$/);
     expect(await page.locator('[data-command=follow]').getAttribute('aria-pressed')).toBe('true');
@@ -55,6 +59,29 @@ describe('live timeline', () => {
     end();
     await page.locator('.live-tools').waitFor({ state: 'hidden' });
     expect([await placeAt(620), await placeAt(1400)]).toEqual(before);
+  });
+
+  it('changes from swim-lanes to the overview once, when the run has outgrown them, without an empty frame', async () => {
+    const { page, grow, end } = await openPartialRun(0.3);
+    await waitForPaint(page);
+    const seen = await page.evaluateHandle(() => {
+      const canvas = document.querySelector<HTMLCanvasElement>('.timeline canvas')!;
+      const states: string[] = [];
+      const noteFrame = () => {
+        const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, 150);
+        // The background, the grid and the texts are gray.
+        const hasBars = data.some((red, at) => at % 4 === 0 && Math.abs(red - data[at + 2]) > 40);
+        const state = !hasBars ? 'empty' : canvas.closest('.swim-lanes') ? 'swim-lanes' : 'overview';
+        if (state !== states.at(-1)) states.push(state);
+        void (document as TrackedDocument).pendingWork.nextFrame().then(noteFrame);
+      };
+      noteFrame();
+      return states;
+    });
+    for (const part of [0.4, 0.5, 0.6, 0.8, 1]) await grow(part);
+    end();
+    await page.locator('.live-tools').waitFor({ state: 'hidden' });
+    expect(await seen.jsonValue()).toEqual(['swim-lanes', 'overview']);
   });
 
   /** Opens the first part of the recorded run, as a fraction. `grow` delivers more frames and waits until they are painted. */
@@ -90,13 +117,15 @@ describe('live timeline', () => {
 
   it('keeps selection, collapsed lanes and scroll position when new lanes appear', async () => {
     const { page, grow, pageErrors } = await openPartialRun(0.15);
+    await showOverview(page);
+    await waitForPaint(page);
     await page.locator('.timeline').focus();
     await page.waitForFunction(() => performance.getEntriesByName('timeline first frame').length > 0);
     await page.keyboard.press('ArrowDown');
     await page.waitForSelector('[data-page=selection] .headline');
     const facts = async () => [
       await page.locator('[data-page=selection] .headline').textContent(),
-      await page.locator('.clock').textContent(),
+      await page.locator('[data-page=selection] .subtitle').textContent(),
     ];
     const before = await facts();
     await takeScreenshot(page, '3b-selected');
@@ -174,6 +203,7 @@ describe('live timeline', () => {
 
   it('never paints an empty timeline during updates', async () => {
     const { page, grow } = await openPartialRun(0.2);
+    await showOverview(page);
     await waitForPaint(page);
     await page.evaluate(() => {
       const canvas = document.querySelector<HTMLCanvasElement>('.timeline canvas')!;

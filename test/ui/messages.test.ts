@@ -51,8 +51,10 @@ it('opens by itself at the crash, with all nodes in view and the routine folded'
 
 it('keys find an event and follow its causes, and a screen reader hears each', async () => {
   await find('not delivered');
-  await headline().toBe('b sent vote to a, <i>c</i>');
+  await headline().toBe('b sent vote to a');
   await page.locator('[aria-live]', { hasText: 'It was not delivered to a.' }).waitFor({ state: 'attached' });
+  await page.keyboard.press('ArrowRight');
+  await headline().toBe('b sent vote to <i>c</i>');
   await page.keyboard.press(']');
   await headline().toBe('<i>c</i> received vote from b');
   // No message has told c about the crash.
@@ -67,7 +69,7 @@ it('the selection stays in real time, without a name, and on the way to the time
   await openTab('Messages');
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
   await openTab('Events');
-  await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t3\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
+  await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t4\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
   await page.keyboard.press('t');
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
   await page.keyboard.press('t');

@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { showOverview } from '../support/showOverview.ts';
 import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 
 describe('page of a recorded program', () => {
@@ -27,6 +28,7 @@ describe('page of a recorded program', () => {
 
   it('shows a strip for each thread of each process, without errors or network requests', async () => {
     const { page, pageErrors, requests } = await fixture.openFile(file);
+    await showOverview(page);
     const threads = page.locator('.labels [data-kind=thread]');
     await threads.nth(3).waitFor();
     await waitForPaint(page);

@@ -4,6 +4,7 @@ import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
+import { showOverview } from '../../support/showOverview.ts';
 import { measureRoom } from '../../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
@@ -72,6 +73,8 @@ it('shows the first finding with its line and six functions while the program ru
   timeline = await workbench.timeline('.recording');
   await workbench.page.locator('.statusbar-item .codicon-terminal').waitFor();
   expect(await timeline.locator('.live-tools button:visible').allInnerTexts()).toEqual(['Follow', 'Freeze']);
+  await expectPicture('.timeline', 700, 350);
+  await showOverview(timeline);
   await expectRoom();
   await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
   await workbench.takeScreenshot('room-running');

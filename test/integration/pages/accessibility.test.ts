@@ -3,7 +3,7 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { createUiFixture, type UiFixture, waitForPaint } from '../../ui/support/openPage.ts';
+import { createUiFixture, smallTrace, type UiFixture, waitForPaint } from '../../ui/support/openPage.ts';
 
 let fixture: UiFixture;
 let page: Page;
@@ -69,4 +69,13 @@ it('axe-core finds nothing serious in the Messages view with a selection', async
   await page.locator('.diagram').press('ArrowRight');
   await page.locator('.cut-table').waitFor();
   expect(await findViolations()).toEqual([]);
+});
+
+it('axe-core finds nothing serious in the swim-lanes, which stay when a finding is selected', async () => {
+  ({ page } = await fixture.openTrace(smallTrace));
+  await page.evaluate(axe.source);
+  await page.locator('.findings').waitFor();
+  await page.keyboard.press('n');
+  await page.locator('.swim-lanes .current-finding').waitFor();
+  expect(await findViolations('.swim-lanes .stage')).toEqual([]);
 });
