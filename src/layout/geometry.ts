@@ -2,7 +2,7 @@
 
 import type { LaneIndex, SpanIndex, TaskIndex } from '../model/trace/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
-import type { MessageLines, ThreadLines, ThreadStrip } from './threads/threadGeometry.ts';
+import type { ArrowLines, MessageLines, ThreadLines, ThreadStrip } from './threads/threadGeometry.ts';
 
 /** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
@@ -152,6 +152,8 @@ export interface Tile {
   readonly waitLabels?: readonly WaitLabel[];
   /** In the swim-lanes: how long a call has run without a break. */
   readonly runLabels?: readonly WaitLabel[];
+  /** In the swim-lanes: from a call to one whose wait it has ended. */
+  readonly wakeUps?: ArrowLines;
   readonly charts: readonly ConcurrencyChart[];
   /** A tile for each pinned row, wherever it is in the list. */
   readonly pinned?: readonly Tile[];

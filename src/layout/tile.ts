@@ -9,6 +9,7 @@ import type { Tile, TileRequest } from './geometry.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
 import { gatherLifeLines } from './threads/gatherLifeLines.ts';
+import { gatherWakeUps } from './calls/gatherWakeUps.ts';
 import { gatherMessages } from './threads/gatherMessages.ts';
 import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
 import { gatherMarks } from './tiles/gatherMarks.ts';
@@ -63,7 +64,7 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     strips: strips.take(),
     waits: shownWaits,
     waitLabels: labelWaits(index.trace, layout, fine, shownWaits),
-    ...(layout.own?.swimLanes && { runLabels: labelRuns(index.trace, layout, fine, shown) }),
+    ...(layout.own?.swimLanes && { runLabels: labelRuns(index.trace, layout, fine, shown), wakeUps: gatherWakeUps(index.trace, layout.own, window) }),
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
     messages,

@@ -3,7 +3,8 @@
 import { beforeAll, expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { rowKey } from '../../src/layout/rows/rowKey.ts';
+import { itemKey, rowKey } from '../../src/layout/rows/rowKey.ts';
+import { outcomeCode } from '../../src/model/codes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { numberFindings } from '../../src/viewmodel/run/numberFindings.ts';
@@ -27,7 +28,8 @@ it.each([
   ['helper', 'checked'],
 ])('the flag of the error "%s" is on the row of %s', (error, name) => {
   const lane = trace.lanes.findIndex((each) => each.name === name);
-  expect(findingOf(error).flag.rowKeys[0]).toBe(rowKey('own', lane));
+  const call = itemKey({ kind: 'task', index: trace.tasks.lane.findLastIndex((each, task) => each === lane && trace.tasks.outcome[task] === outcomeCode.rejected) });
+  expect(findingOf(error).flag.rowKeys.slice(0, 2)).toEqual([call, rowKey('own', lane)]);
 });
 
 it('the flag of an error in a callback is at the error, not where the callback was scheduled', () => {

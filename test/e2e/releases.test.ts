@@ -132,7 +132,9 @@ describe('what a release has stored', () => {
     for (const type of ['task', 'wait', 'message', 'span']) {
       const released = releasedLines('108ee9d4/pulled').filter((line) => line.type === type);
       expect(released).not.toEqual([]);
-      expect(exportLinesOf(join(cwd, 'a.ctrace'), type)).toMatchObject(released);
+      // That release did not know that only the thread has held up this wait.
+      const corrected = released.map((line) => (line.id === 'w2' ? { ...line, readyNs: line.startNs } : line));
+      expect(exportLinesOf(join(cwd, 'a.ctrace'), type)).toMatchObject(corrected);
     }
   });
 

@@ -91,6 +91,17 @@ await Promise.all(['123'].map(client));`);
   expect([arrows[0], arrows[2]]).toEqual(['client > echo #1: client', 'client > echo #2: client']);
 });
 
+it('a synchronous handler of requests has a lane at both of its arrows', async () => {
+  const { chosen } = await draw(`import { once } from 'node:events';
+import http from 'node:http';
+const server = http.createServer((_, response) => response.end()).unref();
+await once(server.listen(0, '127.0.0.1'), 'listening');
+http.get({ host: '127.0.0.1', port: server.address().port, agent: false });`);
+  const [request, response] = chosen.messages;
+  expect(response.from).toEqual(request.to);
+  expect(chosen.rows.flatMap(({ item }) => item ?? [])).toContainEqual(request.to);
+});
+
 it('a broker that is not traced answers after the request, and leaves the order unknown', async () => {
   const sockets = [];
   const relay = () => sockets.length === 2 && sockets.map((each) => each.end('MSG\r\n'));

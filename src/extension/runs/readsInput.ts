@@ -5,7 +5,8 @@ import { resolve } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { Program } from '../program.ts';
 
-const input = /\bstdin\b|\bread(?:File)?(?:Sync)?\(\s*0\b|\bfd:\s*0\b/;
+/** The `stdin` of any other object than `process` is that of a child. */
+const input = /(?:\bprocess\.|(?<!\.))\bstdin\b|\bread(?:File)?(?:Sync)?\(\s*0\b|\bfd:\s*0\b/;
 
 /** Searches only the file that is run. */
 export function readsInput({ kind, args: [file = ''], cwd }: Pick<Program, 'kind' | 'args' | 'cwd'>): boolean {

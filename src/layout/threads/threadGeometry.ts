@@ -73,3 +73,5 @@ export interface MessageLines extends ThreadLines {
   /** Number of messages without a line, because there are more pairs of rows than lines. */
   readonly omitted: number;
 }
+
+export type ArrowLines = ThreadLines & Pick<MessageLines, 'hue' | 'captions'>;

@@ -18,6 +18,7 @@ import { transportCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage } from '../../model/trace/messageLabels.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isUserCall, isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf } from '../../model/vocabulary.ts';
 import { transportLabel } from '../labels.ts';
 
@@ -44,7 +45,25 @@ export const arrowNamesOf: (trace: Trace) => ReadonlyMap<MessageIndex, string> =
   return found;
 });
 
-export function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): CallArrow {
+/**
+ * A synchronous listener often has no task of its own. If a callback of Node.js has sent from a line of the user, or has started one of
+ * `calls`, then it has run such a listener, and takes its place.
+ */
+export function arrowsOf(index: TraceIndex, messages: readonly MessageIndex[], calls: ReadonlySet<TaskIndex>): readonly CallArrow[] {
+  const { trace } = index;
+  const { events, tasks } = trace;
+  const { send, receive } = trace.messages;
+  const arrows = messages.map((message) => arrowOf(index, message, calls));
+  const ownSends = arrows.filter(({ from, message }) => from < 0 && isUserSource(trace, events.source[send[message]] ?? 0));
+  const listeners = new Set([...ownSends.map(({ message }) => events.task[send[message]]), ...Array.from(calls, (call) => tasks.parent[call])]);
+  const orListener = (call: TaskIndex, event: EventIndex): TaskIndex => {
+    const task = events.task[event];
+    return call < 0 && listeners.has(task) && tasks.lastSlice[task] >= 0 && !isUserCall(trace, task) ? task : call;
+  };
+  return arrows.map((arrow) => ({ ...arrow, from: orListener(arrow.from, send[arrow.message]), to: orListener(arrow.to, receive[arrow.message]) }));
+}
+
+function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): CallArrow {
   const { trace } = index;
   const { send, transport } = trace.messages;
   const client = clientsOf(trace).get(message);

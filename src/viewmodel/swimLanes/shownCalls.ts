@@ -23,7 +23,19 @@ export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iter
   return [...lanes]
     .flatMap((lane) => (isUserLane[lane] === 1 ? Array.from(groups.get(lane)?.tasks ?? []) : []))
     .filter((task) => trace.tasks.lastSlice[task] >= 0 && overlaps(task))
-    .sort((a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b);
+    .sort(byStart(trace));
+}
+
+/** The ends of arrows, and the calls that say something of their own, in the order of their starts. No thread loses all its calls. */
+export function chooseCalls(trace: Trace, found: readonly TaskIndex[], ends: readonly TaskIndex[]): readonly TaskIndex[] {
+  const { thread } = trace.tasks;
+  const chosen = new Set([...ends, ...found.filter((call) => !isImplied(trace, call))]);
+  const threads = new Set(Array.from(chosen, (call) => thread[call]));
+  return [...chosen, ...found.filter((call) => !threads.has(thread[call]))].sort(byStart(trace));
+}
+
+function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
+  return (a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b;
 }
 
 /** A callback starts when it is called, and not when it is scheduled. */
@@ -37,7 +49,7 @@ export function startOfCall(trace: Trace, task: TaskIndex): Nanoseconds {
  * Whether the other lanes already say all about a call that sends and receives nothing. That holds for the timer of a sleep, which is
  * the wait of its caller, and for top-level code that only declares functions and calls one.
  */
-export function isImplied(trace: Trace, task: TaskIndex): boolean {
+function isImplied(trace: Trace, task: TaskIndex): boolean {
   const { tasks, waits } = trace;
   const own = waitsOf(trace, task);
   const { role, callback } = factsAt(trace, tasks.source[task]);

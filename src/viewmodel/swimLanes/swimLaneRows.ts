@@ -16,10 +16,10 @@ import { t } from '../../text/translate.ts';
 import { taskName } from '../labels.ts';
 import { itemRow } from '../own/rowParts.ts';
 import { type Scope, threadsOf, wholeScope } from '../statistics/scope.ts';
-import { arrowNamesOf, arrowOf } from './callArrows.ts';
+import { arrowNamesOf, arrowsOf } from './callArrows.ts';
 import { findFolds } from './findFolds.ts';
 import { type CallLane, packCalls } from './packCalls.ts';
-import { findCalls, isImplied, startOfCall } from './shownCalls.ts';
+import { chooseCalls, findCalls, startOfCall } from './shownCalls.ts';
 
 /** A run is small up to these numbers. `slices` includes those of packages, and saves a large run the rest of the test. */
 const small = { threads: 12, lanes: 32, calls: 120, arrows: 80, slices: 20_000 };
@@ -50,10 +50,9 @@ function chooseIfSmall(index: TraceIndex): ChosenRows | null {
 export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
   const { trace } = index;
   const [found, messages] = [findCalls(index, scope.lanes, scope), messagesIn(index, scope)];
-  const candidates = new Set(found);
-  const arrows = messages.slice(0, maxShown).map((message) => arrowOf(index, message, candidates));
-  const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
-  const calls = found.slice(0, maxShown).filter((call) => ends.has(call) || !isImplied(trace, call));
+  const arrows = arrowsOf(index, messages.slice(0, maxShown), new Set(found));
+  const ends = arrows.flatMap(({ from, to }) => [from, to]).filter((task) => task >= 0);
+  const calls = chooseCalls(trace, found.slice(0, maxShown), ends);
   const byThread = Map.groupBy(calls, (call) => trace.tasks.thread[call]);
   const events = arrows.flatMap(({ message }) => eventsOf(index, message));
   const threads = new Set([...threadsOf(trace, scope), ...events.map((event) => threadOfEvent(trace, event))]);
@@ -96,7 +95,7 @@ function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
   const { trace } = index;
   const [first] = tasks;
   const isShared = tasks.length > 1;
-  const name = isShared ? sharedName(index, tasks) : taskName(index, first);
+  const name = isShared ? displayName(trace.lanes[trace.tasks.lane[first]].name) : taskName(index, first);
   return {
     ...itemRow(index, { kind: 'task', index: first }, depth + 1, isShared ? `×${formatCount(tasks.length)}` : ''),
     label: trace.tasks.kind[first] === taskCode.root ? t('top-level code') : name,
@@ -104,9 +103,3 @@ function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
   };
 }
 
-/** `get`, or `get #1, 3` if the function has other lanes too. */
-function sharedName({ trace, groups }: TraceIndex, tasks: readonly TaskIndex[]): string {
-  const lane = trace.tasks.lane[tasks[0]];
-  const [name, group] = [displayName(trace.lanes[lane].name), groups.get(lane)!];
-  return group.tasks.length === tasks.length ? name : `${name} #${tasks.map((task) => group.ordinalOf(task) + 1).join(', ')}`;
-}

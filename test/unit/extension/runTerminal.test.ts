@@ -40,6 +40,7 @@ describe('readsInput', () => {
     ["fs.readFileSync(0, 'utf8')", true],
     ["fs.readFileSync('/dev/stdin')", true],
     ["fs.readFileSync('0.txt')", false],
+    ['first.stdout.pipe(second.stdin)', false],
   ] as const)('of %s is %s', ([source, expected], { onTestFinished }) => {
     const cwd = mkdtempSync(join(tmpdir(), 'input-'));
     onTestFinished(() => rmSync(cwd, { recursive: true }));

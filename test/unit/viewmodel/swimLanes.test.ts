@@ -3,6 +3,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { foldTime, unfoldTime } from '../../../src/layout/folds.ts';
+import { gatherWakeUps } from '../../../src/layout/calls/gatherWakeUps.ts';
+import { layoutChosenRows } from '../../../src/layout/rows/ownRows.ts';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { replay } from '../../../src/replay/replay.ts';
 import { wholeScope } from '../../../src/viewmodel/statistics/scope.ts';
@@ -22,6 +25,21 @@ it('calls that follow each other share a lane below their caller', () => {
 
 it('calls that overlap have a lane each', () => {
   expect(lanesOf('enter(f) await(f) enter(f) await(f) exit').map(({ label }) => label)).toEqual(['f #1', 'f #2']);
+});
+
+it('a thread with only top-level code keeps that lane', () => {
+  expect(lanesOf('a exit').map(({ label }) => label)).toEqual(['top-level code']);
+});
+
+it('a call that settles the promise of another one wakes it, and a call that returns does not', () => {
+  const wakeUpsOf = (tokens) => {
+    const index = indexOf(tokens);
+    const { own } = layoutChosenRows(index, rowsOfSmallRun(index), defaultRowOptions);
+    const { fromRow, toRow } = gatherWakeUps(index.trace, own, { originNs: 0, fromNs: 0, toNs: 1e9 });
+    return [...fromRow, ...toRow];
+  };
+  expect(wakeUpsOf('enter(f) promise(p) await(f,p) enter(g) settle(p) exit(g) resume(f) exit(f) exit')).toEqual([2, 1]);
+  expect(wakeUpsOf('enter(f) enter(g) await(g) await(f,g) resume(g) exit(g) settle(g) resume(f) exit(f) exit')).toEqual([]);
 });
 
 it('a run with more than 32 lanes is not small', () => {

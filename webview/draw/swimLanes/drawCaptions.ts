@@ -1,6 +1,8 @@
 // Writes the captions of the swim-lanes: the names and clocks of arrows, and what calls do. One that does not fit is in the hover card.
 
 import type { Tile, WaitLabel } from '../../../src/layout/geometry.ts';
+import { grayHue } from '../../../src/layout/hue.ts';
+import type { ArrowLines } from '../../../src/layout/threads/threadGeometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { middleOf, type Scale, xOf } from '../scale.ts';
 import { setFont } from '../text.ts';
@@ -17,12 +19,12 @@ const costs = { arrow: 400, run: 300, wait: 120 };
 export function drawCaptions(
   ctx: CanvasRenderingContext2D,
   tile: Tile,
-  { lines, paths }: VisibleMessages,
+  arrows: readonly VisibleMessages<ArrowLines>[],
   scale: Scale,
   theme: Theme,
 ): readonly Tag[] {
   const tags: Tag[] = [];
-  const segments = paths.flatMap((path) => path.segments);
+  const segments = arrows.flatMap(({ paths }) => paths.flatMap((path) => path.segments));
   const runs = [...boxesOf(tile.slices, tile, scale), ...boxesOf(tile.strips, tile, scale)];
   const waits = boxesOf(tile.waits, tile, scale);
   const crossings = (tag: Tag): number => segments.filter((segment) => crosses(segment, tag)).length;
@@ -34,11 +36,12 @@ export function drawCaptions(
     writeTag(ctx, tag, color, hasHalo ? theme.background : null);
   };
   setFont(ctx, `600 ${tagFont(theme)}`);
+  for (const { lines, paths } of arrows)
   for (const end of ['send', 'receive'] as const)
     for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
       const places = placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
       const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
-      write(best?.tag, theme.hues[lines.hue[path.line]].fill, true);
+      write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
     }
   setFont(ctx, tagFont(theme));
   const calls = boxesOf(tile.calls, tile, scale);
@@ -60,7 +63,7 @@ function joinBursts(
   const keyOf = (path: MessagePath): string => `${path.segments[0].y0} ${path.segments.at(-1)!.y1} ${textOf(path)}`;
   const bursts: { path: MessagePath; count: number }[] = [];
   const latest = new Map<string, (typeof bursts)[number]>();
-  for (const path of paths.filter((each) => textOf(each) !== '')) {
+  for (const path of paths.filter((each) => textOf(each) !== '').sort((a, b) => a.segments[0].x0 - b.segments[0].x0)) {
     const burst = latest.get(keyOf(path));
     if (burst !== undefined && path.segments[0].x0 - burst.path.segments[0].x0 < tagWidth(ctx, textOf(path))) {
       burst.path = path;

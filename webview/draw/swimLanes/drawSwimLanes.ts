@@ -29,7 +29,8 @@ export function drawSwimLanes(
     draw(ctx, { ...tile, waitLabels: [] }, scale, theme);
   drawFolds(ctx, screen, theme);
   drawMarks(ctx, tile, scale, theme);
-  drawArrows(ctx, messages, theme);
+  const wakeUps = tile.wakeUps ? [{ lines: tile.wakeUps, paths: messagePaths({ ...tile, messages: tile.wakeUps }, scale) }] : [];
+  for (const arrows of [...wakeUps, messages]) drawArrows(ctx, arrows, theme);
   drawSelectedMessages(ctx, messages, selected, theme);
-  return drawCaptions(ctx, tile, messages, scale, theme);
+  return drawCaptions(ctx, tile, [messages, ...wakeUps], scale, theme);
 }

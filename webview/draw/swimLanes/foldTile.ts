@@ -43,6 +43,7 @@ export function foldTile(tile: Tile, screen: Scale): { readonly tile: Tile; read
       calls: bars(tile.calls),
       spans: bars(tile.spans),
       messages: bars(tile.messages),
+      ...(tile.wakeUps && { wakeUps: bars(tile.wakeUps) }),
       marks: { ...tile.marks, at: tile.marks.at.map(fold) },
       failures: { ...tile.failures, at: tile.failures.at.map(fold) },
       waitLabels: intervals(tile.waitLabels),

@@ -1,13 +1,13 @@
 // Draws messages as straight lines in the color of their sender: faint if there are many, strong if they are slow or selected.
 
 import type { Tile } from '../../../src/layout/geometry.ts';
-import type { MessageLines } from '../../../src/layout/threads/threadGeometry.ts';
+import type { ArrowLines, MessageLines } from '../../../src/layout/threads/threadGeometry.ts';
 import type { Theme } from '../../theme/theme.ts';
 import type { Scale } from '../scale.ts';
 import { type MessagePath, messagePaths, type Segment } from './messagePaths.ts';
 
-export interface VisibleMessages {
-  readonly lines: MessageLines;
+export interface VisibleMessages<Lines = MessageLines> {
+  readonly lines: Lines;
   readonly paths: readonly MessagePath[];
 }
 
@@ -50,7 +50,7 @@ export function drawMessages(ctx: CanvasRenderingContext2D, { lines, paths }: Vi
 }
 
 /** In the swim-lanes, each arrow is strong, and has a dot on the call that sends. */
-export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages, theme: Theme): void {
+export function drawArrows(ctx: CanvasRenderingContext2D, { lines, paths }: VisibleMessages<ArrowLines>, theme: Theme): void {
   ctx.lineWidth = 1.5;
   for (const path of paths) {
     setColor(ctx, theme.hues[lines.hue[path.line]].fill);
