@@ -78,7 +78,7 @@ export class RecordedSources {
     });
     const same = this.#keys.get(file) ? candidates.find(({ path }) => this.#isSame(file, path)) : undefined;
     // A file that was deleted from the workspace is not another one of its name.
-    if (inWorkspace(file) !== null && !this.#keys.get(file)) return null;
+    if (inWorkspace(file) !== null) return same?.path ?? null;
     return (same ?? candidates.find(({ length }) => length >= all.length - shared))?.path ?? null;
   }
 

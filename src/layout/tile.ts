@@ -3,13 +3,13 @@
 import type { Nanoseconds } from '../model/units.ts';
 import { gatherCharts } from './calls/gatherCharts.ts';
 import { gatherFailures } from './calls/gatherFailures.ts';
+import { gatherWakeUps } from './calls/gatherWakeUps.ts';
 import { labelRuns, labelWaits } from './calls/labelWaits.ts';
 import { gatherCounters } from './counters/gatherCounters.ts';
 import type { Tile, TileRequest } from './geometry.ts';
 import { findPinnedRows } from './rows/pinnedRows.ts';
 import type { RowLayout } from './rows.ts';
 import { gatherLifeLines } from './threads/gatherLifeLines.ts';
-import { gatherWakeUps } from './calls/gatherWakeUps.ts';
 import { gatherMessages } from './threads/gatherMessages.ts';
 import { gatherThreadStrips } from './threads/gatherThreadStrips.ts';
 import { gatherMarks } from './tiles/gatherMarks.ts';
@@ -64,7 +64,10 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     strips: strips.take(),
     waits: shownWaits,
     waitLabels: labelWaits(index.trace, layout, fine, shownWaits),
-    ...(layout.own?.swimLanes && { runLabels: labelRuns(index.trace, layout, fine, shown), wakeUps: gatherWakeUps(index.trace, layout.own, window) }),
+    ...(layout.own?.swimLanes && {
+      runLabels: labelRuns(index.trace, layout, fine, shown),
+      wakeUps: gatherWakeUps(index.trace, layout.own, window),
+    }),
     spans: gatherSpans(index, layout, window, names),
     threads: gatherThreadStrips(index, layout, window),
     messages,

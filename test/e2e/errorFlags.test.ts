@@ -28,7 +28,10 @@ it.each([
   ['helper', 'checked'],
 ])('the flag of the error "%s" is on the row of %s', (error, name) => {
   const lane = trace.lanes.findIndex((each) => each.name === name);
-  const call = itemKey({ kind: 'task', index: trace.tasks.lane.findLastIndex((each, task) => each === lane && trace.tasks.outcome[task] === outcomeCode.rejected) });
+  const call = itemKey({
+    kind: 'task',
+    index: trace.tasks.lane.findLastIndex((each, task) => each === lane && trace.tasks.outcome[task] === outcomeCode.rejected),
+  });
   expect(findingOf(error).flag.rowKeys.slice(0, 2)).toEqual([call, rowKey('own', lane)]);
 });
 

@@ -1,7 +1,7 @@
 // Divides the time in which a call does not run: it waits for something, and then it is ready while its thread can't run it.
 
-import { functionCodes, reasonCode } from '../../model/codes.ts';
-import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { functionCodes, reasonCode, spanCode } from '../../model/codes.ts';
+import type { SliceIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
@@ -51,11 +51,23 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   return readyNs < latestNs ? readyNs : recordedNs;
 }
 
-/** How long the task of a wait was ready before it ran; 0 if unknown. */
+/** How long the task of a wait was ready before it ran, without the stops of its process; 0 if unknown. */
 export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
   const readyNs = readyFrom(trace, wait);
-  return Number.isNaN(readyNs) ? 0 : timeUntilEnd(trace, wait, readyNs);
+  if (Number.isNaN(readyNs)) return 0;
+  const { spans, waits, tasks } = trace;
+  let ns = timeUntilEnd(trace, wait, readyNs);
+  for (const stop of stopsOf(trace)[tasks.thread[waits.task[wait]]])
+    ns -= Math.max(0, Math.min(spans.endNs.at(stop), waits.endNs.at(wait) || Infinity) - Math.max(spans.startNs.at(stop), readyNs));
+  return Math.max(0, ns);
 }
+
+/** By thread. */
+const stopsOf = oncePerTrace(({ spans, threads }) => {
+  const stops = threads.map((): SpanIndex[] => []);
+  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.stopped) stops[spans.thread[span]].push(span);
+  return stops;
+});
 
 /** The block with which the event loop has ended a wait, directly or through promises; −1 if other code has. */
 function callbackBehind(trace: Trace, wait: WaitIndex): SliceIndex {

@@ -22,7 +22,7 @@ const arrangementOf = oncePerTrace((trace) => arrange(graphOf(trace), defaultDia
 
 /** The clock of an event, or else that of the last counted event of its thread before it. Empty if there is none. O(points × rows). */
 export function clockAt(trace: Trace, event: EventIndex, message: MessageIndex = -1): readonly ClockEntry[] {
-  if (trace.messages.count > maxMessages[trace.header.isRunning ? 'live' : 'ended']) return [];
+  if (trace.messages.count > maxMessages[trace.header.ended === null ? 'live' : 'ended']) return [];
   const arrangement = arrangementOf(trace);
   const { points, nodes, messages, innerNodes = [] } = arrangement.graph;
   const thread = threadOfEvent(trace, event);

@@ -43,7 +43,7 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows.length, options.viewHeight);
   for (const row of chosen.rows) {
     if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
- else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
+    else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
     else if (row.kind === 'heading') builder.add({ lane: -1, startsBlock: true, height: 18, barTop: 0, barHeight: 18, ...row }, 'nothing');
     else {
       for (const each of row.calls?.tasks ?? [row.item.index]) rowsOf[row.item.kind].set(each, builder.rows.length);

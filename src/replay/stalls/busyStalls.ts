@@ -39,11 +39,12 @@ export function withoutIdleStalls(
   nodeLoads: readonly TimeRange[] = [],
 ): readonly ReplayedSpan[] {
   const stops = spans.filter(({ kind }) => kind === spanCode.stopped).map(({ startNs, endNs }) => ({ fromNs: startNs, toNs: endNs }));
-  const lost = unionWithin([...stops, ...nodeLoads], { fromNs: 0, toNs: Infinity });
-  if (sampled === undefined && lost.length === 0) return spans;
+  const lost = unionWithin(stops, { fromNs: 0, toNs: Infinity });
+  const own = nodeLoads.length === 0 ? spans : spans.flatMap((span) => partsBetween(nodeLoads, span));
+  if (sampled === undefined && lost.length === 0) return own;
   const waitedIn = ({ fromNs, toNs }: TimeRange): number =>
     sampled === undefined ? 0 : timeWithin(sampled.runnable, fromNs, toNs, presumed);
-  return spans.flatMap((span) => {
+  return own.flatMap((span) => {
     if (span.kind !== spanCode.stall) return [span];
     const { startNs, endNs, delayed } = span;
     const whole = { fromNs: startNs, toNs: endNs };
@@ -55,6 +56,15 @@ export function withoutIdleStalls(
     const minimumNs = Math.max(delayed >= 0 ? minBusyNs : minAloneNs, Math.min(longNs, ns * minShare));
     return busyNs < minimumNs ? [] : [{ ...span, endNs: startNs + busyNs + waitedNs, waitedNs }];
   });
+}
+
+/** The parts of a stall before and after Node.js has loaded a part of itself, if they are long enough on their own. */
+function partsBetween(nodeLoads: readonly TimeRange[], span: ReplayedSpan): readonly ReplayedSpan[] {
+  const loads = span.kind === spanCode.stall ? unionWithin(nodeLoads, { fromNs: span.startNs, toNs: span.endNs }) : [];
+  if (loads.length === 0) return [span];
+  return [span.startNs, ...loads.map(({ toNs }) => toNs)]
+    .map((startNs, at) => ({ ...span, startNs, endNs: loads[at]?.fromNs ?? span.endNs }))
+    .filter(({ startNs, endNs }) => endNs - startNs >= (span.delayed >= 0 ? minBusyNs : minAloneNs));
 }
 
 /** Synchronous sleep counts only if it was long and something else had to wait. `ownNs`: the time in which the thread ran or slept. */

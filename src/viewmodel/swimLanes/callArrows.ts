@@ -55,12 +55,19 @@ export function arrowsOf(index: TraceIndex, messages: readonly MessageIndex[], c
   const { send, receive } = trace.messages;
   const arrows = messages.map((message) => arrowOf(index, message, calls));
   const ownSends = arrows.filter(({ from, message }) => from < 0 && isUserSource(trace, events.source[send[message]] ?? 0));
-  const listeners = new Set([...ownSends.map(({ message }) => events.task[send[message]]), ...Array.from(calls, (call) => tasks.parent[call])]);
+  const listeners = new Set([
+    ...ownSends.map(({ message }) => events.task[send[message]]),
+    ...Array.from(calls, (call) => tasks.parent[call]),
+  ]);
   const orListener = (call: TaskIndex, event: EventIndex): TaskIndex => {
     const task = events.task[event];
     return call < 0 && listeners.has(task) && tasks.lastSlice[task] >= 0 && !isUserCall(trace, task) ? task : call;
   };
-  return arrows.map((arrow) => ({ ...arrow, from: orListener(arrow.from, send[arrow.message]), to: orListener(arrow.to, receive[arrow.message]) }));
+  return arrows.map((arrow) => ({
+    ...arrow,
+    from: orListener(arrow.from, send[arrow.message]),
+    to: orListener(arrow.to, receive[arrow.message]),
+  }));
 }
 
 function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): CallArrow {

@@ -66,7 +66,7 @@ export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
   const note = t('Only the first {0} calls and messages are shown. Select an area of the overview for the others.', formatCount(maxShown));
   // While the program runs, the width of a fold would change with each update. In a part of a run, a gap may have other calls.
   const isFolded =
-    !isCut && !trace.header.isRunning && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+    !isCut && trace.header.ended !== null && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
   return {
     rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands] : bands,
     messages: arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) })),
@@ -102,4 +102,3 @@ function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
     calls: { tasks, fromNs: startOfCall(trace, first) },
   };
 }
-

@@ -24,3 +24,8 @@ it.each([
   const { trace, stdout } = await recordSource('app.cjs', start + end, ['--level', 'full'], { takesHeapSnapshot: true });
   expect([observationsOf(loadTrace(trace).trace, 'heapSnapshot').map(({ outcome }) => outcome), stdout]).toEqual([[expected], '']);
 });
+
+it('a program whose flags are frozen ends normally', async () => {
+  const args = ['--level', 'full', '--', process.execPath, '--freeze-flags-after-init'];
+  expect(await recordSource('app.cjs', `${start} wait(() => {});`, args, { takesHeapSnapshot: true })).toMatchObject({ code: 0 });
+});

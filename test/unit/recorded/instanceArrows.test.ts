@@ -1,6 +1,8 @@
 // The arrows between instances, as the NDJSON export has them.
 
 import { expect, it } from 'vitest';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { exportLinesOf, makeFolder } from '../../e2e/support/runs.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';
@@ -39,7 +41,9 @@ it.each(['ndjson', 'mermaid', 'svg', 'shiviz', 'chrome', 'otlp'])('the export as
     files: programFiles('instances', 'transports.mjs'),
     args: ['--instances', 'Valve,Tap,Seat', 'transports.mjs'],
   });
-  expect((await runCliHere(makeFolder(), 'export', trace, '--format', format, '-o', '-')).stdout).toMatch(/presumed/i);
+  const cwd = makeFolder();
+  await runCliHere(cwd, 'export', trace, '--format', format, '-o', 'exported');
+  expect(readFileSync(join(cwd, 'exported'), 'utf8')).toMatch(/presumed/i);
 });
 
 it('a call and its reply have the chosen values', async () => {

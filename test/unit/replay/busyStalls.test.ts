@@ -84,3 +84,8 @@ describe('withoutUnsampledStalls', () => {
     expect([withoutUnsampledStalls([stall], undefined).length, sampledUntil(1520 * ms), sampledUntil(1550 * ms)]).toEqual([0, 0, 1]);
   });
 });
+
+it('a stall that follows the loading of a part of Node.js keeps its place', () => {
+  const stall = { kind: codeOf(spanKinds, 'stall'), startNs: 0, endNs: 2000 * ms, delayed: 1 };
+  expect(withoutIdleStalls([stall], undefined, [{ fromNs: ms, toNs: 700 * ms }])).toEqual([{ ...stall, startNs: 700 * ms }]);
+});

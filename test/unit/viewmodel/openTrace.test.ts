@@ -113,8 +113,8 @@ describe('detail', () => {
   });
   it('shows the vector clock of an event, in the order of the threads', async () => {
     const { vectorClock } = await detailOf({ kind: 'event', index: eventAt(drawn, 'c1') });
-    expect(vectorClock.map(({ own }) => own)).toEqual([false, false, true]);
-    expect(vectorClock.map(({ thread }) => thread.at(-1))).toEqual(['A', 'B', 'C']);
+    expect(vectorClock.map(({ own }) => own)).toEqual([false, true]);
+    expect(vectorClock.map(({ thread }) => thread.at(-1))).toEqual(['B', 'C']);
   });
   it('contains every fact in its plain text', async () => {
     const detail = await source.detail({ kind: 'slice', index: 500 });

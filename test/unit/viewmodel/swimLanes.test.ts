@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { foldTime, unfoldTime } from '../../../src/layout/folds.ts';
 import { gatherWakeUps } from '../../../src/layout/calls/gatherWakeUps.ts';
+import { foldTime, unfoldTime } from '../../../src/layout/folds.ts';
 import { layoutChosenRows } from '../../../src/layout/rows/ownRows.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';

@@ -37,12 +37,12 @@ export function drawCaptions(
   };
   setFont(ctx, `600 ${tagFont(theme)}`);
   for (const { lines, paths } of arrows)
-  for (const end of ['send', 'receive'] as const)
-    for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
-      const places = placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
-      const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
-      write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
-    }
+    for (const end of ['send', 'receive'] as const)
+      for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
+        const places = placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
+        const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
+        write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
+      }
   setFont(ctx, tagFont(theme));
   const calls = boxesOf(tile.calls, tile, scale);
   const freePlaceIn = (label: WaitLabel): Tag | undefined =>

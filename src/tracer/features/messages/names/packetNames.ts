@@ -1,5 +1,6 @@
 // Finds the name of a message whose first bytes are known, but not its format: a datagram, a frame, a write or the body of a request.
 
+import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
 import { announcesForm, nameInForm } from './formNames.ts';
 import { nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
@@ -11,7 +12,7 @@ const maxHeaderBytes = 32;
 /** Of the header of an HTTP message whose body is read. */
 const maxHttpHeaderBytes = 2048;
 const maxLineLength = 64;
-const newline = 0x0a;
+const [newline, space] = [0x0a, 0x20];
 
 // Captured at startup, because the program may replace them.
 const { isArray } = Array;
@@ -53,8 +54,10 @@ export function nameInLines(data: unknown, names: MessageNames, step: number): s
   for (let at = 1; at < length; at++) {
     if (head[at - 1] !== newline) continue;
     const next = keywordIn(head.subarray(at), length - at);
-    if (next !== '' && first !== '' && first === keywordIn(head, length) && !name.includes(next) && names.keywords.accepts(next))
-      name += ` + ${next}`;
+    // A word without arguments may be the payload of the command before it.
+    if (next === '' || head[at + next.length] !== space || first === '' || first !== keywordIn(head, length)) continue;
+    const joined = `${name} + ${next}`;
+    if (!` ${name} `.includes(` ${next} `) && joined.length <= maxNameLength && names.keywords.accepts(next)) name = joined;
   }
   return name;
 }

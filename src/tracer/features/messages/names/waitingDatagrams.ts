@@ -4,15 +4,27 @@ import { makeRoom } from '../../../base/refusals.ts';
 
 // Captured at startup, because the program may replace them.
 const { isView } = ArrayBuffer;
+const { isArray } = Array;
 const { byteLength } = Buffer;
 
 /** With more kinds of datagrams that wait for their address, all are forgotten. */
 const maxWaiting = 1000;
 
-/** The arguments are the data, perhaps an offset and a length, and the port unless the socket is connected. −1 for a list of buffers. */
+/** The arguments are the data, perhaps an offset and a length, and the port unless the socket is connected. −1 if the data is invalid. */
 export function sizeOfDatagram(args: readonly unknown[]): number {
+  if (isArray(args[0])) return sizeOfList(args[0]);
   if (typeof args[0] !== 'string' && !isView(args[0])) return -1;
   return hasRange(args) ? (args[2] as number) : byteLength(args[0] as string);
+}
+
+function sizeOfList(list: readonly unknown[]): number {
+  let bytes = 0;
+  for (let at = 0; at < list.length; at++) {
+    const part = list[at];
+    if (typeof part !== 'string' && !isView(part)) return -1;
+    bytes += byteLength(part as string);
+  }
+  return bytes;
 }
 
 export function hasRange(args: readonly unknown[]): boolean {
