@@ -114,7 +114,7 @@ async function runSmallProgram(workbench) {
   await workbench.open('kitchen.mjs');
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
-  await workbench.timeline('.swim-lanes .status .outcome');
+  await pressKeys(await workbench.timeline('.swim-lanes .status .outcome'), 'v');
   await scrollTo(workbench, 12);
 }
 
