@@ -54,7 +54,7 @@ describe('after an installation into a running window', () => {
     await manual.getByRole('link', { name: 'Reading the timeline' }).click();
     const next = await workbench.timeline('h1:has-text("Reading the timeline")');
     const loaded = () => next.locator('img').evaluateAll((images: HTMLImageElement[]) => images.map((image) => image.naturalWidth > 0));
-    await expect.poll(loaded).toEqual([true, true]);
+    await expect.poll(loaded).toEqual([true, true, true]);
     await workbench.takeScreenshot('manual-picture');
   });
 });
