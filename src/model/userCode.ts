@@ -60,7 +60,7 @@ export function isUserCall(trace: Trace, task: TaskIndex): boolean {
   return isUserSource(trace, trace.tasks.source[task]!);
 }
 
-/** Whether it is a call of the synchronous listener of a port, socket or server. Its parent is the callback of that handle. */
+/** Whether it is a call of the synchronous listener of a port, socket, channel or server. Its parent is the callback that has called it. */
 export function isListener({ tasks }: Trace, task: TaskIndex): boolean {
   return tasks.kind[task] === ioKind && tasks.source[task]! > 0;
 }

@@ -45,8 +45,9 @@ export function workStartOf(trace: Trace): Nanoseconds {
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }
 
-/** Like {@link workStartOf}, but a small run begins with its first lane, which can be top-level code. */
+/** Like {@link workStartOf}, but a small run begins with the fold of its start, or else with its first lane. */
 export function viewStartOf(index: TraceIndex): Nanoseconds {
+  if (rowsOfSmallRun(index)?.swimLanes?.folds[0]?.fromNs === 0) return 0;
   const starts = rowsOfSmallRun(index)?.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.fromNs] : [])) ?? [];
   return starts.length > 0 ? Math.min(...starts) : workStartOf(index.trace);
 }

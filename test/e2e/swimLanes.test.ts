@@ -102,6 +102,24 @@ http.get({ host: '127.0.0.1', port: server.address().port, agent: false });`);
   expect(chosen.rows.flatMap(({ item }) => item ?? [])).toContainEqual(request.to);
 });
 
+it('each message of an IPC channel ends on its own call of the listener, which its details name', async () => {
+  const { trace, chosen, arrows } = await draw(`import { fork } from 'node:child_process';
+function onJob({ type }) { if (type === 'last') process.disconnect(); }
+function feed() { for (const type of ['first', 'last']) this.send({ type }); }
+if (process.send) process.on('message', onJob).send({ type: 'ready' });
+else fork(import.meta.filename).on('message', feed);`);
+  expect(arrows.slice(1)).toEqual(['feed > onJob #1: first', 'feed > onJob #2: last']);
+  const { facts } = await sourceOfTrace(trace).detail({ kind: 'message', index: chosen.messages[2].message });
+  expect(facts[1].value).toContainEqual(expect.objectContaining({ text: 'onJob #2' }));
+});
+
+it('the timers of overlapping promise chains have a lane each, and that of an awaited sleep has none', async () => {
+  const { chosen } = await draw(`const delay = () => new Promise((resolve) => setTimeout(resolve, 1));
+for (const chain of [1, 2]) delay().then(() => chain);
+await delay();`);
+  expect(chosen.rows.filter(({ label }) => label?.startsWith('setTimeout'))).toHaveLength(2);
+});
+
 it('a broker that is not traced answers after the request, and leaves the order unknown', async () => {
   const sockets = [];
   const relay = () => sockets.length === 2 && sockets.map((each) => each.end('MSG\r\n'));

@@ -1,7 +1,7 @@
 // Collects the slices and waits of one row of a tile.
 
 import { readyFrom } from '../../analysis/account/readiness.ts';
-import { functionCodes } from '../../model/codes.ts';
+import { functionCodes, timerCodes } from '../../model/codes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
 import { tracksOfTask } from '../calls/taskTracks.ts';
@@ -45,8 +45,9 @@ export function gatherRow(target: RowTarget): void {
     for (const task of target.calls?.tasks ?? [target.task]) {
       const { slices, waits } = tracksOfTask(index, task);
       gatherSlices(target, slices);
-      // In a swim-lane, the time until a callback is called would cover the calls before it.
-      if (target.calls === undefined || functionCodes.has(index.trace.tasks.kind[task])) gatherWaits(target, waits);
+      // In a swim-lane, the time until a listener is called would cover the calls before it.
+      const kind = index.trace.tasks.kind[task];
+      if (target.calls === undefined || functionCodes.has(kind) || timerCodes.has(kind)) gatherWaits(target, waits);
     }
     return;
   }

@@ -174,7 +174,8 @@ export class Resources {
   startListener(site: number): void {
     const thread = this.#thread;
     const callback = thread.stack.task;
-    if (site === 0 || callback < 0 || thread.tasks.kind[callback] !== taskCode.io || thread.sourceOf(callback) !== 0) return;
+    const kind = thread.tasks.kind[callback];
+    if (site === 0 || (kind !== taskCode.io && kind !== taskCode.tick) || thread.sourceOf(callback) !== 0) return;
     const task = thread.create(taskCode.io, thread.groups.groupOf(taskCode.io, 'listener', site), callback);
     thread.push(task, thread.tasks.createEvent[task]);
   }

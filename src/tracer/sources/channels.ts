@@ -21,19 +21,20 @@ export const channelSource: Feature = {
     observe<ChildProcess>(name, childProcess.ChildProcess.prototype, 'spawn', {
       after(child) {
         if (child.pid === undefined) return;
-        observeChannel(channelOf(child), child.pid, true);
+        observeChannel(child, child.pid, true);
         topicOf('childSpawned').publish(child, child.pid);
       },
     });
     // The child's end of its channel is created before the tracer starts.
-    observeChannel(channelOf(process), process.pid, false);
+    observeChannel(process, process.pid, false);
   },
 };
 
-function observeChannel(channel: Channel | undefined, pid: number, isParent: boolean): void {
+function observeChannel(owner: object, pid: number, isParent: boolean): void {
+  const channel = channelOf(owner);
   if (channel === undefined) return;
   topicOf('channelOpened').publish(channel, pid, isParent);
-  observeInstance(name, channel, 'onread', { before: () => topicOf('channelRead').publish(channel) });
+  observeInstance(name, channel, 'onread', { before: () => topicOf('channelRead').publish(channel, owner) });
 }
 
 /** `owner` is a child process, or `process`. */

@@ -159,7 +159,8 @@ export interface Events {
   childSpawned: [child: ChildProcess, pid: number];
   /** The IPC channel to a child or to the parent. `pid` is that of the child. */
   channelOpened: [handle: object, pid: number, isParent: boolean];
-  channelRead: [handle: object];
+  /** `owner` emits the messages: a child process, or `process`. */
+  channelRead: [handle: object, owner: object];
 
   /** A TCP connection is about to be closed, reset or shut down. `key`: see `tcpIdentity`. */
   connectionEnding: [handle: object, key: string];

@@ -1,6 +1,14 @@
 // Records the async resources of Node.js. Long because it is the only file that uses node:async_hooks.
 
-import { type AsyncHook, AsyncLocalStorage, AsyncResource, createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
+import {
+  type AsyncHook,
+  AsyncLocalStorage,
+  AsyncResource,
+  createHook,
+  executionAsyncId,
+  executionAsyncResource,
+  triggerAsyncId,
+} from 'node:async_hooks';
 import { ranSinceReading } from '../base/clock.ts';
 import { guarded, type Part } from '../base/guard.ts';
 import { apply, getOwnPropertyDescriptor, getPrototypeOf, isProxy } from '../base/intrinsics.ts';
@@ -56,6 +64,7 @@ export class RecordedResources {
   readonly #earlierIds = new Set<number>();
   #onEarlier: EarlierResource = () => {};
   readonly #watched = new Map<number, BeforeCallback>();
+  #tickWatcher: { readonly trigger: number; readonly before: (tick: object) => void } | undefined;
   #depth = 0;
   /** When the recording policy was last checked. */
   #checkedAt = Number.NEGATIVE_INFINITY;
@@ -154,6 +163,11 @@ export class RecordedResources {
     this.#watched.set(asyncId, before);
   }
 
+  /** Calls `before` at the start of each tick that the running callback queues. */
+  watchOwnTicks(before: (tick: object) => void): void {
+    this.#tickWatcher = { trigger: executionAsyncId(), before };
+  }
+
   unwatch(asyncId: number): void {
     this.#watched.delete(asyncId);
   }
@@ -206,6 +220,10 @@ export class RecordedResources {
     // Only now, so that the file shows which callback has ended the wait.
     recorder.resumeBuffering();
     this.follower?.before(executionAsyncResource());
+    if (this.#tickWatcher !== undefined && this.#depth === 1) {
+      if (!isKnownTick) this.#tickWatcher = undefined;
+      else if (this.#tickWatcher.trigger === triggerAsyncId()) this.#tickWatcher.before(executionAsyncResource());
+    }
     if (isKnownTick) return;
     if (this.#depth === 1) this.#turns?.onStarted(executionAsyncResource());
     const { time } = clock;

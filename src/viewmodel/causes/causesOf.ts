@@ -179,6 +179,7 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
             translateCount(total, 'event', 'events'),
           )
         : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
+    total === 0 ? '' : t('Unlike a clock, this counts every recorded event, such as each await.'),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
     caveatOf(trace),

@@ -16,6 +16,7 @@ import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts
 import { t, translatable } from '../../text/translate.ts';
 import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
+import { receivingTask } from '../swimLanes/callArrows.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { type Description, fact, noHistory, sourceOfEvent } from './description.ts';
 import { eventPhrases } from './history.ts';
@@ -65,7 +66,7 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const peer = strings[messages.peer[message]];
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
-    { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency) },
+    { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency, receivingTask(index, message)) },
     ...(Number.isNaN(latency) || !hasRealTimes(index.trace) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
@@ -93,13 +94,12 @@ function nameFacts(trace: Trace, message: MessageIndex): Detail['facts'] {
   ];
 }
 
-function endpointPhrases(index: TraceIndex, event: EventIndex, latencyNs: number): Phrase[] {
+function endpointPhrases(index: TraceIndex, event: EventIndex, latencyNs: number, task: number = index.trace.events.task[event]): Phrase[] {
   if (event < 0) return [{ text: t('unknown') }];
   const { trace } = index;
   const at = formatBounded(formatInstant(trace.events.timeNs.at(event), latencyNs), boundOf(trace, event));
   const slice = sliceAt(index, event);
   const time: Phrase = slice === null ? { text: at } : { text: at, select: slice };
-  const task = trace.events.task[event];
   const thread = threadPhrase(trace, threadOfEvent(trace, event));
   return task >= 0
     ? translatePhrases('{0} by {1} in {2}', time, taskPhrase(index, task), thread)

@@ -18,6 +18,7 @@ import { formatCount, formatDuration, formatInstant } from '../../text/format.ts
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskName, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
+import { receivingTask } from '../swimLanes/callArrows.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { describePause } from './describePause.ts';
 import { type Description, fact, sourceOrTask } from './description.ts';
@@ -150,7 +151,7 @@ function messageFacts(index: TraceIndex, sliceEvents: SliceEvents): Facts {
     const text = trace.strings[trace.messages.name[message]] || t('message');
     const link: Phrase = { text, select: { kind: 'message', index: message } };
     if (event < 0) return translatePhrases(sentence, link, trace.strings[trace.messages.peer[message]] || t('an untraced peer'));
-    const task = trace.events.task[event];
+    const task = event === trace.messages.receive[message] ? receivingTask(index, message) : trace.events.task[event];
     return translatePhrases(sentence, link, task >= 0 ? taskPhrase(index, task) : t('another thread'));
   };
   return [

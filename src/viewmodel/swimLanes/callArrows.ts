@@ -14,12 +14,12 @@ import { graphOf } from '../../analysis/nodes/graphOf.ts';
 import { observationsOf } from '../../analysis/observations.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { transportCode } from '../../model/codes.ts';
+import { taskCode, transportCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage } from '../../model/trace/messageLabels.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall, isUserSource } from '../../model/userCode.ts';
-import { taskCodesOf } from '../../model/vocabulary.ts';
+import { taskCodesOf, unmatchedReasons } from '../../model/vocabulary.ts';
 import { transportLabel } from '../labels.ts';
 
 /** An end is −1 if no call is known to be there. */
@@ -76,10 +76,16 @@ function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<Ta
   const client = clientsOf(trace).get(message);
   return {
     message,
-    name: labelOfMessage(trace, message, arrowNamesOf(trace).get(message) || transportLabel(transport[message])),
+    name: withPeer(trace, message, labelOfMessage(trace, message, arrowNamesOf(trace).get(message) || transportLabel(transport[message]))),
     from: callBehind(trace, client?.end === 'from' ? client.task : writerOf(trace, send[message], calls), calls),
     to: receiverOf(index, message, calls) ?? callBehind(trace, client?.end === 'to' ? client.task : -1, calls),
   };
+}
+
+/** A peer that was not traced has no band, so the caption names it. */
+function withPeer({ messages: { peer, reason, send }, strings }: Trace, message: MessageIndex, name: string): string {
+  if (unmatchedReasons[reason[message]] !== 'peerNotTraced' || peer[message] === 0) return name;
+  return `${name} ${send[message] < 0 ? '←' : '→'} ${strings[peer[message]]}`;
 }
 
 /** The task of a send, or the one that has opened its socket and written to it at once. */
@@ -108,16 +114,37 @@ function callBehind(trace: Trace, task: TaskIndex, calls: ReadonlySet<TaskIndex>
   return calls.has(found) ? found : -1;
 }
 
-function receiverOf({ trace, messages }: TraceIndex, message: MessageIndex, calls: ReadonlySet<TaskIndex>): TaskIndex | undefined {
+/** The call of the user's code that has got a message, or else the task that has read it; −1 if there is neither. */
+export function receivingTask(index: TraceIndex, message: MessageIndex): TaskIndex {
+  const { tasks, events, messages } = index.trace;
+  if (messages.receive[message] < 0) return -1;
+  return receiverOf(index, message, { has: (task) => index.isUserLane[tasks.lane[task]] === 1 }) ?? events.task[messages.receive[message]];
+}
+
+function receiverOf(
+  { trace, messages }: TraceIndex,
+  message: MessageIndex,
+  calls: Pick<ReadonlySet<TaskIndex>, 'has'>,
+): TaskIndex | undefined {
   const { slices, events, tasks } = trace;
   const [send, receive] = [trace.messages.send[message], trace.messages.receive[message]];
   if (calls.has(events.task[receive])) return events.task[receive];
   const block = pointOfEvent(trace, receive)?.block ?? -1;
-  const ran = block < 0 ? [] : slicesAfter(trace, block, receive).filter((slice) => calls.has(slices.task[slice]));
+  const after = block < 0 ? [] : slicesAfter(trace, block, receive);
+  const ran = after.filter((slice) => calls.has(slices.task[slice]));
   if (ran.length === 0) return undefined;
   const first = slices.task[ran[0]];
   const isAlone = arrivalsIn(trace, block).length <= 1 && messages.receivedBy(receive).length === 1;
   if (isAlone || ran.every((slice) => slices.task[slice] === first)) return first;
+  // An IPC channel passes each message on in a tick of its own, in their order.
+  const arrived = Array.from(messages.receivedBy(receive)).sort((a, b) => trace.messages.send[a] - trace.messages.send[b]);
+  const ticks = after.filter(
+    (slice) => tasks.kind[slices.task[slice]] === taskCode.tick && tasks.parent[slices.task[slice]] === events.task[receive],
+  );
+  if (trace.messages.transport[message] === transportCode.ipc && ticks.length === arrived.length) {
+    const tick = slices.task[ticks[arrived.indexOf(message)]];
+    return ran.map((slice) => slices.task[slice]).find((task) => tasks.parent[task] === tick);
+  }
   // One callback has got several messages, and has run several calls.
   const known = ran.find((slice) => send >= 0 && sendBehind(trace, slices.task[slice], slices.startNs.at(slice)) === send);
   return known === undefined ? (callbackCodes.has(tasks.kind[first]) ? first : undefined) : slices.task[known];

@@ -6,7 +6,7 @@
 //       serve 2    ██████████████
 
 import { findAncestor } from '../../analysis/ancestors.ts';
-import { functionCodes } from '../../model/codes.ts';
+import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -20,11 +20,12 @@ export interface CallLane {
 
 /** `calls`: of one thread, in the order of their starts. The result is in the order of the rows. */
 export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly CallLane[] {
-  const { lane: functionOf, kind } = trace.tasks;
+  const { lane: functionOf, kind, parent } = trace.tasks;
   const top: CallLane = { tasks: [], depth: -1, children: [] };
   const laneOf = new Map<TaskIndex, CallLane>();
   for (const call of calls) {
-    const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call);
+    const isSetBy = (task: TaskIndex): boolean => task === parent[call] && kind[task] === taskCode.timer && kind[call] === taskCode.timer;
+    const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call) || isSetBy(task);
     const isFree = ({ tasks }: CallLane): boolean => functionOf[tasks[0]] === functionOf[call] && isOver(tasks.at(-1)!);
     // A caller that has ended has only scheduled the call, as a timer does that starts itself again. The event loop calls a callback.
     const isCaller = (task: TaskIndex): boolean => laneOf.has(task) && !isOver(task);

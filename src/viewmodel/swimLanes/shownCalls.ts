@@ -6,7 +6,7 @@ import { byThread, observationsOf } from '../../analysis/observations.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { endOfLoading } from '../../analysis/time/threadWork.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { eventCode, functionCodes, taskCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, taskCode, timerCodes } from '../../model/codes.ts';
 import { defaultThresholds } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -38,11 +38,13 @@ function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
   return (a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b;
 }
 
-/** A callback starts when it is called, and not when it is scheduled. */
+/** A timer starts when it is set, and any other callback when it is called. */
 export function startOfCall(trace: Trace, task: TaskIndex): Nanoseconds {
   const { tasks, slices } = trace;
   if (tasks.kind[task] === taskCode.root) return startedNsOf(trace)[tasks.thread[task]];
-  return functionCodes.has(tasks.kind[task]) ? tasks.createdNs.at(task) : slices.startNs.at(slicesOf(trace, task)[0]);
+  return functionCodes.has(tasks.kind[task]) || timerCodes.has(tasks.kind[task])
+    ? tasks.createdNs.at(task)
+    : slices.startNs.at(slicesOf(trace, task)[0]);
 }
 
 /**
@@ -56,11 +58,15 @@ function isImplied(trace: Trace, task: TaskIndex): boolean {
   if (tasks.kind[task] === taskCode.root)
     return (own.length === 0 || (own.length === 1 && isUserCall(trace, waits.awaited[own[0]]))) && !computes(trace, task);
   if (tasks.kind[task] !== taskCode.timer && tasks.kind[task] !== taskCode.immediate) return false;
-  return role === 'pause' || (callback === undefined && wakersOf(trace).has(task) && !computes(trace, task));
+  const woken = wokenByOf(trace).get(task);
+  // No lane shows the wait of a `then`.
+  if (woken !== undefined && !functionCodes.has(tasks.kind[woken]) && isUserCall(trace, woken)) return false;
+  return role === 'pause' || (callback === undefined && woken !== undefined && !computes(trace, task));
 }
 
-const wakersOf = oncePerTrace(
-  ({ waits, events }) => new Set(Array.from({ length: waits.count }, (_, at) => events.task[waits.wokenBy[at]])),
+/** By task: one whose wait it has ended. */
+const wokenByOf = oncePerTrace(
+  ({ waits, events }) => new Map(Array.from({ length: waits.count }, (_, at) => [events.task[waits.wokenBy[at]], waits.task[at]])),
 );
 
 /** Whether its own code, without the calls that it starts, has held its thread for as long as a stall. */

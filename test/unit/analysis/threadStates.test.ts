@@ -317,6 +317,6 @@ describe('the time in which Node.js loads a part of itself', () => {
   });
 
   it('leaves the rest of a real stall', () => {
-    expect(spansOf(loadedFor(500), spanCode.stall)).toEqual([[0, 1500]]);
+    expect(spansOf(loadedFor(500), spanCode.stall)).toEqual([[501, 2000]]);
   });
 });

@@ -13,7 +13,8 @@ import { rowsOfSmallRun, swimLaneRows } from '../../../src/viewmodel/swimLanes/s
 import { testManifest } from '../../support/recordStream.ts';
 import { segmentsFromText, traceFromText } from '../../support/traceFromText.ts';
 
-const indexOf = (tokens) => new TraceIndex(traceFromText(`A: ${tokens}`));
+const ended = { atNs: 0, code: 0, signal: null };
+const indexOf = (tokens) => new TraceIndex(traceFromText(`A: ${tokens}`, ended));
 const lanesOf = (tokens) => rowsOfSmallRun(indexOf(tokens)).rows.filter(({ kind }) => kind === 'item');
 
 it('calls that follow each other share a lane below their caller', () => {
@@ -59,12 +60,12 @@ it('a long wait is folded, but not a short one, and none while the program runs'
   const foldsOf = (index) => rowsOfSmallRun(index).swimLanes.folds.map(({ kind }) => kind);
   expect(foldsOf(indexOf(`${sleep(3000)} exit`))).toEqual(['waiting']);
   expect(foldsOf(indexOf(`${sleep(300)} exit`))).toEqual([]);
-  const live = replay({ ...testManifest, ended: undefined }, segmentsFromText(`A: ${sleep(3000)}`), { live: true });
+  const live = replay(testManifest, segmentsFromText(`A: ${sleep(3000)}`), { live: true });
   expect(foldsOf(new TraceIndex(live))).toEqual([]);
 });
 
 it('the start of a thread is folded', () => {
-  const trace = traceFromText(`A: enter(f) spawn(B) exit(f) exit\nB: ${' '.repeat(5000)} enter(g) exit(g) exit`);
+  const trace = traceFromText(`A: enter(f) spawn(B) exit(f) exit\nB: ${' '.repeat(5000)} enter(g) exit(g) exit`, ended);
   expect(rowsOfSmallRun(new TraceIndex(trace)).swimLanes.folds).toMatchObject([{ kind: 'starting' }]);
 });
 

@@ -12,6 +12,8 @@ import { fitsAmong, type Tag, tagFont, tagHeight, tagPadding, tagWidth } from '.
 
 /** The distance in pixels between the places that are tried. */
 const step = 4;
+/** A clock that is further along its arrow would seem to belong to the other end. */
+const clockReach = 0.4;
 /** What a place costs, in pixels of distance from the preferred end of its arrow. */
 const costs = { arrow: 400, run: 300, wait: 120 };
 
@@ -39,7 +41,9 @@ export function drawCaptions(
   for (const { lines, paths } of arrows)
     for (const end of ['send', 'receive'] as const)
       for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
-        const places = placesAlong(path, end, text, tagWidth(ctx, text)).filter((tag) => fitsAmong(tag, tags, scale));
+        const places = placesAlong(path, end, text, tagWidth(ctx, text), lines.captions?.[path.line].receive ? clockReach : 1).filter(
+          (tag) => fitsAmong(tag, tags, scale),
+        );
         const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
         write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
       }
@@ -85,11 +89,11 @@ function boxesOf({ from, to, row }: Tile['calls'], { originNs }: Tile, scale: Sc
   }));
 }
 
-/** On both sides of an arrow, from one of its ends on. */
-function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: string, width: number): readonly Tag[] {
+/** On both sides of an arrow, from one of its ends on. `reach`: for this part of its height. */
+function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: string, width: number, reach: number): readonly Tag[] {
   const segment = segments[end === 'send' ? 0 : segments.length - 1];
   const [fromY, toY] = end === 'send' ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
-  const count = Math.max(1, Math.min(100, (Math.abs(toY - fromY) - tagHeight / 2) / step));
+  const count = Math.max(1, Math.min(100, (Math.abs(toY - fromY) * reach - tagHeight / 2) / step));
   return Array.from({ length: count }, (_, at) => {
     const top = Math.round(fromY + Math.sign(toY - fromY) * (tagHeight / 2 + at * step) - tagHeight / 2);
     const [left, right] = extentAt(segment, top);

@@ -28,18 +28,17 @@ export function foldLabel(fold: Fold): string {
   return fold.kind === 'starting' ? t('{0} starting', duration) : t('{0} waiting', duration);
 }
 
-/** Above each fold of which an end is in view. Next to another one, a label has only the length. */
+/** Above each fold that is wholly in view. Next to another one, a label has only the length. */
 export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
-  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).some((x) => x >= 0 && x <= scale.width));
-  const middles = shown.map((fold) => {
-    const [left, right] = edgesOf(fold, scale);
-    return Math.max(tagWidth(ctx, foldLabel(fold)) / 2, (left + right) / 2);
-  });
+  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
+  const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
   return shown.map((fold, at) => {
-    const room = Math.min(middles[at] - (middles[at - 1] ?? -Infinity), (middles[at + 1] ?? Infinity) - middles[at]);
-    const text = tagWidth(ctx, foldLabel(fold)) <= room ? foldLabel(fold) : formatDuration(spanOf(fold));
+    // Each label stays on its side of the middle between two folds.
+    const from = at === 0 ? 0 : (middles[at - 1] + middles[at]) / 2;
+    const to = at === shown.length - 1 ? scale.width : (middles[at] + middles[at + 1]) / 2;
+    const text = tagWidth(ctx, foldLabel(fold)) <= to - from ? foldLabel(fold) : formatDuration(spanOf(fold));
     const width = tagWidth(ctx, text);
-    return { text, width, top: 0, left: Math.max(0, Math.min(scale.width - width, middles[at] - width / 2)) };
+    return { text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) };
   });
 }
 

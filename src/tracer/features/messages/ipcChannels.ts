@@ -2,6 +2,7 @@
 
 import type { ChildProcess } from 'node:child_process';
 import type { Feature } from '../../sources/feature.ts';
+import { listenersOf } from './listeners.ts';
 import { childPipeIdentity } from './pipeIdentity.ts';
 import type { StreamHandle } from './stream.ts';
 import { type Streams, streamsOf } from './streams.ts';
@@ -18,7 +19,10 @@ export const ipcChannels: Feature = {
         stream.read = channel.bytesRead;
         streams.identify(stream, { transport: 'ipc', key: `${pid}${isParent ? 'p' : 'c'}` });
       },
-      channelRead: (handle) => streams.channelRead(handle),
+      channelRead(handle, owner) {
+        streams.channelRead(handle);
+        listenersOf(tracer).beforeChannelRead(owner, tracer.resources);
+      },
       childSpawned: (child, pid) => followStdio(child, pid, streams),
     };
   },

@@ -1,4 +1,4 @@
-// Records which synchronous function of the user a port, socket or server is about to call: see transform/listeners.ts.
+// Records which synchronous function of the user a port, socket, channel or server is about to call: see transform/listeners.ts.
 
 import { factProbes } from '../../../model/source/factProbes.ts';
 import { guarded } from '../../base/guard.ts';
@@ -80,6 +80,14 @@ export class Listeners {
     if (!this.#isActive) return;
     const { _events: events, _readableState: state } = (ownerOf(handle) ?? {}) as Emitter;
     if (SiteStamp.of(events?.data) !== 0 && state?.flowing === true && state.length === 0 && !state.sync) this.#record(events?.data);
+  }
+
+  /** Node.js emits each message of an IPC channel in a tick of its own. */
+  beforeChannelRead(owner: Emitter, resources: Tracer['resources']): void {
+    if (!this.#isActive || SiteStamp.of(owner._events?.message) === 0) return;
+    resources.watchOwnTicks(({ args }: { readonly args?: readonly unknown[] }) => {
+      if (args?.[0] === 'message') this.#record(owner._events?.message);
+    });
   }
 
   beforeConnection(server: object): void {
