@@ -4,10 +4,11 @@
 //     folded   0 ──── 1 ═ 1.5 ──── 2.5
 
 import type { Nanoseconds } from '../model/units.ts';
-import { spanOf, type TimeWindow } from './timeWindow.ts';
+import { spanOf, type TimeWindow, wholeRun } from './timeWindow.ts';
 
 export interface Fold extends TimeWindow {
-  readonly kind: 'starting' | 'waiting';
+  /** A margin is not drawn. */
+  readonly kind: 'starting' | 'waiting' | 'margin';
   /** Its length in folded time. */
   readonly shownNs: Nanoseconds;
 }
@@ -33,8 +34,16 @@ export function unfoldWindow(folds: readonly Fold[], { fromNs, toNs }: TimeWindo
   return { fromNs: unfoldTime(folds, fromNs), toNs: unfoldTime(folds, toNs) };
 }
 
+/** Shortens the margins around the run as much as the run itself. Beside a long fold, they would take all of the width. */
+export function withMargins(folds: readonly Fold[], durationNs: Nanoseconds): readonly Fold[] {
+  if (folds.length === 0) return folds;
+  const { fromNs, toNs } = wholeRun(durationNs);
+  const margin = { kind: 'margin', shownNs: -wholeRun(foldTime(folds, durationNs)).fromNs } as const;
+  return [{ ...margin, fromNs, toNs: 0 }, ...folds, { ...margin, fromNs: durationNs, toNs }];
+}
+
 export function foldAt(folds: readonly Fold[], timeNs: Nanoseconds): Fold | undefined {
-  return folds.find(({ fromNs, toNs }) => timeNs >= fromNs && timeNs < toNs);
+  return folds.find(({ kind, fromNs, toNs }) => kind !== 'margin' && timeNs >= fromNs && timeNs < toNs);
 }
 
 function clampShare(share: number): number {

@@ -111,6 +111,8 @@ else fork(import.meta.filename).on('message', feed);`);
   expect(arrows.slice(1)).toEqual(['feed > onJob #1: first', 'feed > onJob #2: last']);
   const { facts } = await sourceOfTrace(trace).detail({ kind: 'message', index: chosen.messages[2].message });
   expect(facts[1].value).toContainEqual(expect.objectContaining({ text: 'onJob #2' }));
+  const { effect } = await sourceOfTrace(trace).causes({ kind: 'message', index: chosen.messages[2].message });
+  expect(effect.steps.map(({ text }) => text)).toEqual([expect.stringContaining('onJob #2')]);
 });
 
 it('the timers of overlapping promise chains have a lane each, and that of an awaited sleep has none', async () => {

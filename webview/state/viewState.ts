@@ -1,6 +1,6 @@
 // The state of a view, and an observable store for it.
 
-import { type Fold, foldTime, foldWindow } from '../../src/layout/folds.ts';
+import { type Fold, foldTime, foldWindow, withMargins } from '../../src/layout/folds.ts';
 import type { Row } from '../../src/layout/geometry.ts';
 import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
@@ -70,7 +70,9 @@ export function shownAnswer({ answers, detail, range }: ViewState): AskedQuestio
 
 /** The folds that are closed. One that fills the whole view hides nothing, and has an ordinary axis. */
 export function foldsOf({ swimLanes, unfolded, window }: ViewState): readonly Fold[] | undefined {
-  return swimLanes?.folds.filter(({ fromNs, toNs }) => !unfolded.includes(fromNs) && (fromNs > window.fromNs || toNs < window.toNs));
+  if (swimLanes === null) return undefined;
+  const closed = swimLanes.folds.filter(({ fromNs, toNs }) => !unfolded.includes(fromNs) && (fromNs > window.fromNs || toNs < window.toNs));
+  return withMargins(closed, swimLanes.durationNs);
 }
 
 /** The position of a time in the lanes: 0 at their left edge, 1 at their right one. */

@@ -88,6 +88,7 @@ export interface LaneCalls {
 }
 
 export interface SwimLanes {
+  readonly durationNs: number;
   readonly folds: readonly Fold[];
 }
 

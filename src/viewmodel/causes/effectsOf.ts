@@ -11,6 +11,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { isListener } from '../../model/userCode.ts';
 import { eventKinds, taskKinds } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
+import { receivingTask } from '../swimLanes/callArrows.ts';
 import type { Anchor } from './anchor.ts';
 
 /** In the order in which they began. None of them leads back to the item. */
@@ -21,6 +22,10 @@ export function effectsOf(index: TraceIndex, selection: Selection, { step: own, 
     return Array.from(blocksOf(trace)[child]?.slice(0, 1) ?? [], (block) => resumeStep(trace, block));
   }
   if (code === null) return [];
+  // One read can bring several messages, each of which has only the effects of its own listener.
+  const listener = selection.kind === 'message' ? receivingTask(index, selection.index) : -1;
+  if (isListener(trace, listener) && own.kind === 'arrived' && listener !== trace.events.task[own.event])
+    return [resumeStep(trace, firstSliceAfter(trace, listener, -Infinity))];
   const isLater = (step: ChainStep): boolean => {
     if (step.kind === 'resumed' && own.kind === 'resumed') return step.slice > own.slice;
     // The next block can have the same time as the last event of this one.

@@ -70,7 +70,7 @@ export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
   return {
     rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands] : bands,
     messages: arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) })),
-    swimLanes: { folds: isFolded ? findFolds(trace, calls, events) : [] },
+    swimLanes: { durationNs: trace.header.durationNs, folds: isFolded ? findFolds(trace, calls, events) : [] },
   };
 }
 

@@ -9,13 +9,16 @@ import { causeProblems, readerProblems, stateProblems, stepProblems } from '../.
 
 const fixtures = join(root, 'test/fixtures');
 
-it.each(['rules', 'recorded', 'releases'])('in %s, the states of a thread add up to its life, and all readers give one cause', (folder) => {
-  const files = globSync(`${folder}/**/*.ctrace`, { cwd: fixtures });
-  const problems = files.flatMap((file) => {
-    const { trace } = loadTrace(join(fixtures, file));
-    return [...stateProblems(trace), ...stepProblems(trace), ...causeProblems(trace), ...readerProblems(trace)].map(
-      (problem) => `${file}: ${problem}`,
-    );
-  });
-  expect([files.length > 10, problems]).toEqual([true, []]);
-});
+it.each(['recorded', 'rules', 'releases'])(
+  'in %s, the states of a thread add up to its life, and all readers give one cause @variant %#',
+  (folder) => {
+    const files = globSync(`${folder}/**/*.ctrace`, { cwd: fixtures });
+    const problems = files.flatMap((file) => {
+      const { trace } = loadTrace(join(fixtures, file));
+      return [...stateProblems(trace), ...stepProblems(trace), ...causeProblems(trace), ...readerProblems(trace)].map(
+        (problem) => `${file}: ${problem}`,
+      );
+    });
+    expect([files.length > 10, problems]).toEqual([true, []]);
+  },
+);

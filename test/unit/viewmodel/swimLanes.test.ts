@@ -3,7 +3,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { gatherWakeUps } from '../../../src/layout/calls/gatherWakeUps.ts';
-import { foldTime, unfoldTime } from '../../../src/layout/folds.ts';
+import { foldTime, unfoldTime, withMargins } from '../../../src/layout/folds.ts';
 import { layoutChosenRows } from '../../../src/layout/rows/ownRows.ts';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
@@ -73,4 +73,9 @@ it('folding a time can be undone', () => {
   const folds = [10, 200].map((fromNs) => ({ kind: 'waiting', fromNs, toNs: fromNs + 100, shownNs: 4 }));
   expect([5, 60, 150, 400].map((ns) => foldTime(folds, ns))).toEqual([5, 12, 54, 208]);
   fc.assert(fc.property(fc.nat(500), (ns) => Math.abs(unfoldTime(folds, foldTime(folds, ns)) - ns) < 1e-6));
+});
+
+it('the margins of a run shrink with its folds', () => {
+  const folds = withMargins([{ kind: 'waiting', fromNs: 90e6, toNs: 100e9, shownNs: 10e6 }], 100e9);
+  expect(foldTime(folds, 101e9) - foldTime(folds, -1e9)).toBeCloseTo(102e6);
 });

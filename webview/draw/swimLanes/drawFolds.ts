@@ -9,7 +9,7 @@ import { type Scale, xOf } from '../scale.ts';
 import { type Tag, tagWidth } from '../threads/tags.ts';
 
 export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Theme): void {
-  for (const fold of scale.folds ?? []) {
+  for (const fold of drawnFolds(scale)) {
     const [left, right] = edgesOf(fold, scale);
     ctx.globalAlpha = 0.55;
     ctx.fillStyle = theme.background;
@@ -30,7 +30,7 @@ export function foldLabel(fold: Fold): string {
 
 /** Above each fold that is wholly in view. Next to another one, a label has only the length. */
 export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
-  const shown = (scale.folds ?? []).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
+  const shown = drawnFolds(scale).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
   const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
   return shown.map((fold, at) => {
     // Each label stays on its side of the middle between two folds.
@@ -40,6 +40,10 @@ export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly 
     const width = tagWidth(ctx, text);
     return { text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) };
   });
+}
+
+function drawnFolds({ folds = [] }: Scale): readonly Fold[] {
+  return folds.filter(({ kind }) => kind !== 'margin');
 }
 
 function edgesOf({ fromNs, toNs }: Fold, scale: Scale): readonly number[] {
