@@ -2,7 +2,7 @@
 
 import type { Nanoseconds } from '../model/units.ts';
 import { formatTick } from '../text/format.ts';
-import { type Fold, foldAt, foldTime } from './folds.ts';
+import { type Fold, foldTime } from './folds.ts';
 
 interface Tick {
   readonly at: Nanoseconds;
@@ -31,7 +31,7 @@ export function timeAxis(fromNs: Nanoseconds, toNs: Nanoseconds, maxTicks: numbe
   const largest = Math.max(Math.abs(fromNs), Math.abs(toNs));
   const ticks: Tick[] = [];
   for (let k = Math.ceil(fromNs / stepNs); k * stepNs <= toNs; k++) {
-    const fold = foldAt(folds, k * stepNs);
+    const fold = folds.find((each) => k * stepNs >= each.fromNs && k * stepNs < each.toNs);
     if (fold !== undefined) k = Math.floor(fold.toNs / stepNs);
     else ticks.push({ at: k * stepNs, label: formatTick(k * stepNs, stepNs, largest) });
   }

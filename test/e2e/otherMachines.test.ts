@@ -1,6 +1,6 @@
 // Where time went, on imitations of machines that are slow, go to sleep, or have no samples of the launcher.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -57,20 +57,25 @@ setImmediate(() => { victim(); for (const end = Date.now() + 320; Date.now() < e
   expect(readerProblems(loadTrace(trace).trace)).toEqual([]);
 });
 
-it.runIf(process.platform === 'linux').each(['full', 'watch'])('the sleep of a laptop is a stop, at level %s', async (level) => {
-  const library = join(makeFolder(), 'sleepingClock.so');
-  execFileSync('cc', ['-shared', '-fPIC', '-o', library, join(programs, 'platforms/sleepingClock.c')]);
-  const source = `const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
+const compiler = ['cc', 'gcc', 'clang'].find((name) => spawnSync(name, ['--version']).status === 0);
+
+it.runIf(process.platform === 'linux' && compiler !== undefined).each(['full', 'watch'])(
+  'the sleep of a laptop is a stop, at level %s',
+  async (level) => {
+    const library = join(makeFolder(), 'sleepingClock.so');
+    execFileSync(compiler, ['-shared', '-fPIC', '-o', library, join(programs, 'platforms/sleepingClock.c')]);
+    const source = `const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
 await pause();
 const asleep = pause();
 process.env.SLEPT_SECONDS = 3600;
 await asleep;
 await pause();`;
-  const ending = await recordSource('app.mjs', source, ['--level', level], { env: { ...process.env, LD_PRELOAD: library } });
-  const { trace } = loadTrace(ending.trace);
-  const { spans } = trace;
-  expect(summarizeTrace(trace).functions.filter(({ readyNs }) => readyNs > 3500e9)).toEqual([]);
-  const long = [...spans.kind].filter((_, span) => spans.endNs.at(span) - spans.startNs.at(span) > 3500e9);
-  expect(long).toContain(spanCode.stopped);
-  expect(long).not.toContain(spanCode.stall);
-});
+    const ending = await recordSource('app.mjs', source, ['--level', level], { env: { ...process.env, LD_PRELOAD: library } });
+    const { trace } = loadTrace(ending.trace);
+    const { spans } = trace;
+    expect(summarizeTrace(trace).functions.filter(({ readyNs }) => readyNs > 3500e9)).toEqual([]);
+    const long = [...spans.kind].filter((_, span) => spans.endNs.at(span) - spans.startNs.at(span) > 3500e9);
+    expect(long).toContain(spanCode.stopped);
+    expect(long).not.toContain(spanCode.stall);
+  },
+);

@@ -1,6 +1,6 @@
 // Counts what a page has yet to do, so that a test can wait until it is idle: requests to its worker, frames, and timers without a delay.
 
-export interface PendingWork {
+interface PendingWork {
   /** Workers are tracked already. A page with another transport passes its messages to these two. */
   sent(message: unknown): void;
   received(message: unknown): void;

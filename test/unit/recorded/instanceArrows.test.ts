@@ -1,8 +1,8 @@
 // The arrows between instances, as the NDJSON export has them.
 
-import { expect, it } from 'vitest';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { expect, it } from 'vitest';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { exportLinesOf, makeFolder } from '../../e2e/support/runs.ts';
 import { programFiles, storedRun } from '../../support/storedRuns.ts';

@@ -43,7 +43,12 @@ it('the legend has the colors of the first functions below it', () => {
   ];
   const scale = { fromNs: 0, nsPerPixel: 1, width: 800, height: 120, scrollTop: 0, rows };
   const pen = new Proxy({}, { get: (_, name) => () => (name === 'getImageData' ? { data: new Uint8Array(4) } : null) });
-  vi.stubGlobal('OffscreenCanvas', class { getContext = () => pen; });
+  vi.stubGlobal(
+    'OffscreenCanvas',
+    class {
+      getContext = () => pen;
+    },
+  );
   const used = drawn((ctx) => drawRows(ctx, { rows, grid: [] }, scale, theme));
   vi.unstubAllGlobals();
   expect(used).toEqual(expect.arrayContaining(['fill 2', 'calling 2', 'waiting 2']));
