@@ -62,7 +62,10 @@ async function useSockets() {
   await askTwice('tls', tls.connect({ ...cipher, host, port, pskCallback: () => ({ psk, identity: 'a' }) }));
   const udp = dgram.createSocket('udp4').bind(0, host);
   await once(udp, 'listening');
-  udp.send([noted('udp'), '!'], udp.address().port, host);
+  const unbound = dgram.createSocket('udp4').unref();
+  unbound.send(noted('udp'), udp.address().port, host);
+  await once(udp, 'message');
+  unbound.send([noted('udp')], udp.address().port, host);
   await once(udp, 'message');
   udp.close();
 }

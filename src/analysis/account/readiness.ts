@@ -7,7 +7,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { callsOf } from '../attribution/commandCalls.ts';
 import { endedAt, threadOf, unreadFrom } from '../attribution/commandFacts.ts';
 import { arrivalsIn } from '../blocks/arrivals.ts';
-import { blockOf, pointOfEvent, pointOfTask, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
+import { blockAfter, blockOf, pointOfEvent, pointOfThread, threadOfSlice, waitBefore } from '../blocks/blocks.ts';
 import { dueTimeOf, unpolledFrom } from '../blocks/busyTurns.ts';
 import { detailOf } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -25,9 +25,11 @@ const maxTurnBreakNs = 2e6;
  */
 export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
   // The caller of `Atomics.wait` holds the thread itself.
-  if (trace.waits.reason[waitBefore(trace, block)] === reasonCode['Atomics.wait']) return Number.POSITIVE_INFINITY;
+  const sleeps = atomicsTime(trace, threadOfSlice(trace, block), 0, Infinity) > 0;
+  if (sleeps && trace.waits.reason[waitBefore(trace, block)] === reasonCode['Atomics.wait']) return Number.POSITIVE_INFINITY;
   const heldNs =
-    dueTimeOf(trace, block) ?? Math.min(busyBefore(trace, block, sinceNs), sleepBefore(trace, block, sinceNs), unreadBefore(trace, block));
+    dueTimeOf(trace, block) ??
+    Math.min(busyBefore(trace, block, sinceNs), sleeps ? sleepBefore(trace, block, sinceNs) : Infinity, unreadBefore(trace, block));
   return Math.max(sinceNs, heldNs);
 }
 
@@ -37,8 +39,11 @@ export function heldFrom(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds):
  */
 export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   const { waits, events, tasks, slices } = trace;
-  const [startNs, recordedNs, endNs] = [waits.startNs.at(wait), waits.readyNs.at(wait), waits.endNs.at(wait)];
-  if (waits.awaited[wait] >= 0 || Number.isNaN(endNs) || recordedNs <= startNs) return recordedNs;
+  const recordedNs = waits.readyNs.at(wait);
+  if (waits.awaited[wait] >= 0) return recordedNs;
+  const startNs = waits.startNs.at(wait);
+  const endNs = waits.endNs.at(wait);
+  if (Number.isNaN(endNs) || recordedNs <= startNs) return recordedNs;
   const block = detailOf(trace, tasks.thread[waits.task[wait]], startNs, endNs) === 'full' ? callbackBehind(trace, wait) : -1;
   if (block < 0) return recordedNs;
   const calledNs = slices.startNs.at(block);
@@ -46,14 +51,14 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   const latestNs = calledNs - (endNs - calledNs);
   const heldNs = heldFrom(trace, block, startNs);
   if (heldNs >= latestNs) return recordedNs;
-  const [sentNs = 0] = arrivalsIn(trace, block).map((arrival) => events.timeNs.at(events.cause[arrival]) || 0);
+  const arrival = arrivalsIn(trace, block)[0];
+  const sentNs = arrival === undefined ? 0 : events.timeNs.at(events.cause[arrival]) || 0;
   const readyNs = Math.max(heldNs, sentNs);
   return readyNs < latestNs ? readyNs : recordedNs;
 }
 
 /** How long the task of a wait was ready before it ran, without the stops of its process; 0 if unknown. */
-export function readyLength(trace: Trace, wait: WaitIndex): Nanoseconds {
-  const readyNs = readyFrom(trace, wait);
+export function readyLength(trace: Trace, wait: WaitIndex, readyNs: Nanoseconds = readyFrom(trace, wait)): Nanoseconds {
   if (Number.isNaN(readyNs)) return 0;
   const { spans, waits, tasks } = trace;
   let ns = timeUntilEnd(trace, wait, readyNs);
@@ -72,10 +77,10 @@ const stopsOf = oncePerTrace(({ spans, threads }) => {
 /** The block with which the event loop has ended a wait, directly or through promises; −1 if other code has. */
 function callbackBehind(trace: Trace, wait: WaitIndex): SliceIndex {
   const { waits, slices, tasks } = trace;
-  let block = pointOfTask(trace, waits.task[wait], waits.endNs.at(wait))?.block ?? -1;
-  if (block < 0 || waitBefore(trace, block) !== wait) return -1;
+  let block = blockAfter(trace, wait);
+  if (block < 0) return -1;
   for (let hops = 0; hops < maxSkippedBlocks; hops++) {
-    const waker = pointOfEvent(trace, waits.wokenBy[waitBefore(trace, block)] ?? -1);
+    const waker = pointOfEvent(trace, waits.wokenBy[hops === 0 ? wait : waitBefore(trace, block)] ?? -1);
     if (waker === null || threadOfSlice(trace, waker.block) !== threadOfSlice(trace, block)) return block;
     if (functionCodes.has(tasks.kind[slices.task[waker.block]]) || waker.block >= block) break;
     block = waker.block;
@@ -98,7 +103,6 @@ export function busyBefore(trace: Trace, block: SliceIndex, sinceNs: Nanoseconds
 
 /** The start of a long `Atomics.wait` that a callback followed without a break. Infinite if there is none. */
 function sleepBefore(trace: Trace, callback: SliceIndex, sinceNs: Nanoseconds): Nanoseconds {
-  if (atomicsTime(trace, threadOfSlice(trace, callback), 0, Infinity) === 0) return Number.POSITIVE_INFINITY;
   const { reason, startNs, endNs } = trace.waits;
   const sleptNs = (block: SliceIndex): Nanoseconds => {
     const wait = waitBefore(trace, block);
@@ -136,9 +140,11 @@ const unreadByBlock = oncePerTrace((trace) => {
  * From when the thread was too busy to read the answer that a block has read or, at level `watch`, that has ended the wait before it.
  * Infinite unless that took long.
  */
-export function unreadBefore(trace: Trace, block: SliceIndex, wait: WaitIndex = waitBefore(trace, block)): Nanoseconds {
+export function unreadBefore(trace: Trace, block: SliceIndex, wait?: WaitIndex): Nanoseconds {
   if (trace.commands === undefined) return Number.POSITIVE_INFINITY;
-  const last = callsOf(trace).byWait.get(wait)?.at(-1);
+  const last = callsOf(trace)
+    .byWait.get(wait ?? waitBefore(trace, block))
+    ?.at(-1);
   const isUnread = last !== undefined && unreadFrom(trace, last) < endedAt(trace, last);
   return unreadByBlock(trace).get(block) ?? (isUnread ? unreadFrom(trace, last) : Number.POSITIVE_INFINITY);
 }

@@ -16,6 +16,8 @@ export const maxBreakNs: Nanoseconds = 1e6;
 
 const [countBlocksUpTo, countBlocksBefore] = [createFingerSearch(), createFingerSearch()];
 
+const countSlicesBefore = createFingerSearch();
+
 /** A moment within a block. */
 export interface Point {
   readonly block: SliceIndex;
@@ -77,6 +79,18 @@ export function waitBefore(trace: Trace, slice: SliceIndex): WaitIndex {
   const { slices, waits } = trace;
   const wait = lastWaitEndedBy(trace, slices.task[slice], slices.startNs.at(slice));
   return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
+}
+
+/** The block that its task starts at the end of a wait; −1 if there is none. It is fastest for waits in order of time. */
+export function blockAfter(trace: Trace, wait: WaitIndex): SliceIndex {
+  const { slices, waits } = trace;
+  const endNs = waits.endNs.at(wait);
+  let slice = countSlicesBefore(slices.count, (at) => slices.startNs.at(at) < endNs);
+  if (slices.task[slice] === waits.task[wait] && slices.startNs.at(slice) === endNs && slices.endNs.at(slice) > endNs)
+    return slices.depth[slice] === 0 ? slice : -1;
+  // Several slices start at this time, or those of a live trace are not in order.
+  slice = pointOfTask(trace, waits.task[wait], endNs)?.block ?? -1;
+  return slice >= 0 && waitBefore(trace, slice) === wait ? slice : -1;
 }
 
 /** The last moment up to `atNs` at which the thread ran. */

@@ -3,7 +3,7 @@
 import { subscribe } from '../base/guard.ts';
 import { apply, getPrototypeOf } from '../base/intrinsics.ts';
 import { intercept, type Observer, observe } from '../base/patch.ts';
-import { dataProperty, definerOf, ownerOf } from '../base/properties.ts';
+import { dataProperty, definerOf, getSymbolProperty, ownerOf } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Feature } from './feature.ts';
 import { observeClassOf } from './sockets.ts';
@@ -25,13 +25,31 @@ export const datagramSource: Feature = {
       isPatched = true;
       observeHandles(getPrototypeOf(handle), recorder);
       const { prototype } = process.getBuiltinModule('node:dgram').Socket;
-      observe(name, prototype, 'send', { before: (_socket, args) => topicOf('datagramSending').publish(args) });
+      observe(name, prototype, 'send', {
+        before: (socket, args) => isRepeatedByNode(socket, args) || topicOf('datagramSending').publish(args),
+      });
     });
     // `send` and `connect` bind a socket by themselves, with null in place of a callback.
     const onBind: Observer = { before: (socket, args) => args[1] !== null && boundSockets.add(socket) };
     subscribe(name, 'udp.socket', ({ socket }) => observe(name, definerOf(socket as object, 'bind'), 'bind', onBind));
   },
 };
+
+/** By socket: its calls of `send` that wait for it to be bound. */
+const queuedSends = new WeakMap<object, number>();
+const boundState = 2;
+
+/** Once a socket is bound, Node.js calls `send` again for each earlier call, with a list of buffers. */
+function isRepeatedByNode(socket: object, args: readonly unknown[]): boolean {
+  const { bindState = boundState, queue } = (getSymbolProperty(socket, 'state symbol') ?? {}) as {
+    readonly bindState?: number;
+    readonly queue?: unknown;
+  };
+  const queued = queuedSends.get(socket) ?? 0;
+  const isRepeated = bindState === boundState && queued > 0 && queue === undefined && Array.isArray(args[0]);
+  if (bindState !== boundState || isRepeated) queuedSends.set(socket, queued + (isRepeated ? -1 : 1));
+  return isRepeated;
+}
 
 /** UDP has no `listen`, so a server is a socket that the program binds and reads. This takes the handle of any socket. */
 export function isDatagramServer(handle: object): boolean {

@@ -1,7 +1,6 @@
 // The statistics of a scope: functions, message latencies, event loop delays and transports.
 
-import { readyFrom } from '../../analysis/account/readiness.ts';
-import { timeUntilEnd } from '../../analysis/time/selfTime.ts';
+import { readyFrom, readyLength } from '../../analysis/account/readiness.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
@@ -61,7 +60,7 @@ function readyTimes(index: TraceIndex, scope: Scope): Distribution {
     const readyNs = readyFrom(index.trace, wait);
     if (Number.isNaN(readyNs)) return;
     found.push(wait);
-    delays.push(timeUntilEnd(index.trace, wait, readyNs));
+    delays.push(readyLength(index.trace, wait, readyNs));
   });
   return distributionOf(new Float64Array(delays), (at) => ({ kind: 'wait', index: found.at(at) }));
 }

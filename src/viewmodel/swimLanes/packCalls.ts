@@ -32,7 +32,9 @@ export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly C
     const caller = findAncestor(trace, call, (task) => isCaller(task) || !functionCodes.has(kind[task]));
     const above = isCaller(caller) ? laneOf.get(caller)! : top;
     const lane = above.children.find(isFree) ?? { tasks: [], depth: above.depth + 1, children: [] };
-    if (lane.tasks.length === 0) above.children.push(lane);
+    // The lanes of one function stay together, so that none seems to belong to a neighbor.
+    const sibling = above.children.findLastIndex(({ tasks }) => functionOf[tasks[0]] === functionOf[call]);
+    if (lane.tasks.length === 0) above.children.splice(sibling < 0 ? above.children.length : sibling + 1, 0, lane);
     lane.tasks.push(call);
     laneOf.set(call, lane);
   }

@@ -7,9 +7,10 @@ import { inOrderOfCreation } from '../../analysis/threadNames.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { taskCode } from '../../model/codes.ts';
+import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -39,6 +40,8 @@ function chooseIfSmall(index: TraceIndex): ChosenRows | null {
   if (slices.count > small.slices || threads.length > small.threads || header.excerpt !== null || header.imported !== undefined)
     return null;
   if (!traceHas(trace, 'level full') || !traceHas(trace, 'no gaps') || hasTests(trace)) return null;
+  // This saves a live run the arrows of each update.
+  if (trace.tasks.kind.filter((kind, task) => functionCodes.has(kind) && isUserCall(trace, task)).length > small.calls) return null;
   const chosen = swimLaneRows(index, wholeScope(trace));
   const lanes = chosen.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.tasks] : []));
   const isWhole = chosen.rows[0]?.kind !== 'heading';

@@ -24,8 +24,8 @@ it('calls that follow each other share a lane below their caller', () => {
   ]);
 });
 
-it('calls that overlap have a lane each', () => {
-  expect(lanesOf('enter(f) await(f) enter(f) await(f) exit').map(({ label }) => label)).toEqual(['f #1', 'f #2']);
+it('calls that overlap have a lane each, next to each other', () => {
+  expect(lanesOf('enter(f) await(f) enter(g) exit(g) enter(f) await(f) exit').map(({ label }) => label)).toEqual(['f #1', 'f #2', 'g']);
 });
 
 it('a thread with only top-level code keeps that lane', () => {

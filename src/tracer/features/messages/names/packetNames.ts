@@ -54,8 +54,8 @@ export function nameInLines(data: unknown, names: MessageNames, step: number): s
   for (let at = 1; at < length; at++) {
     if (head[at - 1] !== newline) continue;
     const next = keywordIn(head.subarray(at), length - at);
-    // A word without arguments may be the payload of the command before it.
-    if (next === '' || head[at + next.length] !== space || first === '' || first !== keywordIn(head, length)) continue;
+    // From the first line that is no command with arguments, the rest may be a payload.
+    if (next === '' || head[at + next.length] !== space || first === '' || first !== keywordIn(head, length)) break;
     const joined = `${name} + ${next}`;
     if (!` ${name} `.includes(` ${next} `) && joined.length <= maxNameLength && names.keywords.accepts(next)) name = joined;
   }
