@@ -105,8 +105,10 @@ export function context2d(canvas: HTMLCanvasElement, settings: CanvasRenderingCo
 /** Sizes the bitmap in device pixels and scales the context so that drawing uses CSS pixels. */
 export function resizeCanvas(context: CanvasRenderingContext2D, width: number, height: number): void {
   const { canvas } = context;
-  canvas.width = Math.max(1, Math.round(width * devicePixelRatio));
-  canvas.height = Math.max(1, Math.round(height * devicePixelRatio));
+  const [columns, rows] = [width, height].map((pixels) => Math.max(1, Math.round(pixels * devicePixelRatio)));
+  // Any assignment clears the canvas.
+  if (canvas.width !== columns) canvas.width = columns;
+  if (canvas.height !== rows) canvas.height = rows;
   context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
 }
 

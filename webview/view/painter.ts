@@ -69,8 +69,9 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     paintMinimap,
     paintAll,
     paintResized() {
+      const { width, height } = lanes.scale();
       paintAll();
-      if (!hasPainted) return;
+      if (!hasPainted || (width === lanes.scale().width && height === lanes.scale().height)) return;
       lanes.paintFocus(theme.colors);
       lanes.paintScene(tiles.tileFor(store.get().generation), theme.colors);
     },
