@@ -42,7 +42,7 @@ it('without an address, the page and the changelog have no links, and those of t
 it('with an address, the page has a picture and links, to files of the repository', () => {
   prepareDocuments(copy, 'https://example.test/files/');
   const paths = linksOf('README.md').map((link) => link.replace('https://example.test/files/', ''));
-  expect(paths).toEqual(expect.arrayContaining(['docs/concepts/timeline.webp', 'docs/README.md']));
+  expect(paths).toEqual(expect.arrayContaining(['docs/concepts/swim-lanes.webp', 'docs/README.md']));
   expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
 });
 
