@@ -41,7 +41,8 @@ function chooseIfSmall(index: TraceIndex): ChosenRows | null {
     return null;
   if (!traceHas(trace, 'level full') || !traceHas(trace, 'no gaps') || hasTests(trace)) return null;
   // This saves a live run the arrows of each update.
-  if (trace.tasks.kind.filter((kind, task) => functionCodes.has(kind) && isUserCall(trace, task)).length > small.calls) return null;
+  for (let task = 0, calls = 0; task < trace.tasks.count; task++)
+    if (functionCodes.has(trace.tasks.kind[task]) && isUserCall(trace, task) && ++calls > small.calls) return null;
   const chosen = swimLaneRows(index, wholeScope(trace));
   const lanes = chosen.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.tasks] : []));
   const isWhole = chosen.rows[0]?.kind !== 'heading';
