@@ -3,7 +3,7 @@
 import { findAncestor } from '../analysis/ancestors.ts';
 import { ownerOf } from '../analysis/attribution/owners.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { activityCode, outcomeCode, spanCode, taskCode } from '../model/codes.ts';
+import { activityCode, coroutineCodes, outcomeCode, spanCode } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
@@ -84,7 +84,7 @@ class Spans {
       yield { thread, ids, parent: this.#threadIds[creator], name, kind: otlpSpanKinds.internal, startNs, endNs };
     }
     for (let task = 0; task < tasks.count; task++)
-      if (tasks.kind[task] === taskCode['async function'] && isUserCall(this.#trace, task)) yield this.#ofTask(task);
+      if (coroutineCodes.has(tasks.kind[task]) && isUserCall(this.#trace, task)) yield this.#ofTask(task);
     for (let span = 0; span < spans.count; span++) if (spans.lane[span] >= 0) yield this.#ofActivity(span);
     yield* this.#ofMessages(range);
   }
@@ -96,7 +96,7 @@ class Spans {
   /** The span of the task or of its nearest caller; else that of its request or test, if that is known; else that of the thread. */
   #around(thread: ThreadIndex, task: TaskIndex): Ids {
     const { tasks } = this.#trace;
-    const at = findAncestor(this.#trace, task, (each) => this.#taskIds.has(each) || tasks.kind[each] !== taskCode['async function']);
+    const at = findAncestor(this.#trace, task, (each) => this.#taskIds.has(each) || !coroutineCodes.has(tasks.kind[each]));
     const own = this.#taskIds.get(at);
     if (own !== undefined) return own;
     const owner = ownerOf(this.#trace, task);

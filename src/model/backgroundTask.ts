@@ -25,7 +25,8 @@ export interface PendingFacts {
 
 /** Whether a pending task is a generator whose values are no longer requested, or waits for the next round of a loop while no code waits for it. */
 export function isBackgroundTask({ kind, isAwaited, hasTimer, reason, source, earlier }: PendingFacts): boolean {
-  if (reason === reasonCode.yield) return true;
+  // Only the wait-for graph knows whether anything needs a generator.
+  if (reason === reasonCode.yield || kind === taskCode.generator) return true;
   if (kind === taskCode.root || isAwaited) return false;
   return hasTimer || reason === reasonCode['for await'] || (source !== 0 && earlier.includes(source));
 }

@@ -22,6 +22,13 @@ export const siteCode: Codes<SiteKind> = codes(siteKinds);
 export const shapeCode: Codes<ValueShape> = codes(valueShapes);
 
 export const functionCodes: ReadonlySet<number> = names.taskCodesOf('function');
+/** Calls that wait for results: those of async functions, and of generators that are coroutines. */
+export const coroutineCodes: ReadonlySet<number> = new Set([taskCode['async function'], taskCode.generator]);
+export const functionSiteCodes: ReadonlySet<number> = new Set([
+  siteCode['async function'],
+  siteCode['async generator'],
+  siteCode.generator,
+]);
 export const callbackCodes: ReadonlySet<number> = names.taskCodesOf('callback');
 export const timerCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval]);
 

@@ -36,9 +36,9 @@ export const eventKinds = [
 export type EventKind = (typeof eventKinds)[number];
 
 export const waitReasons = [
-  'await', // a promise
+  'await', // a promise, or what a synchronous generator has yielded to its driver
   'for await', // the next value of an async iterable
-  'yield', // an async generator waits until its caller requests the next value
+  'yield', // an async generator waits until its caller requests the next value, or a generator at a bare `yield` for its turn
   'start', // a new task has not run yet: the delay of a timer, an I/O operation, a queued reaction
   'next', // an interval or socket waits for its next callback
   'Atomics.wait', // the thread sleeps, with all tasks on its stack

@@ -10,6 +10,7 @@ import { forEachChild } from './children.ts';
 import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { canBeBlock } from './declarations.ts';
+import { visitGenerator } from './generators.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
@@ -36,6 +37,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
       node,
       'it is an async generator compiled for a target before ES2018',
     );
+  if (node.generator && !node.async && is(node.body, 'BlockStatement') && visitGenerator(node, node.body, scope.className, walk)) return;
   if (!node.async || walk.isLibrary(node))
     return measureCallback(node, node.body, walk, (start) => visitBody(node, node.body!, inner, walk, start));
   const name = declaredName(node, parent, scope.className, walk.source);

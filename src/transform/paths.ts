@@ -30,6 +30,13 @@ export function statementOf(path: Path): Path {
   })!;
 }
 
+/** An `await`, or a `yield` that is a wait if its generator is a coroutine. */
+export function isWait(path: Path): boolean {
+  if (path.node.type !== 'YieldExpression') return path.node.type === 'AwaitExpression';
+  const owner = closest(path, isFunction)!.node;
+  return isFunction(owner) && !owner.async;
+}
+
 export function isLoop({ type }: Node): boolean {
   return /^(?:For|While|DoWhile)/.test(type);
 }

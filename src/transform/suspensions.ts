@@ -5,11 +5,12 @@ import { callbackApiName } from './awaits/callbackApis.ts';
 import { keepResult } from './canceledReturns.ts';
 import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
+import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { lastSegment } from './names.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
-import { openProbe, type Scope, type Walk } from './walk.ts';
+import { isSynchronousGenerator, openProbe, type Scope, type Walk } from './walk.ts';
 
 /** `await X` → `r(c,await s(c,site,X))`. `q` replaces `r` for an instant probe; `w` replaces `s` if `X` is a call of a known function. */
 export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope: Scope, walk: Walk): void {
@@ -36,7 +37,8 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
 }
 
 /** `yield X` → `y(c,yield s(c,site,X))`; `yield* X`, which waits for all values of `X` → `r(c,yield* f(c,site,X))` */
-export function visitYield(node: NodeOf<'YieldExpression'>, _parent: Node, scope: Scope, walk: Walk): void {
+export function visitYield(node: NodeOf<'YieldExpression'>, parent: Node, scope: Scope, walk: Walk): void {
+  if (isSynchronousGenerator(scope)) return visitGeneratorYield(node, parent, scope, walk);
   if (scope.task === null || !scope.isGenerator) return walk.visitChildren(node, scope);
   const { edits, probes } = walk;
   const site = edits.site('yield', scope.name, node);
@@ -59,6 +61,7 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
   const { argument } = node;
   const { task, isGenerator } = scope;
   const { edits, probes, isDebugged } = walk;
+  if (isSynchronousGenerator(scope)) return visitGeneratorReturn(node, scope, walk);
   if (task === null || !scope.isAsyncFunction) return walk.visitChildren(node, scope);
   if (scope.keepsResult) return keepResult(node, parent, scope, walk);
   if (!argument) return isDebugged ? probeEmptyReturn(node, scope, walk) : undefined;
@@ -142,5 +145,5 @@ export function visitTry(node: NodeOf<'TryStatement'>, _parent: Node, scope: Sco
 
 function insertResumeProbe(handler: Node, suspensionsBefore: number, scope: Scope, walk: Walk): void {
   if (scope.task === null || scope.suspensions === suspensionsBefore) return;
-  walk.edits.insert(handler.start + 1, `${walk.probes.statement('r', scope.task)};`);
+  walk.edits.insert(handler.start + 1, `${walk.probes.statement(isSynchronousGenerator(scope) ? 'G.r' : 'r', scope.task)};`);
 }

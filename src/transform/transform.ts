@@ -10,6 +10,7 @@ import { findBindings } from './bindings.ts';
 import { forEachChild } from './children.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
+import { markDrivers } from './drivers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
 import { addFrameProbes } from './instances/frameProbes.ts';
@@ -99,6 +100,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   }
   optional('the locks', () => planLockProbes(walk));
   optional('the completion callbacks and flags', () => addDutyProbes(walk));
+  optional('the schedulers of generators', () => markDrivers(walk));
   optional('the file watchers', () => planWatchProbes(walk));
   optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the senders of messages', () => planLateSendProbes(walk));

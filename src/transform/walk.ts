@@ -171,6 +171,14 @@ export function taskScope(name: string, isGenerator: boolean): Scope {
   return { ...plain, task: taskVariable, isAsyncFunction: true, isGenerator, name, suspensions: 0 };
 }
 
+export function generatorScope(name: string): Scope {
+  return { ...plain, task: taskVariable, isGenerator: true, name, suspensions: 0 };
+}
+
+export function isSynchronousGenerator({ isGenerator, isAsyncFunction }: Scope): boolean {
+  return isGenerator && !isAsyncFunction;
+}
+
 /** The scope of a function that is not recorded as a task. */
 export function plainScope(): Scope {
   return { ...plain, suspensions: 0 };

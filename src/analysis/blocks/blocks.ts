@@ -1,5 +1,6 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
+import { taskCode } from '../../model/codes.ts';
 import { countBefore, createFingerSearch } from '../../model/columns/binarySearch.ts';
 import { lengthenColumn } from '../../model/columns/lengthenColumn.ts';
 import type { RowList } from '../../model/columns/selectRows.ts';
@@ -79,6 +80,13 @@ export function waitBefore(trace: Trace, slice: SliceIndex): WaitIndex {
   const { slices, waits } = trace;
   const wait = lastWaitEndedBy(trace, slices.task[slice], slices.startNs.at(slice));
   return wait >= 0 && waits.endNs.at(wait) === slices.startNs.at(slice) ? wait : -1;
+}
+
+/** The wait of the generator that a callback resumes first, and for which it has therefore run; −1 if there is none. */
+export function yieldEndedIn(trace: Trace, block: SliceIndex): WaitIndex {
+  const { tasks, slices } = trace;
+  const first = nextInBlock(trace, block);
+  return first >= 0 && tasks.kind[slices.task[first]] === taskCode.generator ? waitBefore(trace, first) : -1;
 }
 
 /** The block that its task starts at the end of a wait; −1 if there is none. It is fastest for waits in order of time. */

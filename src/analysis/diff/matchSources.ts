@@ -1,5 +1,6 @@
 // Matches the source locations of two runs, also if the project is in another folder or an edit has moved lines.
 
+import { functionSiteCodes } from '../../model/codes.ts';
 import { siteKinds } from '../../model/facts/sites.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
@@ -81,7 +82,7 @@ function* sitesOf({ trace: { sources, strings, header }, isMatched }: UnmatchedS
   let [lastFunction, lastFile, file] = [0, -1, ''];
   for (let source = 1; source < sources.count; source++) {
     const kind = sources.kind[source];
-    if (siteKinds[kind] === 'async function' || siteKinds[kind] === 'async generator') lastFunction = source;
+    if (functionSiteCodes.has(kind)) lastFunction = source;
     if (siteKinds[kind] === 'unused' || isMatched[source] === 1) continue;
     const line = sources.line[source];
     const anchor = `${strings[sources.name[lastFunction]]} ${line - sources.line[lastFunction]}`;

@@ -1,6 +1,7 @@
 // Describes the requests that had long been without a response at the end of a trace, where the wait-for graph can't: it was saved while the
 // program ran, or records are missing since their start.
 
+import { coroutineCodes } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf, runsOf } from '../../model/trace/runs.ts';
@@ -8,7 +9,7 @@ import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { ThreadGap, Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { activityOutcomes, spanKinds, taskKinds } from '../../model/vocabulary.ts';
+import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import { ownerOf, tasksOfActivity } from '../attribution/owners.ts';
 import { recordedGaps } from '../coverage.ts';
 import { limited } from '../cutSearches.ts';
@@ -125,5 +126,5 @@ export function chainOf(trace: Trace, outermost: WaitIndex): readonly WaitIndex[
 }
 
 function isAwait({ tasks, waits }: Trace, wait: WaitIndex): boolean {
-  return wait >= 0 && taskKinds[tasks.kind[waits.task[wait]]] === 'async function';
+  return wait >= 0 && coroutineCodes.has(tasks.kind[waits.task[wait]]);
 }

@@ -29,6 +29,7 @@ import {
   pointOfTask,
   threadOfSlice,
   waitBefore,
+  yieldEndedIn,
 } from '../blocks/blocks.ts';
 import type { Pausable } from '../pausable.ts';
 import { threadName } from '../threadNames.ts';
@@ -131,6 +132,7 @@ export class PathSearch {
     this.#addCode(block, slices.startNs.at(block));
     const wait = waitBefore(trace, block);
     this.#chain = extendChain(trace, this.#chain, wait);
+    this.#chain = extendChain(trace, this.#chain, yieldEndedIn(trace, block));
     const dependencies = dependenciesOf(trace, block);
     // A message that was sent before the previous callback of its handle ended has waited in a queue. The path stays with its own sender.
     const queued = dependencies[0]?.isPresumed && dependencies[0].what === 'ready' ? dependencies.find(isMessage) : undefined;

@@ -8,6 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { pendingTimersOf } from '../blocks/pendingWaits.ts';
 import { threadHas } from '../coverage.ts';
+import { isExpectedToEnd, isGenerator } from './addGenerators.ts';
 import { isLooping } from './describeWaits.ts';
 import { hungActivityOf } from './overdue.ts';
 import { NodeSet, reachable } from './reachable.ts';
@@ -44,12 +45,13 @@ export function neededTasks(graph: WaitGraph): Uint32Array {
   });
 }
 
-/** Top-level code, and the tasks that no other task waits for. */
+/** Top-level code, and the tasks that no other task waits for, except for generators that need not end. */
 export function outermostTasks(graph: WaitGraph): Uint32Array {
   const { trace, tasks, needs } = graph;
   const awaited = new NodeSet(graph);
   for (const node of tasks) reachable(needs.of(node), (each) => (graph.isTask(each) ? [] : needs.of(each)), awaited);
-  return filterRows(tasks, (node) => !awaited.has(node) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
+  const counts = (node: WaitNode): boolean => !isGenerator(graph, node) || isExpectedToEnd(graph, node);
+  return filterRows(tasks, (node) => (!awaited.has(node) && counts(node)) || trace.tasks.kind[graph.taskOf(node)] === taskCode.root);
 }
 
 /** Tasks that wait for a timer, which the program did not, and those that `Promise.race` or a similar function no longer needed. */
@@ -132,5 +134,6 @@ function stateOf({ kind, outcome, parent }: Trace['tasks'], task: TaskIndex, sta
 
 function isBackground(graph: WaitGraph, node: WaitNode): boolean {
   const task = graph.taskOf(node);
+  if (isGenerator(graph, node)) return isLooping(graph, node);
   return isBackgroundIn(graph.trace, task, graph.waitOf(node), false, pendingTimersOf(graph.trace).has(task));
 }

@@ -5,6 +5,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyRunReachesEnd } from '../traceEnd.ts';
+import { addDelegations, addPresumedWaiters } from './addGenerators.ts';
 import { addLocks } from './addLocks.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
@@ -19,11 +20,13 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   // Jobs that use only `then` can wait for each other without a pending task.
   if (graph.size === 0 && (trace.pendingPromises.count === 0 || observationsOf(trace, 'jobReturned').length === 0)) return graph;
   addPromises(trace, graph);
+  addDelegations(trace, graph);
   addLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);
   graph.neededBy = graph.needs.reversed();
   graph.stuck = findStuck(graph);
+  if (addPresumedWaiters(trace, graph)) graph.neededBy = graph.needs.reversed();
   return graph;
 });
 

@@ -1,11 +1,12 @@
 // Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
 import { waitLength } from '../../analysis/time/selfTime.ts';
+import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { aggregateModes, taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { aggregateModes, waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Tile, WaitLabel } from '../geometry.ts';
@@ -61,7 +62,7 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
 export function awaitedCall(trace: Trace, wait: WaitIndex): string | null {
   const { waits, tasks, strings, aggregates } = trace;
   const awaited = waits.awaited[wait];
-  if (taskKinds[tasks.kind[awaited]] === 'async function' && tasks.source[awaited] !== 0) return `${strings[tasks.name[awaited]]}()`;
+  if (coroutineCodes.has(tasks.kind[awaited]) && tasks.source[awaited] !== 0) return `${strings[tasks.name[awaited]]}()`;
   const mode = aggregateModes[aggregates.mode[aggregateOfWait(trace, wait)]];
   return mode === undefined ? null : `Promise.${mode}()`;
 }

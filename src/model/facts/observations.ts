@@ -4,6 +4,7 @@
 
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';
+import { drivers } from '../kinds/drivers.ts';
 import { exitKinds } from '../kinds/exitKinds.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
 import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
@@ -414,6 +415,10 @@ const rows = {
   sendSite: { isAhead: 'flag' },
   /** The task writes at the site to a socket that still connects. Node.js sends that from the callback of the connection. */
   writePutOff: {},
+  /** From now on, the calls of the generator function at the site have this driver. */
+  generatorDriver: { driver: drivers as typeof drivers },
+  /** The running generator is about to end because of `return()`. */
+  generatorClosed: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -17,6 +17,7 @@ export const siteKinds = [
   'access', // an access of shared state, named after what it accesses
   'lock', // a call that acquires a lock, named like `pool.acquire()`
   'unused', // only in format 1, which stored some facts of a site as a further site
+  'generator', // a synchronous one
 ] as const;
 /** The syntax at a site. */
 export type SiteKind = (typeof siteKinds)[number];
@@ -101,6 +102,11 @@ const types = {
   /** Of a `then`, `catch` or `finally`: the function whose result its callback returns, and how many lines below that call is. */
   returnedCall: 'text',
   linesBelow: 'number',
+  /** Of a `yield` in a synchronous generator: it has no operand, or it is in a loop such as `while (true)`. */
+  isBare: 'flag',
+  isInEndlessLoop: 'flag',
+  /** The names in the operand of such a `yield`, separated by commas. */
+  mentions: 'text',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -29,6 +29,8 @@ const rows = {
   microtask: { label: 'microtask', role: 'job', waits: 'for its turn in the queue' },
   /** Any other callback from Node.js: files, sockets, DNS, zlib, messages. */
   io: { label: 'I/O callback', role: 'callback', waits: 'for I/O' },
+  /** A synchronous generator that has a driver: see drivers.ts. */
+  generator: { label: 'generator', role: 'function', waits: 'for its turn in the queue' },
 } as const;
 
 export const taskTraits: Readonly<Record<keyof typeof rows, TaskKindTraits>> = rows;

@@ -7,7 +7,7 @@ const trivia = String.raw`(?:\s|\/\*(?:[^*]|\*(?!\/))*\*\/|\/\/[^\n]*(?:\n|$))*`
 
 const tasks = new RegExp(
   [
-    String.raw`\b(?:async|await|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore|getConnection)\b`,
+    String.raw`\b(?:async|await|yield|setTimeout|setInterval|setImmediate|queueMicrotask|nextTick|Atomics|getStore|getConnection)\b`,
     String.raw`\.${trivia}(?:then|catch|finally)\b`,
     String.raw`\(['"](?:message|data|connection)['"],|\bcreateServer\(|\.onmessage\b`,
     String.raw`, ?_?(?:res|response|reply)[,:)]|\w\((?:null|undefined|err|error)[,)]|\b(?:cb|callback|done|next)\(`,

@@ -1,6 +1,6 @@
 // The strings and sources of a trace, which combine those of all threads.
 
-import { siteCode } from '../../model/codes.ts';
+import { functionSiteCodes } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
@@ -53,7 +53,7 @@ export class TraceTexts {
     const lastFunction = new Map<string, number>();
     for (const site of sites) {
       const source = this.sites.push(site) - 1;
-      if (site.kind === siteCode['async function'] || site.kind === siteCode['async generator']) lastFunction.set(site.name, source);
+      if (functionSiteCodes.has(site.kind)) lastFunction.set(site.name, source);
       this.functionOf.push(lastFunction.get(site.name) ?? 0);
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));

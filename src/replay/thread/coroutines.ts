@@ -5,6 +5,7 @@ import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { unknownAwaited } from '../../model/wire/records.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
+import { Generators } from './generators.ts';
 import { IdToRow } from './idToRow.ts';
 import type { Settling } from './settling.ts';
 import { TasksById } from './tasksById.ts';
@@ -20,6 +21,7 @@ const removed = -1;
 const rootId = 1;
 
 export class Coroutines {
+  readonly generators: Generators;
   readonly #thread: ThreadTasks;
   readonly #settling: Settling;
   readonly #ids: IdToRow = new IdToRow();
@@ -44,6 +46,7 @@ export class Coroutines {
   constructor(thread: ThreadTasks, settling: Settling) {
     this.#thread = thread;
     this.#settling = settling;
+    this.generators = new Generators(thread);
   }
 
   /** Returns the task that creates the next promise. Call it once per promise. */
@@ -95,7 +98,9 @@ export class Coroutines {
     this.turnEndNs = -1;
   }
 
-  replaceRows({ task, promise }: RowReplacer): void {
+  replaceRows(replacer: RowReplacer): void {
+    const { task, promise } = replacer;
+    this.generators.replaceRows(replacer);
     this.lastPromise = promise(this.lastPromise);
     this.#thenableAwaiter = task(this.#thenableAwaiter);
     this.#enteredInGap.replaceTasks(task);
@@ -140,6 +145,7 @@ export class Coroutines {
     const { tasks, groups, texts } = this.#thread;
     if (this.#enteredInGap.length === 0 || task === this.#thread.root || groups.list[tasks.group[task]].site !== 0) return;
     const entered = texts.functionOf[site];
+    if (this.#kindAt(entered) === taskCode.generator) tasks.kind[task] = taskCode.generator;
     if (entered > 0) tasks.regroup(task, groups.groupOf(tasks.kind[task], 'async function', entered));
   }
 
@@ -148,8 +154,11 @@ export class Coroutines {
     thread.suspendAwaitingIterations();
     thread.nowNs = time;
     this.#settling.forget();
-    const kind = thread.texts.sites[site]?.kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
-    const task = thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
+    const kind = this.#kindAt(site);
+    const task =
+      kind === taskCode.generator
+        ? this.generators.create(site)
+        : thread.create(kind, thread.groups.groupOf(kind, 'async function', site), thread.stack.task);
     this.#addRow(task);
     this.unfinishedCount++;
     thread.tasks.id[task] = this.#ids.lastId;
@@ -157,10 +166,17 @@ export class Coroutines {
     thread.push(task, thread.tasks.createEvent[task]);
   }
 
+  #kindAt(site: number): number {
+    const kind = this.#thread.texts.sites[site]?.kind;
+    if (kind === siteCode.generator) return taskCode.generator;
+    return kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
+  }
+
   /** Assigns the last promise to the task, unless it belongs to another task or has settled. Returns whether it was assigned. */
   #claimPromise(task: number): boolean {
-    const { promises } = this.#thread;
+    const { promises, tasks } = this.#thread;
     const promise = this.lastPromise;
+    if (tasks.kind[task] === taskCode.generator) return false;
     if (!promises.has(promise) || promises.owner[promise] >= 0 || promises.settleEvent[promise] >= 0) return false;
     promises.owner[promise] = task;
     return true;
@@ -196,6 +212,7 @@ export class Coroutines {
     const siteKind = thread.texts.sites[site]?.kind;
     const isYield = siteKind === siteCode.yield;
     thread.observe(awaited, task);
+    if (thread.tasks.kind[task] === taskCode.generator) return this.generators.suspend(task, site, Math.max(0, awaited));
     const isThenable = awaited === foreignThenable;
     this.#thenableAwaiter = isThenable ? task : -1;
     const promise = isYield || awaited === unknownAwaited ? 0 : isThenable ? thread.promises.length : awaited;
@@ -235,6 +252,7 @@ export class Coroutines {
     const wait = thread.tasks.openWait[task];
     if (caller !== undefined) this.#claimPromise(task);
     if (wait >= 0) thread.readyBy(wait, caller?.event ?? -1, time);
+    if (wait >= 0 && thread.tasks.kind[task] === taskCode.generator) this.generators.resume(task, wait);
     thread.wake(task);
   }
 
@@ -279,6 +297,7 @@ export class Coroutines {
     thread.pop();
     const promise = tasks.promise[task];
     if (id === rootId) thread.finish(task, outcomeCode.finished);
+    else if (tasks.kind[task] === taskCode.generator) this.generators.exit(task);
     else if (promise === 0 || tasks.kind[task] === taskCode['async generator']) thread.finish(task, thread.outcomeOf(task));
     else if (id <= this.#lastWatchedId) this.#settleWatched(task, promise);
     else if (promises.follows[promise] > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]);

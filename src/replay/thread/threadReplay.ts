@@ -744,6 +744,7 @@ export class ThreadReplay implements Records {
       this.spans.push(createSpan(spanCode.tracer, observation.startNs, time, this.state.texts.intern('Trace Concurrency'), -1));
     if (observation?.kind === 'nodeLoading') this.nodeLoads.push({ fromNs: observation.startNs, toNs: observation.endNs });
     if (observation?.kind === 'timerOverdue') this.state.lateTimer.start(Math.max(observation.dueNs, this.stops.at(-1)?.toNs ?? 0));
+    if (observation !== null) this.#coroutines.generators.observe(observation);
     if (observation?.kind === 'moduleEntry') this.state.entry = 'ahead';
     if (observation?.kind === 'heapSnapshot') this.hasHeapSnapshot = true;
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);

@@ -1,7 +1,7 @@
 // The state of a thread's tasks: created, running on the stack, waiting or settled. Long because it has all transitions between them.
 // Each change adds events, slices or waits.
 
-import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 import type { EventRows } from '../rows/eventRows.ts';
@@ -59,6 +59,11 @@ export class ThreadTasks {
     this.slices = rows.slices;
     this.waits = rows.waits;
     this.stack = new TaskStack(rows.tasks);
+  }
+
+  /** When the stack last stopped being empty. */
+  get occupiedSinceNs(): number {
+    return this.#occupiedSinceNs;
   }
 
   /** Total time so far in which a task was on the stack, running or asleep. */
@@ -357,8 +362,7 @@ export class ThreadTasks {
     if (forAwaitSite >= 0) {
       this.block(task, reasonCode['for await'], forAwaitSite, 0);
       this.#possiblyAwaited.set(task, awaitCandidates);
-    } else if (kind === taskCode['async function'] || kind === taskCode['async generator'])
-      this.block(task, reasonCode.await, 0, lastAwaited);
+    } else if (kind !== taskCode.root && functionCodes.has(kind)) this.block(task, reasonCode.await, 0, lastAwaited);
     else this.finish(task, outcomeCode.finished);
   }
 

@@ -5,6 +5,7 @@ import type { Feature, Tracer } from '../sources/feature.ts';
 import { createHookEnabler } from '../tasks/programHooks.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
+import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
 import { callStackOf, withInstances } from './instances/installInstances.ts';
 import { listenersOf } from './messages/listeners.ts';
@@ -33,7 +34,8 @@ export const asyncCalls: Feature = {
     const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
-    installProbes(debugging?.probes ?? withValues(withSurvey(probes, tracer), tracer), loading?.instrumentBundled);
+    const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
+    installProbes({ ...(debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer)), G }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       statesRead: () => foreignTimers.record(),

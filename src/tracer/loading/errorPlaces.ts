@@ -2,6 +2,7 @@
 
 import { dirname, isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { isProxy } from '../base/intrinsics.ts';
 import type { CallSites } from './callSites.ts';
@@ -25,6 +26,7 @@ export interface ErrorPlace {
 const getStack = Object.getOwnPropertyDescriptor(new Error(), 'stack')?.get;
 /** Maximum length of the script and function name of a place, in UTF-16 units. Places stay in memory. */
 const maxPlaceLength = 1000;
+const excerptLength = 80;
 
 export class ErrorPlaces {
   readonly #files: LoadedSources;
@@ -73,6 +75,20 @@ export class ErrorPlaces {
   sourceOf(script: string): string | undefined {
     if (!this.#files.has(script)) return undefined;
     return this.#files.get(script)?.loaded.source ?? readSource(script.startsWith('file:') ? fileURLToPath(script) : script);
+  }
+
+  /** All frames outside of the tracer, at their positions in the instrumented text. */
+  runningFrames(): readonly Frame[] {
+    return this.#callSites.current().flatMap((site) => this.#callSites.corrector.locateRunning(site) ?? []);
+  }
+
+  /** A part of the line of one of the {@link runningFrames}; empty if it can't be read. O(file). */
+  textAround({ script, line, column }: Frame): { readonly before: string; readonly after: string } {
+    const file = script.startsWith('file:') ? fileURLToPath(script) : script;
+    const code = this.#files.get(script)?.code ?? (isAbsolute(file) ? readSource(file) : undefined) ?? '';
+    const start = lineStarts(code)[line - 1] ?? code.length;
+    const at = start + column - 1;
+    return { before: code.slice(Math.max(start, at - excerptLength), at), after: code.slice(at, at + excerptLength) };
   }
 
   #inUserCode(sites: readonly object[], count: number): readonly Frame[] {

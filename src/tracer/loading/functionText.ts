@@ -6,7 +6,7 @@ import { fail } from '../base/guard.ts';
 import { intercept, originals } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
 
-const probeSite = /__tc\$\??\.(?:(?:[nV]\.)?\w\)?\((?:__tc\$c,)?|d\.[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
+const probeSite = /__tc\$\??\.(?:(?:[nGV]\.)?\w\)?\((?:__tc\$c,)?|d\.(?:G\.)?[CNWebklp]\[|d\.[sf]\[__tc\$c\]\[)(\d+)/;
 
 /** Returns false if the function can't be replaced, as in a realm whose built-in objects are frozen. */
 export function installFunctionText(files: LoadedSources, prototype: object = Function.prototype): boolean {

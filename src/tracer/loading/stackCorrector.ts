@@ -78,6 +78,14 @@ export class StackCorrector {
     };
   }
 
+  /** Returns the position in the running script, which is empty for a built-in function; undefined in the tracer. */
+  locateRunning(site: object): Frame | undefined {
+    const script = this.#scriptOf(site) ?? '';
+    if (script === this.tracerFile) return undefined;
+    const [line, column] = [this.#call('getLineNumber', site), this.#call('getColumnNumber', site)];
+    return { script: `${script}`, name: this.functionNameOf(site), line: Number(line), column: Number(column) };
+  }
+
   directCallerIn(sites: readonly object[]): Frame | undefined {
     for (let at = 0; at < sites.length; at++) {
       const script = this.#scriptOf(sites[at]!);

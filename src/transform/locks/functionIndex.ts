@@ -1,12 +1,12 @@
 // Collects, for each function of a file, the syntax from which the uses of locks are recognized.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { consumerOf } from '../paths.ts';
+import { consumerOf, isWait } from '../paths.ts';
 import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 
 export interface Awaited {
-  readonly node: NodeOf<'AwaitExpression'>;
+  readonly node: NodeOf<'AwaitExpression' | 'YieldExpression'>;
   readonly call: CallNode;
   /** The variable that gets the result; the last one of a pattern. Empty if there is none. */
   readonly handle: string;
@@ -32,9 +32,9 @@ export interface VariableUses {
 /** The functions that await a call, in pre-order. */
 export function indexFunctions(tree: TreeIndex): readonly FunctionIndex[] {
   const functions = new Map<IndexedPath, FunctionIndex>();
-  for (const path of tree.all('AwaitExpression')) {
-    const call = unwrap(path.node.argument);
-    if (path.isErased || !is(call, 'CallExpression')) continue;
+  for (const path of tree.all('AwaitExpression', 'YieldExpression')) {
+    const call = path.node.argument && unwrap(path.node.argument);
+    if (path.isErased || !isWait(path) || !is(call, 'CallExpression')) continue;
     const root = path.owner ?? tree.root;
     const parent = consumerOf(path).node;
     const { awaits } = entryOf(functions, root, () => ({ root, awaits: [] }));

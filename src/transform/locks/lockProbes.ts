@@ -5,7 +5,7 @@ import { factProbes } from '../../model/source/factProbes.ts';
 import { withoutStop } from '../../model/source/probeSyntax.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { mustHideProbe } from '../probePlaces.ts';
-import type { Node } from '../syntax.ts';
+import { is, type Node } from '../syntax.ts';
 import { type LockProbe, openProbe, type Scope, type Walk } from '../walk.ts';
 
 const atStart: ReadonlySet<FactProbe> = new Set(['jobStarted', 'unansweredRequest', 'responseKept']);
@@ -36,7 +36,7 @@ function insertLockProbes(node: Node, planned: readonly LockProbe[], walk: Walk,
     walk.edits.insert(node.start, walk.isDebugged ? withoutStop(alone) : `${alone};`, site);
     return visitInner();
   }
-  const isBefore = atStart.has(kind) || (kind === 'leaseGranted' && node.type !== 'AwaitExpression');
+  const isBefore = atStart.has(kind) || (kind === 'leaseGranted' && !is(node, 'AwaitExpression', 'YieldExpression'));
   // V8 would stop at the final `[0]` of the body of an arrow function, but stops at the start of a conditional.
   const isHidden = !walk.isDebugged && mustHideProbe(node, walk.tree);
   const [start, end] = walk.isDebugged ? ['(0?0:', ')'] : isHidden ? ['(', ')'] : ['', ''];

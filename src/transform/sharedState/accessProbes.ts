@@ -76,7 +76,8 @@ function addReport({ kind, access: { path } }: Hazard, probe: Code, { statements
   const owner = closest(path, isFunction)!.node;
   const consumer = consumerOf(path).node;
   if (kind === 'use' || !isReturned) statements.add(kind === 'use' ? 'before' : 'after', statement, statements.statement(probe));
-  else if (isFunction(owner) && owner.async) statements.follow(is(consumer, 'AwaitExpression') ? consumer : path.node, probe);
+  else if (isFunction(owner) && (owner.async || owner.generator))
+    statements.follow(is(consumer, 'AwaitExpression', 'YieldExpression') ? consumer : path.node, probe);
   else statements.add('before', statement, statements.statement(probe));
 }
 
@@ -95,5 +96,7 @@ function runsOnce(declaration: Path, source: string): boolean {
   const [program, name] = [declaration.parent?.node, calledAs(declaration)];
   if (!is(program, 'Program') || source.split(name).length !== 3) return false;
   const expressions = program.body.flatMap((statement) => (is(statement, 'ExpressionStatement') ? [statement.expression] : []));
-  return expressions.some((node) => qualifiedCallee(is(node, 'AwaitExpression') ? node.argument : node) === name);
+  return expressions.some(
+    (node) => qualifiedCallee(is(node, 'AwaitExpression', 'YieldExpression') ? (node.argument ?? node) : node) === name,
+  );
 }

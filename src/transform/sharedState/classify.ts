@@ -68,7 +68,8 @@ function isFlag(write: Write): boolean {
 
 /** Calls that await one shared promise, or the same module, do nothing twice. */
 export function startsWork({ node }: Path): boolean {
-  if (!is(node, 'AwaitExpression')) return true;
+  if (!is(node, 'AwaitExpression', 'YieldExpression')) return true;
+  if (!node.argument) return true;
   const call = unwrap(node.argument);
   return is(call, 'CallExpression', 'NewExpression') && !/^Import$|^__.*[iI]mport/.test(lastNameOfNode(call.callee) || call.callee.type);
 }

@@ -52,6 +52,6 @@ export function definitionAt({ node, parent }: Path): { readonly targets: readon
 /** The answer to `await request(token)` is new data, not a copy of `token`. */
 function isSentAway(use: Path, value: Node, isCallback: boolean): boolean {
   const call = closest(use.parent, (node) => is(node, 'CallExpression') && node.arguments.some((each) => contains(each, use.node)));
-  const awaited = isCallback ? call : closest(call, (node) => is(node, 'AwaitExpression'));
+  const awaited = isCallback ? call : closest(call, (node) => is(node, 'AwaitExpression', 'YieldExpression'));
   return awaited !== undefined && contains(value, awaited.node);
 }

@@ -44,7 +44,13 @@ export function findHazards(flows: readonly Flow[]): readonly Hazard[] {
 
 /** An `await` stands for the writes of the function that it calls. */
 function mayWrite({ type }: IndexedPath): boolean {
-  return type === 'CallExpression' || type === 'AssignmentExpression' || type === 'UpdateExpression' || type === 'AwaitExpression';
+  return (
+    type === 'CallExpression' ||
+    type === 'AssignmentExpression' ||
+    type === 'UpdateExpression' ||
+    type === 'AwaitExpression' ||
+    type === 'YieldExpression'
+  );
 }
 
 function canInterleave(flow: Flow): boolean {
@@ -81,7 +87,7 @@ function sharedWriteAt(step: Path, flow: Flow): Write | undefined {
 /** Whether the write has happened when its statement ends. A call whose result is kept may report a conflict instead of writing. */
 function endsStatement(write: Write): boolean {
   const direct = consumerOf(write.path);
-  const { node, parent } = isCall(write) && is(direct.node, 'AwaitExpression') ? consumerOf(direct) : direct;
+  const { node, parent } = isCall(write) && is(direct.node, 'AwaitExpression', 'YieldExpression') ? consumerOf(direct) : direct;
   if (is(node, 'VariableDeclarator')) return (!isCall(write) || write.operator === 'create') && statementOf(write.path) === parent;
   return is(node, 'ExpressionStatement', 'ReturnStatement') || isFunction(node);
 }
@@ -91,7 +97,7 @@ function endsStatement(write: Write): boolean {
 /** `if (!this.token) await this.refresh();` and `const hits = await search(text); show(hits);` */
 function findCalleeWrite(index: number, flow: Flow, functions: FlowsByName): readonly Hazard[] {
   const path = flow.steps[index]!;
-  const call = is(path.node, 'AwaitExpression') ? path.node.argument : path.node;
+  const call = is(path.node, 'AwaitExpression', 'YieldExpression') ? (path.node.argument ?? path.node) : path.node;
   if (!is(path.parent?.node, 'ExpressionStatement') || !is(call, 'CallExpression')) return [];
   const callee = functions.get(qualifiedCallee(call));
   const receiver = receiverOf(call.callee);
@@ -128,7 +134,7 @@ function isInScope({ owner, name, path }: Write, at: Path): boolean {
 }
 
 function followsWork({ path }: Write, steps: readonly Path[]): boolean {
-  return steps.slice(0, steps.indexOf(path)).some((step) => is(step.node, 'AwaitExpression') && startsWork(step));
+  return steps.slice(0, steps.indexOf(path)).some((step) => is(step.node, 'AwaitExpression', 'YieldExpression') && startsWork(step));
 }
 
 function isSetter(write: Write, { root, steps }: Flow): boolean {

@@ -3,7 +3,7 @@
 import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { isErrorFirst } from '../parameters.ts';
-import type { Path } from '../paths.ts';
+import { isWait, type Path } from '../paths.ts';
 import { type FunctionNode, is, isFunction, isFunctionType, type Node, type NodeOf } from '../syntax.ts';
 import { bodyOf, type IndexedPath, type TreeIndex } from '../treeIndex.ts';
 
@@ -27,7 +27,7 @@ export interface Flow {
 
 const stepTypes: ReadonlySet<string> = new Set([
   ...['Identifier', 'MemberExpression', 'OptionalMemberExpression', 'CallExpression', 'AwaitExpression', 'ThisExpression'],
-  ...['AssignmentExpression', 'UpdateExpression', 'VariableDeclarator', 'ObjectProperty'],
+  ...['YieldExpression', 'AssignmentExpression', 'UpdateExpression', 'VariableDeclarator', 'ObjectProperty'],
 ]);
 /** In these, a name can mean something other than the variable that is declared around them. */
 const skippedTypes: ReadonlySet<string> = new Set(['WithStatement', 'TSModuleDeclaration', 'TSEnumDeclaration', 'StaticBlock']);
@@ -86,8 +86,8 @@ function continuesCaller({ node, parent }: Path): boolean {
 }
 
 /** Whether other code can run at a step. */
-export function suspends({ node, parent }: Path): boolean {
-  return node.type === 'AwaitExpression' || (isFunction(node) && is(parent?.node, 'CallExpression'));
+export function suspends(path: Path): boolean {
+  return isWait(path) || (isFunction(path.node) && is(path.parent?.node, 'CallExpression'));
 }
 
 /** `c` for `a.b.c`; empty if an expression doesn't end with a name. */

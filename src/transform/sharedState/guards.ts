@@ -33,7 +33,7 @@ export function invalidates(write: Write, use: Path, guard: Guard): boolean {
     if (is(at.node, 'UnaryExpression') && at.node.operator === '!') isTrue = !isTrue;
   }
   const consumer = consumerOf(write.operator === 'insert' ? countOfRows(use) : use);
-  const { node } = is(consumer.node, 'AwaitExpression') ? consumerOf(consumer) : consumer;
+  const { node } = is(consumer.node, 'AwaitExpression', 'YieldExpression') ? consumerOf(consumer) : consumer;
   const written = write.operator === 'delete' ? false : constantOf(write.value);
   const removes = written === false || write.operator.startsWith('-');
   if (written === null || written === 0) return false;

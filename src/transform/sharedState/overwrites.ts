@@ -54,7 +54,7 @@ export function holdsNewest(place: string, writer: string): boolean {
 export function findLateResult(write: Write, steps: readonly Path[], flow: Flow): readonly Hazard[] {
   const { value, keys } = write;
   const uses = usesOfParameters(flow.root, steps);
-  const isRequest = ({ node, parent }: Path) => isAnyIn(uses, is(node, 'AwaitExpression') ? node : parent?.node);
+  const isRequest = ({ node, parent }: Path) => isAnyIn(uses, is(node, 'AwaitExpression', 'YieldExpression') ? node : parent?.node);
   const isResult = steps.filter(suspends).some((step) => isRequest(step) && isAnyIn(usesOf(step, steps), value));
   return isResult && keys.length === 0 && !closest(write.path, isLoop)
     ? [{ kind: 'response', access: write, since: steps.find(suspends)! }]

@@ -6,6 +6,7 @@ import { threadName } from '../../analysis/threadNames.ts';
 import { awaitedCall } from '../../layout/calls/labelWaits.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { lifeOf } from '../../layout/threads/threadLives.ts';
+import { coroutineCodes } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { historyOf, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
@@ -113,5 +114,5 @@ function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action
 }
 
 function isUserFunction(trace: Trace, task: TaskIndex): boolean {
-  return taskKinds[trace.tasks.kind[task]] === 'async function' && isUserCall(trace, task);
+  return coroutineCodes.has(trace.tasks.kind[task]) && isUserCall(trace, task);
 }

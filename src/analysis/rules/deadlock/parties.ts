@@ -1,5 +1,6 @@
 // Divides a cycle of the wait-for graph into its parties, with the locks that each holds and wants.
 
+import { coroutineCodes } from '../../../model/codes.ts';
 import { type TextValue, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, nameOfSource, sourceLocation } from '../../../model/trace/sourceLocation.ts';
@@ -81,5 +82,5 @@ function rotated<Item>(items: readonly Item[], isFirst: (item: Item) => boolean)
 export function nameOfCall(trace: Trace, task: TaskIndex, requester: TaskIndex): TextValue {
   if (taskKinds[trace.tasks.kind[task]] === 'promise') return translatableText('a callback');
   const isAnonymous = factsAt(trace, trace.tasks.source[task]).passedTo !== undefined;
-  return functionName(nameOfTask(trace, isAnonymous && taskKinds[trace.tasks.kind[requester]] === 'async function' ? requester : task));
+  return functionName(nameOfTask(trace, isAnonymous && coroutineCodes.has(trace.tasks.kind[requester]) ? requester : task));
 }

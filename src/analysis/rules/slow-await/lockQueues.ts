@@ -1,5 +1,6 @@
 // Finds the `await` because of which calls queued for a mutex.
 
+import { coroutineCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { WaitIndex } from '../../../model/trace/indexes.ts';
@@ -65,7 +66,7 @@ function waitsDuring(trace: Trace, hold: LockUse): readonly HeldWait[] {
 function isPause(trace: Trace, wait: WaitIndex): boolean {
   const { waits, events, tasks } = trace;
   const awaited = waits.awaited[wait];
-  if (taskKinds[tasks.kind[awaited]] === 'async function')
+  if (coroutineCodes.has(tasks.kind[awaited]))
     return (
       trace.sources.facts[waits.source[tasks.lastWait[awaited]]]?.role === 'pause' || purposeOf(nameOfTask(trace, awaited)) === 'pause'
     );

@@ -10,13 +10,14 @@ import type { Tracer } from '../../sources/feature.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { nameOfCall } from '../messages/httpMessages.ts';
 import { withoutSecrets } from '../messages/httpNames.ts';
-import type { Probes } from '../probes/probes.ts';
+import type { GeneratorProbes, Probes } from '../probes/probes.ts';
 import { DebuggedTasks } from './debuggedTasks.ts';
 import { createDebugProbes } from './debugProbes.ts';
 import { Pauses } from './pauses.ts';
 
 interface Debugging extends Pick<DebuggedTasks, 'extendHooks'> {
-  readonly probes: Probes;
+  readonly tasks: DebuggedTasks;
+  createProbes(generators: GeneratorProbes): Probes;
   /** To be called after the async hooks are installed. */
   installPauses(): void;
 }
@@ -41,7 +42,8 @@ export function createDebugging({ contract, recorder, stallDetector, loading }: 
     hasReceived: watchMessages(recorder.begin()),
   };
   return {
-    probes: Object.freeze({ ...probes, d: createDebugProbes(probes, tasks), debug }),
+    tasks,
+    createProbes: (generators) => Object.freeze({ ...probes, d: createDebugProbes(probes, generators, tasks), debug }),
     extendHooks: (hooks) => tasks.extendHooks(hooks),
     installPauses: () => pauses.install(contract.preload),
   };

@@ -1,6 +1,6 @@
 // The probes of code that was instrumented for a debugger, which runs them by assignments instead of calls (see `debugSyntax`).
 
-import type { Probes } from '../probes/probes.ts';
+import type { GeneratorProbes, Probes } from '../probes/probes.ts';
 import type { DebuggedTasks } from './debuggedTasks.ts';
 
 // Captured at startup, because the program may replace them.
@@ -8,7 +8,7 @@ const toNumber = Number;
 const OriginalProxy = Proxy;
 
 /** Those without a comment mean the same as in {@link Probes}. */
-export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object {
+export function createDebugProbes(probes: Probes, generators: GeneratorProbes, tasks: DebuggedTasks): object {
   const suspending = (probe: Probes['s']): object =>
     byId((task) =>
       onAssign((site, value) => {
@@ -40,6 +40,15 @@ export function createDebugProbes(probes: Probes, tasks: DebuggedTasks): object 
     /** The start of code with a cleanup, and the end of that cleanup. */
     o: byId((task) => onAssign((cleanup) => tasks.beginCleanup(task, cleanup))),
     z: byId((task) => byId((cleanup) => onAssign((outer) => tasks.endCleanup(task, cleanup, outer)))),
+    G: Object.freeze({
+      e: byId((site) => byId((hasBareYield) => generators.e(site, hasBareYield))),
+      s: byId((task) => onAssign((site, value) => generators.s(task, site, value))),
+      f: byId((task) => onAssign((site, value) => generators.f(task, site, value))),
+      y: onAssign(generators.y),
+      r: onAssign(generators.r),
+      t: onAssign(generators.t),
+      x: onAssign(generators.x),
+    }),
     k: byId((site) => probes.k(site, undefined)),
     p: byId((site) => onAssign((mode, members) => probes.p(site, mode, members))),
     N: byId(probes.N),

@@ -59,9 +59,13 @@ export class DebuggedTasks {
   enter(site: number, ownsLastPromise: boolean): number {
     const id = this.#probes.e(site);
     if (ownsLastPromise && this.#lastPromise !== undefined) this.#owners.set(this.#lastPromise, id);
+    this.start(id, site);
+    return id;
+  }
+
+  start(id: number, site: number): void {
     this.#tasks.set(id, { site, openYields: 0 });
     this.#running.push(id);
-    return id;
   }
 
   resume(id: number): void {
@@ -117,8 +121,12 @@ export class DebuggedTasks {
   }
 
   #exit(id: number): void {
+    this.end(id);
+    this.#probes.x(id);
+  }
+
+  end(id: number): void {
     this.suspend(id);
     this.#tasks.delete(id);
-    this.#probes.x(id);
   }
 }

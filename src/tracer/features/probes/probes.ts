@@ -46,12 +46,20 @@ export interface Probes extends StateProbes, CallbackProbes {
   a<T>(promise: T): T;
   /** A lock is requested, granted or released. `withObstacles` and `Listeners` add other kinds. */
   readonly l: LockProbe;
+  readonly G?: GeneratorProbes;
   /** Only with `--instances`: see instances/installInstances.ts. */
   readonly n?: object;
   /** Only with `--variables`: see values/valueProbes.ts. */
   readonly V?: object;
   /** Task id of the thread's top-level code, which has no variable for it. */
   readonly m: typeof rootTask;
+}
+
+/** Those of a synchronous generator. The task of a plain iterator is 0. `f` precedes a `yield*`, and `t` also the end of the body. */
+export interface GeneratorProbes extends Pick<Probes, 's' | 'f' | 'y' | 't' | 'x'> {
+  e(site: number, hasBareYield: number): number;
+  /** A `catch` or `finally` block starts. */
+  r(task: number): void;
 }
 
 /** Defines the global through which instrumented source calls the probes. `v` instruments code for `eval`: see loading/bundles.ts. */

@@ -1,0 +1,96 @@
+// Marks the calls of `next` that run a coroutine. The mark is a comment, which the tracer reads when such a call starts a generator.
+//
+//   if (!task.next().done) ready.push(task)                  a scheduler: it puts the generator back
+//   function step() { task.next(); setTimeout(step, 5); }    a scheduler: it comes back in a later callback
+//   while (!step.done) step = task.next(await step.value)    a scheduler: it answers each `yield`
+//   ping.next(); pong.next();                                steps: they take turns, and their values are dropped
+//   task.next(); task.next('go');                            steps: it gets an answer
+//   const id = ids.next().value                              no mark: the caller only wants a value
+
+import { entryOf } from '../model/entryOf.ts';
+import { type Driver, driverMark } from '../model/kinds/drivers.ts';
+import { lastSegment, nameOfNode } from './names.ts';
+import { closest, consumerOf, contains, isLoop } from './paths.ts';
+import { isArgument } from './probePlaces.ts';
+import { scopeOf } from './scopes.ts';
+import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
+import { type IndexedPath, inSubtree } from './treeIndex.ts';
+import type { Walk } from './walk.ts';
+
+interface Step {
+  readonly call: IndexedPath<CallNode>;
+  readonly receiver: Node;
+  /** The variable at the start of the receiver, or else the text of the receiver. */
+  readonly variable: string;
+}
+
+/** By name, within one function and those nested in it. */
+type Uses = ReadonlyMap<string, readonly IndexedPath[]>;
+
+export function markDrivers(walk: Walk): void {
+  const { tree, source, edits } = walk;
+  if (!source.includes('.next(')) return;
+  const steps = tree.all('CallExpression', 'OptionalCallExpression').flatMap((call): Step | [] => {
+    const { callee } = call.node;
+    if (!is(callee, 'MemberExpression', 'OptionalMemberExpression') || lastSegment(callee)?.name !== 'next') return [];
+    const receiver = unwrap(callee.object);
+    return walk.mayProbe(call) ? { call, receiver, variable: variableOf(receiver) ?? source.slice(receiver.start, receiver.end) } : [];
+  });
+  const usesByOwner = new Map<IndexedPath, Uses>();
+  const usesIn = (owner: IndexedPath): Uses =>
+    entryOf(usesByOwner, owner, () => Map.groupBy(inSubtree(tree.all('Identifier'), owner), ({ node }) => node.name));
+  const droppedIn = Map.groupBy(steps.filter(dropsValue), ({ call }) => call.owner);
+  const takesTurns = (step: Step): boolean =>
+    changesReceiver(step) || droppedIn.get(step.call.owner)!.some(({ variable }) => variable !== step.variable);
+  const driverOf = (own: readonly Step[]): Driver | undefined => {
+    if (own.some((step) => schedules(step, usesIn(step.call.owner ?? tree.root), source))) return 'scheduler';
+    return own.some(answers) || (own.every(dropsValue) && own.some(takesTurns)) ? 'steps' : undefined;
+  };
+  const keyOf = ({ call, variable }: Step): string => `${scopeOf(variable, call)?.node.start} ${variable}`;
+  for (const own of Map.groupBy(steps, keyOf).values()) {
+    const driver = driverOf(own);
+    if (driver === undefined) continue;
+    for (const { call } of own) edits.insert(call.node.callee.end, `/*${driverMark(driver)}(\0)*/`, edits.site('call', 'next', call.node));
+  }
+}
+
+function variableOf(node: Node): string | undefined {
+  if (is(node, 'MemberExpression', 'OptionalMemberExpression')) return variableOf(unwrap(node.object));
+  return is(node, 'Identifier') ? node.name : undefined;
+}
+
+const answers = ({ call }: Step): boolean => call.node.arguments.length > 0;
+
+/** `done` for `task.next().done`. */
+const fieldRead = ({ call }: Step): string | undefined => lastSegment(consumerOf(call).node)?.name;
+
+const isDropped = (call: IndexedPath): boolean => is(consumerOf(call).node, 'ExpressionStatement', 'ArrowFunctionExpression');
+
+const dropsValue = (step: Step): boolean => is(consumerOf(step.call).node, 'ExpressionStatement') || fieldRead(step) === 'done';
+
+/** The loop around a call, or else its function. */
+const repeaterOf = (call: IndexedPath): Node | undefined => closest(call, (node) => isLoop(node) || isFunction(node))?.node;
+
+/** Whether each pass of a loop, or each call of a callback, can resume another generator. */
+function changesReceiver({ call, receiver, variable }: Step): boolean {
+  const [repeater, scope] = [repeaterOf(call), scopeOf(variable, call)];
+  if (repeater === undefined || !(isLoop(repeater) || isArgument(call.owner!))) return false;
+  return (is(receiver, 'MemberExpression') && receiver.computed) || (scope !== undefined && contains(repeater, scope.node));
+}
+
+/** A scheduler must know when a generator is done. One that is a generator itself only combines the values of others. */
+function schedules(step: Step, uses: Uses, source: string): boolean {
+  const { call, variable } = step;
+  const { owner } = call;
+  if (fieldRead(step) === 'value' || owner?.node.generator) return false;
+  const repeater = repeaterOf(call);
+  if (repeater === undefined) return false;
+  // A test makes a generator and then takes it through some of its steps.
+  const isLocal = scopeOf(variable, call)?.node === owner?.node.body && !isLoop(repeater);
+  if (answers(step) && !isDropped(call) && !isLocal) return true;
+  const isPutBack = (use: IndexedPath): boolean =>
+    use.order > call.order && contains(repeater, use.node) && isArgument(use) && isDropped(consumerOf(use) as IndexedPath);
+  const ownName = owner && nameOfNode(owner.node, owner.parent!.node, source);
+  const isForLater = (use: IndexedPath): boolean => use.owner !== owner || isArgument(use);
+  return (uses.get(variable) ?? []).some(isPutBack) || (uses.get(ownName ?? '') ?? []).some(isForLater);
+}
