@@ -10,6 +10,7 @@ import { foreignTimersOf } from '../things/foreignTimers.ts';
 import { isLooping, placeOf } from '../waitGraph/describeWaits.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { describeClosingPool } from './closingWaits.ts';
+import { waitsForDriver } from './describeUnsettled.ts';
 import { describeEndedChild } from './endedChildren.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
@@ -26,7 +27,9 @@ export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Fou
     describeSkipBehind(trace, unsettled.promise, found) ??
     describeClosingPool(trace, waitGraphOf(trace).waitOf(unsettled.waiting[0]), found);
   if (cause !== null) return { ...found, ...cause };
-  return found.severity === 'information' && unsettled.event !== 'drain' ? found : { ...found, suggestion: adviceFor(unsettled) };
+  if (found.severity === 'information' && unsettled.event !== 'drain') return found;
+  const forDriver = translatableText('Check what must happen before the scheduler resumes it, such as a signal, a message or a release.');
+  return { ...found, suggestion: waitsForDriver(trace, unsettled) ? forDriver : adviceFor(unsettled) };
 }
 
 /** If only the kind of wait is known. */

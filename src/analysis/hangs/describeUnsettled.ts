@@ -10,6 +10,7 @@ import type { Found } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
+import { isGenerator } from '../waitGraph/addGenerators.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from '../waitGraph/describeWaits.ts';
 import { reachable } from '../waitGraph/reachable.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
@@ -44,10 +45,16 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
     return trace.threads[waitGraphOf(trace).threadOf(waiting[0])].isFinished
       ? translatableText('an unreferenced timer')
       : translatableText('a timer');
+  if (waitsForDriver(trace, unsettled)) return translatableText('an answer to this yield');
   const source = creationElsewhere(trace, unsettled);
   if (source !== 0) return translatableText('the promise created at {0}', placeOf(trace, source));
   const call = returningCall(trace, unsettled);
   return call === 0 ? null : translatableText('the promise that {0} returned at {1}', nameOfSource(trace, call), placeOf(trace, call));
+}
+
+/** Whether they are generators that have yielded something other than a promise. */
+export function waitsForDriver(trace: Trace, { promise, waiting }: Unsettled): boolean {
+  return promise === null && isGenerator(waitGraphOf(trace), waiting[0]);
 }
 
 const callsByPromise = oncePerTrace((trace): ReadonlyMap<WaitNode, SourceIndex> => {

@@ -12,8 +12,10 @@ import { threadHas } from '../coverage.ts';
 import { isProvokedByTest } from '../findings/provoked.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { isStillRunning } from '../traceEnd.ts';
+import { isGenerator } from '../waitGraph/addGenerators.ts';
 import { lastProgress } from '../waitGraph/neededTasks.ts';
 import { hungActivityOf, isOverdue } from '../waitGraph/overdue.ts';
+import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { missedEventOf } from './missedEvents.ts';
 import { skipBehind } from './skippedCallbacks.ts';
 
@@ -69,13 +71,15 @@ function coveredRows(trace: Trace): Set<PendingPromiseIndex> {
   return rows;
 }
 
-/** Null if it leads to an async function, or to a row in `seen`. Adds its rows to that. */
+/** Null if it leads to an async function, to a generator, or to a row in `seen`. Adds its rows to that. */
 function follow(trace: Trace, leaf: PendingPromiseIndex, seen: Set<PendingPromiseIndex>): Omit<Chain, 'isFinal'> | null {
   const { owner, source } = trace.pendingPromises;
+  const graph = waitGraphOf(trace);
   const sources: SourceIndex[] = [];
   for (let row = leaf; !seen.has(row) && owner[row] < 0; ) {
     seen.add(row);
     const [need] = needsOf(trace, row);
+    if (need === undefined && graph.size > 0 && graph.needs.of(graph.ofPromise(row)).some((node) => isGenerator(graph, node))) return null;
     if (need === undefined) return { promise: pendingPromiseAt(trace.pendingPromises, row)!, leaf, sources: sources.reverse() };
     const { builtin } = factsAt(trace, source[row]);
     if ((builtin === 'then' || builtin === 'finally') && isReaction(trace).has(row)) sources.push(source[row]);

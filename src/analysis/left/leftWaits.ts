@@ -5,6 +5,7 @@ import { functionCodes, reasonCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { isForCalls } from '../attribution/libraryWaits.ts';
@@ -54,7 +55,8 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
   const [task, source, sinceNs] = [waits.task[oldest], waits.source[oldest], waits.startNs.at(oldest)];
   const [thread, name] = [tasks.thread[task], nameOfTask(trace, task)];
   const entry = { count, location: sourceLocation(trace, source)!, evidence: { kind: 'wait', index: oldest } } as const;
-  if (waits.reason[oldest] === reasonCode.yield) {
+  // A library may have dropped a generator, so it is not said to wait.
+  if (keywordOfWait(trace, oldest) === 'yield') {
     const message =
       count === 1
         ? translatableText('The generator {0} is suspended here.', name)

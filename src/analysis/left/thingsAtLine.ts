@@ -1,9 +1,9 @@
 // Finds the things that a line has made or used, also those that the trace knows as tasks or as uses of locks.
 
-import { outcomeCode, reasonCode, taskCode, timerCodes } from '../../model/codes.ts';
+import { outcomeCode, taskCode, timerCodes } from '../../model/codes.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { slicesOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import { keywordOfWait, slicesOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -43,7 +43,7 @@ export function thingsAtLine(trace: Trace, isLine: (location: SourceLocation) =>
   for (let task = 0; task < tasks.count; task++) {
     const isTimer = timerCodes.has(tasks.kind[task]) && (isAt[tasks.source[task]] === 1 || isAt[clearedAt(trace, task)?.source ?? 0] === 1);
     const isGenerator =
-      tasks.kind[task] === taskCode['async generator'] &&
+      (tasks.kind[task] === taskCode['async generator'] || tasks.kind[task] === taskCode.generator) &&
       (isAt[tasks.source[task]] === 1 || isAt[waits.source[tasks.lastWait[task]]] === 1);
     if (!isTimer && !isGenerator) continue;
     const own = tasks.outcome[task] === outcomeCode.pending ? pending : ended;
@@ -74,10 +74,10 @@ function thingOfTask(trace: Trace, own: TaskIndex): Thing {
   const steps: Step[] = isTimer
     ? Array.from(slicesOf(trace, own), (slice) => stepOf('fire', slices.startNs.at(slice)))
     : Array.from(waitsOf(trace, own), (wait) =>
-        stepOf(waits.reason[wait] === reasonCode.yield ? 'yield' : 'request', waits.startNs.at(wait), own, waits.source[wait]),
+        stepOf(keywordOfWait(trace, wait) === 'yield' ? 'yield' : 'request', waits.startNs.at(wait), own, waits.source[wait]),
       );
   const cleared = clearedAt(trace, own);
-  if (tasks.outcome[own] === outcomeCode.cancelled) steps.push(stepOf('clear', endNs, cleared?.task, cleared?.source));
+  if (isTimer && tasks.outcome[own] === outcomeCode.cancelled) steps.push(stepOf('clear', endNs, cleared?.task, cleared?.source));
   else if (!isTimer && endNs >= 0) steps.push(stepOf('close', endNs));
   const made = {
     thread: tasks.thread[own],

@@ -1,26 +1,20 @@
 // Adds to the wait-for graph who waits for a generator. No promise says that, because its driver keeps its own books.
 //
-//   await run(main)              presumed to need `main`, which it has started just before it got the promise of a library
+//   await run(main)              presumed to need `main`, if a library has made a promise just before its start, or one is awaited next
 //   main:  yield all(jobs)       presumed to need each `job` that has started during this wait, unless that is idle
 //   job:   yield* acquire()      needs that call
 //
 // A library drops a generator that fails or is interrupted. Its parent has then gone on, so nothing needs it.
 
 import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
-import type { Driver } from '../../model/kinds/drivers.ts';
-import type { PendingPromiseIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findAncestor } from '../ancestors.ts';
-import { observationsOf } from '../observations.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
+import { driverOf } from '../drivers.ts';
+import { reachable } from './reachable.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
-
-const driversOf = oncePerTrace(
-  (trace): ReadonlyMap<SourceIndex, Driver> =>
-    new Map(observationsOf(trace, 'generatorDriver').map(({ source, driver }) => [source, driver])),
-);
 
 export function isGenerator(graph: WaitGraph, node: WaitNode): boolean {
   return graph.isTask(node) && graph.trace.tasks.kind[graph.taskOf(node)] === taskCode.generator;
@@ -28,8 +22,7 @@ export function isGenerator(graph: WaitGraph, node: WaitNode): boolean {
 
 /** Whether a generator that no call waits for was meant to go on: the user's scheduler runs it, or a promise stands for it. */
 export function isExpectedToEnd(graph: WaitGraph, node: WaitNode): boolean {
-  const driver = driversOf(graph.trace).get(graph.trace.tasks.source[graph.taskOf(node)]);
-  return !isIdle(graph, node) && (driver === 'scheduler' || graph.neededBy.count(node) > 0);
+  return !isIdle(graph, node) && (driverOf(graph.trace, graph.taskOf(node)) === 'scheduler' || graph.neededBy.count(node) > 0);
 }
 
 /** It waits for its next turn, or for the next round of an endless loop. */
@@ -47,43 +40,44 @@ export function addDelegations({ waits }: Trace, graph: WaitGraph): void {
   }
 }
 
-/** These edges must not close a cycle, so they are added after the search for deadlocks. Returns whether there are any. */
-export function addPresumedWaiters(trace: Trace, graph: WaitGraph): boolean {
-  const { tasks, waits, pendingPromises } = trace;
+/** These edges must not close a cycle, so they are added after the search for deadlocks. Returns whether there may be any. */
+export function addPresumedWaiters(graph: WaitGraph): boolean {
   const busy = graph.tasks.filter((node) => isGenerator(graph, node) && !isIdle(graph, node) && graph.neededBy.count(node) === 0);
   if (busy.length === 0) return false;
-  const promises = libraryPromises(graph);
-  const waiterOf = (node: WaitNode): WaitNode => {
-    const task = graph.taskOf(node);
-    const isStarter = (each: TaskIndex): boolean => functionCodes.has(tasks.kind[each]) || promises.has(each);
-    const child = findAncestor(trace, task, (at) => isStarter(tasks.parent[at]));
-    if (child < 0) return -1;
-    const [starter, startNs] = [tasks.parent[child], tasks.createdNs.at(child)];
-    if (tasks.kind[starter] === taskCode.generator) {
-      const parent = graph.ofTask(starter);
-      return parent >= 0 && waits.startNs.at(graph.waitOf(parent)) <= startNs ? parent : -1;
-    }
-    const slice = lastSliceBy(trace, starter, startNs);
-    const row = promises.get(starter)?.find((each) => lastSliceBy(trace, starter, pendingPromises.createdNs.at(each)) === slice);
-    return row === undefined ? -1 : graph.ofPromise(row);
-  };
-  for (const [waiter, needs] of Map.groupBy(busy, waiterOf))
+  const { count, creator } = graph.trace.pendingPromises;
+  const rows = Array.from({ length: count }, (_, row) => row).filter((row) => isOfLibrary(graph, graph.ofPromise(row)));
+  const byCreator = Map.groupBy(rows, (row) => creator[row]);
+  for (const [waiter, needs] of Map.groupBy(busy, (node) => waiterOf(graph, graph.taskOf(node), byCreator)))
     if (waiter >= 0 && graph.needs.count(waiter) === 0) graph.needs.set(waiter, needs);
   return true;
 }
 
-/** By their creator: the promises that only a library can settle, unless they stand for an event or have only a `catch`. */
-function libraryPromises(graph: WaitGraph): ReadonlyMap<TaskIndex, readonly PendingPromiseIndex[]> {
+/** Whether it is a promise that only a library can settle. */
+function isOfLibrary(graph: WaitGraph, node: WaitNode): boolean {
+  const { source, owner } = graph.trace.pendingPromises;
+  const row = node < 0 ? -1 : graph.promiseOf(node);
+  return row >= 0 && source[row] === 0 && owner[row] < 0 && graph.needs.count(node) === 0;
+}
+
+/** `promises`: those of libraries, by their creator. Returns −1 if nothing is known to wait for the generator. */
+function waiterOf(graph: WaitGraph, task: TaskIndex, promises: ReadonlyMap<TaskIndex, readonly PendingPromiseIndex[]>): WaitNode {
   const { trace } = graph;
-  const { count, source, owner, creator } = trace.pendingPromises;
-  const needsResult = (waiter: WaitNode): boolean =>
-    graph.isTask(waiter)
-      ? factsAt(trace, trace.waits.source[graph.waitOf(waiter)] ?? 0).event === undefined
-      : factsAt(trace, source[graph.promiseOf(waiter)] ?? 0).builtin !== 'catch';
-  const rows: PendingPromiseIndex[] = [];
-  for (let row = 0; row < count; row++) {
-    const node = graph.ofPromise(row);
-    if (source[row] === 0 && owner[row] < 0 && graph.needs.count(node) === 0 && graph.neededBy.of(node).some(needsResult)) rows.push(row);
-  }
-  return Map.groupBy(rows, (row) => creator[row]);
+  const { tasks, waits, slices, pendingPromises } = trace;
+  const child = findAncestor(trace, task, (at) => functionCodes.has(tasks.kind[tasks.parent[at]]) || promises.has(tasks.parent[at]));
+  if (child < 0) return -1;
+  const [starter, startNs] = [tasks.parent[child], tasks.createdNs.at(child)];
+  const node = graph.ofTask(starter);
+  const wait = node < 0 ? -1 : graph.waitOf(node);
+  if (tasks.kind[starter] === taskCode.generator) return wait >= 0 && waits.startNs.at(wait) <= startNs ? node : -1;
+  if (driverOf(trace, task) !== 'library') return -1;
+  const slice = lastSliceBy(trace, starter, startNs);
+  const isJustBefore = (row: PendingPromiseIndex): boolean =>
+    pendingPromises.createdNs.at(row) >= slices.startNs.at(slice) && pendingPromises.createdNs.at(row) <= startNs;
+  const before = (promises.get(starter) ?? [])
+    .filter(isJustBefore)
+    .sort((a, b) => pendingPromises.createdNs.at(b) - pendingPromises.createdNs.at(a));
+  const result = before.length === 0 ? -1 : graph.ofPromise(before[0]);
+  if (wait < 0 || slice !== tasks.lastSlice[starter] || factsAt(trace, waits.source[wait]).event !== undefined) return result;
+  const awaited = reachable(graph.needs.of(node), (each) => (graph.isTask(each) ? [] : graph.needs.of(each)), new Set());
+  return awaited.includes(result) ? result : (awaited.find((each) => isOfLibrary(graph, each)) ?? result);
 }

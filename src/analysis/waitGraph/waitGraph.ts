@@ -26,7 +26,7 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   addUnreadPipes(trace, graph);
   graph.neededBy = graph.needs.reversed();
   graph.stuck = findStuck(graph);
-  if (addPresumedWaiters(trace, graph)) graph.neededBy = graph.needs.reversed();
+  if (addPresumedWaiters(graph)) graph.neededBy = graph.needs.reversed();
   return graph;
 });
 

@@ -4,7 +4,7 @@ import { waitLength } from '../../analysis/time/selfTime.ts';
 import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, waitReasons } from '../../model/vocabulary.ts';
 import { formatDuration } from '../../text/format.ts';
@@ -53,9 +53,8 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   const { awaitedName } = factsAt(trace, waits.source[wait]);
   const target = awaitedCall(trace, wait) ?? (awaitedName === undefined ? shortLocation(source) : `${awaitedName}()`);
   const duration = formatDuration(waitLength(trace, wait));
-  return reason === 'await'
-    ? [`await ${target}  ${duration}`, `await ${target}`, target, duration]
-    : [`${reason}  ${duration}`, reason, duration];
+  const spelled = `${keywordOfWait(trace, wait)} ${target}`;
+  return reason === 'await' ? [`${spelled}  ${duration}`, spelled, target, duration] : [`${reason}  ${duration}`, reason, duration];
 }
 
 /** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */

@@ -1,10 +1,12 @@
 // The slices and waits of a task.
 
+import { taskCode } from '../codes.ts';
 import { countBefore } from '../columns/binarySearch.ts';
 import type { RowList } from '../columns/selectRows.ts';
 import type { ResourceKind } from '../kinds/resourceKinds.ts';
 import { resourceKinds } from '../kinds/resourceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
+import { type WaitReason, waitReasons } from '../vocabulary.ts';
 import type { Column, SliceIndex, TaskIndex, WaitIndex } from './indexes.ts';
 import { runOf } from './runs.ts';
 import type { Trace } from './trace.ts';
@@ -127,4 +129,10 @@ function listUpTo(table: { readonly previous: Column<number> }, last: number): R
 /** `none` for the index −1. */
 export function resourceOf({ tasks }: Pick<Trace, 'tasks'>, task: TaskIndex): ResourceKind {
   return resourceKinds[tasks.resource[task] ?? 0]!;
+}
+
+/** The reason of a wait as the source spells it. */
+export function keywordOfWait({ waits, tasks }: Trace, wait: WaitIndex): WaitReason {
+  const reason = waitReasons[waits.reason[wait]!]!;
+  return reason === 'await' && tasks.kind[waits.task[wait]!] === taskCode.generator ? 'yield' : reason;
 }

@@ -22,16 +22,16 @@ export function assemblePendingPromises(
   const { tasks, observations } = tables;
   const waitingByThread = parts.map(() => new IntegerColumn());
   for (let at = 0; at < waiting.length; at++) waitingByThread[tasks.thread[waiting[at]]].push(waiting[at]);
-  const ofLocks = parts.map((): number[] => []);
+  const unawaited = parts.map(({ replay }) => [...replay.resultPromises]);
   for (const each of observations)
-    if (each.kind === 'jobReturned' || each.kind === 'leaseRequested') ofLocks[tasks.thread[each.task]].push(each.promise);
+    if (each.kind === 'jobReturned' || each.kind === 'leaseRequested') unawaited[tasks.thread[each.task]].push(each.promise);
   const rows = new PendingPromiseRows();
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {
     if (!isUpToEnd(runOf({ header }, thread))) return;
     const own = waitingByThread[thread].drain();
     const reactions = findReactions(replay);
-    if (own.length + ofLocks[thread].length + reactions.length > 0) addPending(rows, replay, thread, own, ofLocks[thread], reactions);
+    if (own.length + unawaited[thread].length + reactions.length > 0) addPending(rows, replay, thread, own, unawaited[thread], reactions);
     freeColumn(own);
   });
   return rows.toTable();
@@ -54,7 +54,7 @@ function addPending(
   replay: Replay,
   thread: number,
   waiting: Uint32Array,
-  ofLocks: readonly number[],
+  unawaited: readonly number[],
   reactions: readonly number[],
 ): void {
   const { promises, tasks, aggregates } = replay.state;
@@ -68,7 +68,7 @@ function addPending(
   };
   for (const task of waiting) if (isPending(tasks.awaited[task])) rows.addAwait(task, reach(tasks.awaited[task]));
   for (const row of aggregates.losers(isPending).map(reach)) rows.hasLostRace[row] = 1;
-  ofLocks.filter(isPending).forEach(reach);
+  unawaited.filter(isPending).forEach(reach);
   for (const id of reactions) rows.reactions.push(reach(id));
   const followed = findFollowed(replay.state);
   for (let row = first; row < rows.length; row++) {

@@ -65,6 +65,4 @@ export const taskFlags = {
   cancelled: 4,
   /** The task returned a promise that is not recorded, because of level `watch`. Whether it was fulfilled is unknown. */
   followsUnknown: 8,
-  /** A generator has asked for a lock in its last turn. */
-  requestedLock: 16,
 } as const;

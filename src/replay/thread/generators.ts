@@ -12,6 +12,7 @@ import type { Observation } from '../../model/facts/observations.ts';
 import { lastName } from '../../model/facts/sites.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
+import { LockHandovers } from './lockHandovers.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** The last time that a generator passed a `yield`, or ended. */
@@ -29,8 +30,9 @@ export class Generators {
   readonly #unfinished = new Map<number, number>();
   readonly #last: TurnEnd = { task: -1, timeNs: -1 };
   #lastEvent = -1;
-  /** When a lock was last released. */
-  #releasedNs = -1;
+  readonly #locks = new LockHandovers();
+  /** The promises that a library has made just before it started a generator, as in `runPromise(main)`. */
+  readonly resultPromises: number[] = [];
 
   constructor(thread: ThreadTasks) {
     this.#thread = thread;
@@ -38,13 +40,16 @@ export class Generators {
 
   replaceRows({ parent }: RowReplacer): void {
     for (const end of [this.#last, ...this.#bySite.values()]) end.task = parent(end.task);
+    // Totals have no pending promises.
+    this.resultPromises.length = 0;
   }
 
-  observe({ kind, task, timeNs }: Observation): void {
-    if (kind === 'lockReleased') this.#releasedNs = timeNs;
-    if (this.#thread.tasks.kind[task] !== taskCode.generator) return;
-    if (kind === 'lockRequested') this.#thread.setFlag(task, taskFlags.requestedLock);
+  observe(observation: Observation): void {
+    const { tasks } = this.#thread;
+    const { kind, task } = observation;
+    if (tasks.kind[task] !== taskCode.generator) return;
     if (kind === 'generatorClosed') this.#thread.setFlag(task, taskFlags.cancelled);
+    else this.#locks.observe(tasks.id[task], observation);
   }
 
   /** Creates the task of a generator that starts. */
@@ -56,8 +61,15 @@ export class Generators {
     const task = thread.create(taskCode.generator, groups.groupOf(taskCode.generator, name, site), caller < 0 ? thread.stack.task : caller);
     const wait = caller >= 0 && caller === this.#last.task ? tasks.openWait[caller] : -1;
     if (wait >= 0 && texts.sites[waits.source[wait]]?.awaitedName === name) waits.awaited[wait] = task;
+    if (caller < 0) this.#noteResultPromise();
     this.#count(task, 1);
     return task;
+  }
+
+  #noteResultPromise(): void {
+    const { promises, stack } = this.#thread;
+    const last = promises.length - 1;
+    if (promises.creator[last] === stack.task && promises.site[last] === 0 && promises.owner[last] < 0) this.resultPromises.push(last);
   }
 
   /** A `yield` of an earlier callback counts only if no other call of its function can be meant. */
@@ -86,19 +98,21 @@ export class Generators {
     return end;
   }
 
-  /** To be called before it wakes. Unless the generator before it has made way for it, its waker is the code that resumes it. */
+  /** To be called before it wakes. Unless another generator has made way for it, its waker is the code that resumes it. */
   resume(task: number, wait: number): void {
     const thread = this.#thread;
     const { tasks, waits, occupiedSinceNs } = thread;
     const { task: previous, timeNs } = this.#last;
-    const hasRequestedLock = thread.hasFlag(task, taskFlags.requestedLock);
-    tasks.flags[task] &= ~taskFlags.requestedLock;
     if (waits.awaited[wait] >= 0 && tasks.settleEvent[waits.awaited[wait]] < 0) waits.awaited[wait] = -1;
+    // In `yield* lock.acquire()`, the parent has asked for the lock.
+    const parent = tasks.parent[task];
+    const release = this.#locks.releaseFor(tasks.id[waits.awaited[tasks.openWait[parent]] === task ? parent : task]);
+    if (release !== undefined && release.timeNs > waits.startNs[wait] && waits.awaited[wait] < 0)
+      return thread.readyBy(wait, release.event, release.timeNs);
     if (previous < 0 || thread.stack.depth === 0 || timeNs < occupiedSinceNs) return;
     const hasCalleeEnded = tasks.parent[previous] === task && tasks.settleEvent[previous] >= 0;
-    const isHandedOver = hasRequestedLock && this.#releasedNs >= Math.max(occupiedSinceNs, waits.startNs[wait]);
     const isSameCallback = waits.startNs[wait] >= occupiedSinceNs;
-    if (hasCalleeEnded || isHandedOver || isSameCallback) thread.readyBy(wait, this.#lastEvent, timeNs);
+    if (hasCalleeEnded || isSameCallback) thread.readyBy(wait, this.#lastEvent, timeNs);
   }
 
   exit(task: number): void {
@@ -111,6 +125,7 @@ export class Generators {
     this.#last.task = task;
     this.#last.timeNs = this.#thread.nowNs;
     this.#lastEvent = event;
+    this.#locks.endTurn(event, this.#thread.nowNs);
   }
 
   #count(task: number, change: number): void {

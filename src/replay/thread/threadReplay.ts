@@ -760,6 +760,10 @@ export class ThreadReplay implements Records {
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
   }
 
+  get resultPromises(): readonly number[] {
+    return this.#coroutines.generators.resultPromises;
+  }
+
   #sendName(name?: StoredValue, origin?: StoredValue, values?: StoredValue): SendName | undefined {
     const known = origin ? recordedOrigins[Number(origin) - 1] : 'content';
     return (

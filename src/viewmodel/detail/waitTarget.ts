@@ -11,7 +11,7 @@ import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
-import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, keywordOfWait } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { type AggregateMode, aggregateModes, codeOf, eventKinds, taskKinds, waitReasons } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
@@ -88,7 +88,7 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
     return translatePhrases('for {0}', { ...taskPhrase(index, awaited[wait]), text: t('a promise') });
   if (wakingTask >= 0 && trace.events.kind[waker] === abort) return translatePhrases('until {0} aborted it', taskPhrase(index, wakingTask));
   if (wakingTask >= 0 && wakingTask !== task[wait]) return translatePhrases('for {0}', taskPhrase(index, wakingTask));
-  return translatePhrases('at {0}', waitReasons[reason[wait]]);
+  return translatePhrases('at {0}', keywordOfWait(trace, wait));
 }
 
 /** Describes an `Atomics.wait`: `in Atomics.wait, until release #4 notified it`. */

@@ -9,10 +9,10 @@ import { lifeOf } from '../../layout/threads/threadLives.ts';
 import { coroutineCodes } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { historyOf, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
+import { historyOf, keywordOfWait, slicesOf, taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
-import { taskKinds, waitReasons } from '../../model/vocabulary.ts';
+import { taskKinds } from '../../model/vocabulary.ts';
 import type { Action } from '../../protocol/runStory.ts';
 import { type ActionOf, createActions } from './actions.ts';
 import type { ActionStep } from './steps.ts';
@@ -110,7 +110,7 @@ function actionOfWait(trace: Trace, wait: WaitIndex, actionOf: ActionOf): Action
   const source = sourceLocation(trace, waits.source[wait]);
   const call = awaitedCall(trace, wait);
   if (call !== null) return actionOf('call', call, source);
-  return actionOf('await', `${waitReasons[waits.reason[wait]]}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
+  return actionOf('await', `${keywordOfWait(trace, wait)}${source === null ? '' : ` ${shortLocation(source)}`}`, source);
 }
 
 function isUserFunction(trace: Trace, task: TaskIndex): boolean {

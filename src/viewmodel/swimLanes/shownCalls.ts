@@ -1,12 +1,13 @@
 // Chooses the calls of the user's code that get a swim-lane.
 
 import { timeByState } from '../../analysis/account/threadStates.ts';
-import { nextInBlock } from '../../analysis/blocks/blocks.ts';
+import { blockOf, nextInBlock } from '../../analysis/blocks/blocks.ts';
+import { driverOf } from '../../analysis/drivers.ts';
 import { byThread, observationsOf } from '../../analysis/observations.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { endOfLoading } from '../../analysis/time/threadWork.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { eventCode, functionCodes, taskCode, timerCodes } from '../../model/codes.ts';
+import { callbackCodes, eventCode, functionCodes, taskCode, timerCodes } from '../../model/codes.ts';
 import { defaultThresholds } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -49,7 +50,7 @@ export function startOfCall(trace: Trace, task: TaskIndex): Nanoseconds {
 
 /**
  * Whether the other lanes already say all about a call that sends and receives nothing. That holds for the timer of a sleep, which is
- * the wait of its caller, and for top-level code that only declares functions and calls one.
+ * the wait of its caller, for the callbacks of a scheduler of generators, and for top-level code that only declares functions and calls one.
  */
 function isImplied(trace: Trace, task: TaskIndex): boolean {
   const { tasks, waits } = trace;
@@ -58,11 +59,25 @@ function isImplied(trace: Trace, task: TaskIndex): boolean {
   if (tasks.kind[task] === taskCode.root)
     return (own.length === 0 || (own.length === 1 && isUserCall(trace, waits.awaited[own[0]]))) && !computes(trace, task);
   if (tasks.kind[task] !== taskCode.timer && tasks.kind[task] !== taskCode.immediate) return false;
+  const loops = schedulerLoopsOf(trace);
+  if (loops.has(tasks.source[task]) || loops.has(tasks.source[tasks.parent[task]])) return !computes(trace, task);
   const woken = wokenByOf(trace).get(task);
   // No lane shows the wait of a `then`.
   if (woken !== undefined && !functionCodes.has(tasks.kind[woken]) && isUserCall(trace, woken)) return false;
   return role === 'pause' || (callback === undefined && woken !== undefined && !computes(trace, task));
 }
+
+/** The sites of the callbacks in which the user's scheduler resumes generators. */
+const schedulerLoopsOf = oncePerTrace((trace): ReadonlySet<number> => {
+  const { slices, tasks } = trace;
+  const sites = new Set<number>();
+  for (let slice = 0; slice < slices.count; slice++) {
+    const isResumed = tasks.kind[slices.task[slice]] === taskCode.generator && driverOf(trace, slices.task[slice]) === 'scheduler';
+    const callback = isResumed ? slices.task[blockOf(trace, slice)] : -1;
+    if (callbackCodes.has(tasks.kind[callback]) && tasks.source[callback] !== 0) sites.add(tasks.source[callback]);
+  }
+  return sites;
+});
 
 /** By task: one whose wait it has ended. */
 const wokenByOf = oncePerTrace(
