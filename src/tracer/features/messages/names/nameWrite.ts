@@ -7,7 +7,7 @@ import type { Stream } from '../stream.ts';
 import { type Chunk, Framing, type WriteFormat } from './framings.ts';
 import type { MessageNames } from './messageNames.ts';
 import { startsMqtt } from './mqttNames.ts';
-import { headOf, isHttp, isPacket, nameInHttp, nameInLines } from './packetNames.ts';
+import { headOf, isHttp, isPacket, nameInData, nameInHttp } from './packetNames.ts';
 
 /** A larger body of HTTP is a document, and no message. */
 const maxHttpBytes = 8192;
@@ -42,7 +42,7 @@ export function nameWrite(names: MessageNames, stream: Stream, data: unknown, ar
     if (ofBody === '') names.noteNamelessBody();
     return names.record(ofBody, 0);
   }
-  if (framing === 'packets') name = nameInLines(data, names, step);
+  if (framing === 'packets') name = nameInData(data, names, step);
   // A pipe has the output of a program, and the commands of a service have names of their own.
   const hasSender = names.isPoor(name) && stream.identity?.transport !== 'pipe' && !isService(stream.handle);
   // As a text, a line end has no content. The same byte in a buffer may be a message.

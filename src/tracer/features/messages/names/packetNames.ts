@@ -1,6 +1,5 @@
 // Finds the name of a message whose first bytes are known, but not its format: a datagram, a frame, a write or the body of a request.
 
-import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
 import { announcesForm, nameInForm } from './formNames.ts';
 import { nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
@@ -12,7 +11,7 @@ const maxHeaderBytes = 32;
 /** Of the header of an HTTP message whose body is read. */
 const maxHttpHeaderBytes = 2048;
 const maxLineLength = 64;
-const [newline, space] = [0x0a, 0x20];
+const newline = 0x0a;
 
 // Captured at startup, because the program may replace them.
 const { isArray } = Array;
@@ -44,22 +43,6 @@ export function headOf(
 export function nameInData(data: unknown, names: MessageNames, step = 1): string {
   const { head, length } = headOf(data, names, step);
   return nameInPacket(head, length, names);
-}
-
-/** As {@link nameInData}, for a write that can hold several commands of a text protocol: `SUB + PUB`. */
-export function nameInLines(data: unknown, names: MessageNames, step: number): string {
-  const { head, length } = headOf(data, names, step);
-  const first = nameInPacket(head, length, names);
-  let name = first;
-  for (let at = 1; at < length; at++) {
-    if (head[at - 1] !== newline) continue;
-    const next = keywordIn(head.subarray(at), length - at);
-    // From the first line that is no command with arguments, the rest may be a payload.
-    if (next === '' || head[at + next.length] !== space || first === '' || first !== keywordIn(head, length)) break;
-    const joined = `${name} + ${next}`;
-    if (!` ${name} `.includes(` ${next} `) && joined.length <= maxNameLength && names.keywords.accepts(next)) name = joined;
-  }
-  return name;
 }
 
 /** JSON, a text that starts with a word in capitals, or JSON after a header. Empty if it has no name. */
