@@ -12,7 +12,7 @@ it('each send has the line of its call, on every transport', async () => {
   const lineOf = new Map(lines.map(({ id, source }) => [id, source?.line]));
   const sends = lines.filter(({ type, transport, send }) => type === 'message' && transport !== 'workerStdio' && lineOf.get(send));
   const printed = stdout.trim().split('\n');
-  expect(printed).toHaveLength(30);
+  expect(printed).toHaveLength(38);
   expect(sends.map(({ transport, send }) => `${transport} ${lineOf.get(send)}`).sort()).toEqual(printed.sort());
 });
 

@@ -1,6 +1,7 @@
 // Sends over every transport. Prints the transport of each send, and the line that its own stack has for it.
 
 import { fork } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import dgram from 'node:dgram';
 import { once } from 'node:events';
 import http from 'node:http';
@@ -81,6 +82,28 @@ async function useHttp() {
   session.close();
 }
 
+function acceptWebSocket({ headers }, socket) {
+  const key = createHash('sha1').update(`${headers['sec-websocket-key']}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`).digest('base64');
+  const fields = `Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Accept: ${key}`;
+  socket.write(noted('http', `HTTP/1.1 101 Switching Protocols\r\n${fields}\r\n\r\n`));
+  const [text, close] = [0x81, 0x88];
+  socket.on('data', ([opcode]) => {
+    if (opcode === close) socket.end(noted('websocket', Buffer.of(close, 0)));
+    else socket.write(noted('websocket', Buffer.of(text, 0)));
+  });
+}
+
+async function useWebSocket() {
+  const port = await listen(http.createServer().on('upgrade', acceptWebSocket));
+  const socket = new WebSocket(noted('http', `ws://${host}:${port}`));
+  await once(socket, 'open');
+  socket.send(noted('websocket'));
+  await once(socket, 'message');
+  socket.send(noted('websocket', Buffer.of(1)));
+  await once(socket, 'message');
+  socket.close(noted('websocket', 1000));
+}
+
 if (!isMainThread) {
   parentPort.on('message', () => parentPort.postMessage(noted('worker')));
   process.on('workerMessage', () => parentPort.close());
@@ -91,4 +114,5 @@ if (!isMainThread) {
   await useThreads();
   await useSockets();
   await useHttp();
+  await useWebSocket();
 }
