@@ -5,6 +5,7 @@ import { cleanText } from '../model/texts/cleanText.ts';
 import { setLocale } from '../text/translate.ts';
 import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { commandHandlers } from './commands.ts';
+import { CurrentRun } from './currentRun.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
 import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
 import { displayLanguage } from './displayLanguage.ts';
@@ -61,8 +62,9 @@ export function activate(context: vscode.ExtensionContext): void {
   const view = new RunsView(activeRuns, runFindings, context);
   const timelines = new Timelines();
   const values = new SourceValues();
-  const problems = new Problems();
-  const output = new OutputWatcher();
+  const current = new CurrentRun();
+  const problems = new Problems(current);
+  const output = new OutputWatcher(current);
   const connect: ConnectPage = (trace, place) =>
     connectPage({ context, timelines, debug: debugRuns, values, titles: runFindings, log }, trace, place);
   const connectTab: ConnectPage = (trace, place) => {
@@ -92,6 +94,9 @@ export function activate(context: vscode.ExtensionContext): void {
     problems,
     values,
     output,
+    current,
+    activeRuns.onChange(() => problems.updateHeadline()),
+    panel.onDidSetTrace((trace) => current.set(trace)),
     protectTimelineGroups(),
     registerFileContexts(),
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
@@ -100,7 +105,10 @@ export function activate(context: vscode.ExtensionContext): void {
     registerOutputLinks(timelines),
     registerImportEditor(context),
     registerAgentTools(context),
-    registerTimingLenses(new LastTimings(activeRuns, traces, (error) => log().warn(`Could not read the timings: ${error}`)), timelines),
+    registerTimingLenses(
+      new LastTimings(activeRuns, current, traces, (error) => log().warn(`Could not read the timings: ${error}`)),
+      timelines,
+    ),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
     vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(traces, connectTab), {

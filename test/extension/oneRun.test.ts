@@ -15,18 +15,34 @@ const launch = (w, traceConcurrency: unknown) =>
     traceConcurrency,
   });
 
+const hints = (w) =>
+  w.vscode.commands.executeCommand('vscode.executeInlayHintProvider', w.uri('wrong.ts'), new w.vscode.Range(0, 0, 99, 0));
+
 it('a debug session removes the times and the output of the run before it', async () => {
   const w = openWindow({ files: { 'empty.cjs': '' }, settings: { openTimeline: 'never', findings: 'never' } });
-  const hints = () =>
-    w.vscode.commands.executeCommand('vscode.executeInlayHintProvider', w.uri('wrong.ts'), new w.vscode.Range(0, 0, 99, 0));
   const run = await w.startRun('wrong.ts');
   run.terminal.print(['ok=false\n']);
   await run.end('wrong', { startedAt: '2100-01-01T00:00:00.000Z' });
   await w.statusItem('ok=false');
-  await until(async () => (await hints()).length > 0);
+  await until(async () => (await hints(w)).length > 0);
   await launch(w, true);
   await start(w.folder, process.execPath, ['empty.cjs'], { ...process.env, ...w.debug.sessions[0].configuration.env }).ended;
-  await expect.poll(async () => [await hints(), w.status()]).toEqual([[], []]);
+  await expect.poll(async () => [await hints(w), w.status()]).toEqual([[], []]);
+});
+
+it('an old run in the panel hides the times, the output and the finding of the last run, until that is shown again', async () => {
+  const w = openWindow();
+  addStoredRun(w.folder, 'words');
+  const run = await w.startRun('wrong.ts');
+  run.terminal.print(['ok=false\n']);
+  await run.end('wrong', { startedAt: '2100-01-01T00:00:00.000Z' });
+  const shown = async () => [(await hints(w)).length > 0, w.status().length];
+  await expect.poll(shown).toEqual([true, 2]);
+  await w.edit('wrong.ts');
+  await w.click(w.rows()[1]);
+  expect(await shown()).toEqual([false, 0]);
+  await w.click(w.rows()[0]);
+  expect(await shown()).toEqual([true, 2]);
 });
 
 it('the options of a launch configuration replace their settings', async () => {

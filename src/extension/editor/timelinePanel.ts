@@ -35,6 +35,9 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   /** Null while no page is connected. */
   #closing: vscode.EventEmitter<void> | null = null;
   #removal: Promise<void> | null = null;
+  readonly #traceSet = new vscode.EventEmitter<vscode.Uri | null>();
+  /** Also fires if the panel already has that trace. */
+  readonly onDidSetTrace: vscode.Event<vscode.Uri | null> = this.#traceSet.event;
 
   constructor(traces: OpenedTraces, connect: ConnectPage, { globalState, workspaceState }: vscode.ExtensionContext) {
     this.#traces = traces;
@@ -53,6 +56,7 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
 
   /** Replaces the trace of the view, without bringing the view to the front. Null removes the view. */
   async setTrace(uri: vscode.Uri | null): Promise<void> {
+    this.#traceSet.fire(uri);
     if (uri?.toString() === this.trace?.toString()) return;
     this.#disconnect();
     this.#trace?.dispose();

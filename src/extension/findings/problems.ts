@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { createIgnoreCheck, findIgnoreComments } from '../../model/source/ignoreComments.ts';
+import type { CurrentRun } from '../currentRun.ts';
 import { pathOf } from '../pathOf.ts';
 import type { RecordedSources } from '../recordedSources.ts';
 import { readSettings, settingsSection } from '../settings.ts';
@@ -45,6 +46,12 @@ export class Problems implements vscode.Disposable {
     vscode.workspace.onDidChangeTextDocument((event) => this.#edited(event)),
     vscode.workspace.onDidChangeConfiguration((event) => event.affectsConfiguration(`${settingsSection}.ignoredRules`) && this.#publish()),
   );
+  readonly #current: CurrentRun;
+
+  constructor(current: CurrentRun) {
+    this.#current = current;
+    current.onChange(() => this.updateHeadline());
+  }
 
   /**
    * Lists a run instead of the ended ones of its program, whose source has probably changed.
@@ -58,6 +65,7 @@ export class Problems implements vscode.Disposable {
     run.cleared.clear();
     this.#runs.add(run);
     this.#currentProgram = run.program;
+    this.#current.set(trace);
     this.#publish();
     return (findings, sources) => {
       run.sources = sources;
@@ -111,8 +119,15 @@ export class Problems implements vscode.Disposable {
     for (const [uri] of this.#collection) files.add(uri.toString());
     // One update for all files, to avoid flicker. `undefined` removes the diagnostics of a file.
     this.#collection.set(Array.from(files, (uri) => [vscode.Uri.parse(uri, true), byFile.get(uri)?.map(({ diagnostic }) => diagnostic)]));
-    showHeadline(this.#headline, problemsToShow(byProgram.get(this.#currentProgram) ?? []).at(0));
+    this.updateHeadline();
     void vscode.commands.executeCommand('setContext', `${settingsSection}.findings`, byFile.size > 0);
+  }
+
+  updateHeadline(): void {
+    // While a program runs, the status bar names it beside its finding.
+    const isCurrent = ({ trace, isRunning }: ShownRun): boolean => isRunning() || !this.#current.excludes(trace);
+    const runs = [...this.#runs].filter((run) => run.program === this.#currentProgram && isCurrent(run));
+    showHeadline(this.#headline, problemsToShow(runs).at(0));
   }
 
   /** Removes the findings when the trace is deleted, because their links would no longer work. */
@@ -137,6 +152,7 @@ export class Problems implements vscode.Disposable {
       if (run.trace.toString() !== from.toString()) continue;
       const findings = run.problems.map(({ finding }) => finding);
       run.trace = to;
+      this.#current.rename(from, to);
       run.watcher?.dispose();
       run.watcher = this.#watch(run);
       this.#show(run, findings);

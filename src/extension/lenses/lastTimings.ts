@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import type { CurrentRun } from '../currentRun.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
@@ -27,8 +28,11 @@ export class LastTimings implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
   readonly #listener: vscode.Disposable;
+  readonly #current: CurrentRun;
 
-  constructor(activeRuns: ActiveRuns, traces: OpenedTraces, onError: (error: unknown) => void) {
+  constructor(activeRuns: ActiveRuns, current: CurrentRun, traces: OpenedTraces, onError: (error: unknown) => void) {
+    this.#current = current;
+    const chosen = current.onChange(() => this.#changed.fire());
     const started = activeRuns.onStart(() => {
       this.#files = new Map();
       this.#changed.fire();
@@ -40,15 +44,16 @@ export class LastTimings implements vscode.Disposable {
       const trace = vscode.Uri.file(file);
       readRepeatedly(traces.acquire(trace), (source) => this.#read(trace, source, files)).done.catch(onError);
     });
-    this.#listener = vscode.Disposable.from(started, written);
+    this.#listener = vscode.Disposable.from(chosen, started, written);
   }
 
-  /** Undefined if they are switched off, or their trace no longer exists. */
+  /** Undefined if they are switched off, another run is the current one, or their trace no longer exists. */
   of(file: vscode.Uri): FileTimings | undefined {
     const timings = namesOf(file)
       .map((name) => this.#files.get(name))
       .find((found) => found !== undefined);
-    return timings !== undefined && isEnabled() && existsSync(pathOf(timings.trace)) ? timings : undefined;
+    if (timings === undefined || this.#current.excludes(timings.trace)) return undefined;
+    return isEnabled() && existsSync(pathOf(timings.trace)) ? timings : undefined;
   }
 
   dispose(): void {

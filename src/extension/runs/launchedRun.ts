@@ -70,7 +70,11 @@ export class LaunchedRun implements ActiveRun {
     if (options.recording.args.includes('--variables')) linkOutput(this.#terminal, options.file);
     this.#output = options.output;
     this.#sharesPanel = options.sharesPanel;
-    this.#output.watch(this.#terminal, { show: () => this.#showOnce(), onLines: () => this.#showUnlessCovering() });
+    this.#output.watch(this.#terminal, {
+      trace: vscode.Uri.file(this.file),
+      show: () => this.#showOnce(),
+      onLines: () => this.#showUnlessCovering(),
+    });
     // Not earlier, because the panel closes with its last terminal.
     void this.#terminal.processId.then(() => this.#closeEarlierTerminals());
     if (readsInput(program)) this.show();

@@ -1,6 +1,7 @@
 // Reads what a run prints through VS Code's shell integration, and shows its last line in the status bar until the terminal opens.
 
 import * as vscode from 'vscode';
+import type { CurrentRun } from '../currentRun.ts';
 import { statusText } from '../statusText.ts';
 import { classifyOutput } from './terminalOutput.ts';
 
@@ -10,6 +11,7 @@ const maxDataLength = 4000;
 const promptMs = 500;
 
 interface OutputListener {
+  readonly trace: vscode.Uri;
   /** The program shows a prompt, or the user asks for the terminal. */
   show(): void;
   /** The program has printed more than one line. */
@@ -29,10 +31,18 @@ export class OutputWatcher implements vscode.Disposable {
     vscode.window.onDidCloseTerminal((terminal) => this.hide(terminal)),
     vscode.commands.registerCommand('traceConcurrency.showOutput', () => this.#terminal && this.#watched.get(this.#terminal)?.show()),
   );
+  readonly #current: CurrentRun;
+  #hasLine = false;
+
+  constructor(current: CurrentRun) {
+    this.#current = current;
+    current.onChange(() => this.#updateVisibility());
+  }
 
   watch(terminal: vscode.Terminal, listener: OutputListener): void {
     this.#terminal = terminal;
     this.#watched.set(terminal, listener);
+    this.#hasLine = false;
     this.#item.hide();
   }
 
@@ -74,6 +84,13 @@ export class OutputWatcher implements vscode.Disposable {
     this.#item.text = `$(terminal) ${statusText(text, 45)}`;
     this.#item.tooltip = `${text}\n${vscode.l10n.t('Show Terminal')}`;
     this.#item.command = 'traceConcurrency.showOutput';
-    this.#item.show();
+    this.#hasLine = true;
+    this.#updateVisibility();
+  }
+
+  #updateVisibility(): void {
+    const trace = this.#terminal && this.#watched.get(this.#terminal)?.trace;
+    if (this.#hasLine && trace !== undefined && !this.#current.excludes(trace)) this.#item.show();
+    else this.#item.hide();
   }
 }

@@ -8,8 +8,12 @@ import { createStandIn } from '../../support/standIn/standIn.ts';
 
 const { vscode: api, statusItems, contexts } = createStandIn();
 const status = () => [...statusItems].at(-1)?.text ?? '';
-const [{ Problems }, { completeRunSteps, completeSearchStep }] = await importWithEditor(api, () =>
-  Promise.all([import('../../../src/extension/findings/problems.ts'), import('../../../src/extension/walkthrough.ts')]),
+const [{ CurrentRun }, { Problems }, { completeRunSteps, completeSearchStep }] = await importWithEditor(api, () =>
+  Promise.all([
+    import('../../../src/extension/currentRun.ts'),
+    import('../../../src/extension/findings/problems.ts'),
+    import('../../../src/extension/walkthrough.ts'),
+  ]),
 );
 beforeEach(() => {
   statusItems.clear();
@@ -25,7 +29,7 @@ function follow(problems: InstanceType<typeof Problems>, program: string, file =
 }
 
 it('the status bar has no finding of an earlier program, also if that one still runs', () => {
-  const problems = new Problems();
+  const problems = new Problems(new CurrentRun());
   const findInServer = follow(problems, 'server');
   findInServer('deadlock');
   expect(status()).toBe('$(error) deadlock');
@@ -37,7 +41,7 @@ it('the status bar has no finding of an earlier program, also if that one still 
 });
 
 it('a late analysis of a replaced run shows nothing', () => {
-  const problems = new Problems();
+  const problems = new Problems(new CurrentRun());
   const findInFirst = follow(problems, 'server', 'first', false);
   follow(problems, 'server', 'second');
   findInFirst('deadlock');
@@ -45,7 +49,7 @@ it('a late analysis of a replaced run shows nothing', () => {
 });
 
 it('a cleared finding stays away beside a second run, until its own run is shown again', () => {
-  const problems = new Problems();
+  const problems = new Problems(new CurrentRun());
   const findInFirst = follow(problems, 'server', 'first');
   findInFirst('deadlock');
   problems.clear();
