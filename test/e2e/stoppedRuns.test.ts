@@ -9,18 +9,30 @@ import { observationsOf } from '../../src/analysis/observations.ts';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { graceMs } from '../../src/host/system/gracePeriod.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { longStopDelay, preload } from './support/longLimits.ts';
 import { commandLine, makeFolder } from './support/runs.ts';
 import { untilAsleep } from './support/untilAsleep.ts';
 
-// The snapshot reaches its reader only after the grace period, and the reader must run all that time. V8 computes the snapshot meanwhile,
-// so that a busy machine finishes within the limit.
+// The launcher's clock runs only while the snapshot is held, and never faster than real time. So the snapshot outlasts the grace period by
+// the same time on every machine.
+const launcherClock = preload(`import { existsSync, rmSync } from 'node:fs';
+let nowMs = 0;
+performance.now = () => nowMs;
+setInterval(() => {
+  if (!existsSync('held')) return;
+  nowMs += 50;
+  if (nowMs > ${graceMs + 300}) rmSync('held');
+}, 50).unref();`);
+// The snapshot reaches its reader only after the grace period, and the reader must run all that time.
 const waits = `const { prototype } = require('child_process').ChildProcess;
+const { existsSync, writeFileSync } = require('fs');
 const { spawn } = prototype;
 prototype.spawn = function (options) {
   spawn.call(this, options);
-  const [{ write }, untilMs] = [this.stdin, Date.now() + ${graceMs + 300}];
+  writeFileSync('held', '');
+  const { write } = this.stdin;
   this.stdin.write = function (chunk) {
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, untilMs - Date.now());
+    while (existsSync('held')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
     return write.call(this, chunk);
   };
 };
@@ -37,7 +49,8 @@ it.runIf(process.platform !== 'win32').concurrent.for([
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'waits.cjs'), waits);
   writeFileSync(join(cwd, 'launches.cjs'), launches);
-  const { child, cut } = startCommandLine(process.execPath, [commandLine, 'run', '--quiet', '--out', 'run.ctrace', ...args], cwd, {});
+  const command = [launcherClock, longStopDelay, commandLine, 'run', '--quiet', '--out', 'run.ctrace', ...args];
+  const { child, cut } = startCommandLine(process.execPath, command, cwd, {});
   onTestFinished(cut);
   child.stderr!.resume();
   // In a cluster, the line starts with the name of the node.
