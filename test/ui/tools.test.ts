@@ -115,9 +115,14 @@ it('Compare… reads another exported page, and reports a file that is no trace'
   await page.getByRole('heading', { name: 'Both runs took the same steps in the same order.' }).waitFor();
 });
 
-it('a restored tab shows its selected area and its two compared items', async () => {
+it('a restored tab shows its filter, its selected area and its two compared items', async () => {
   const { startedAt, numbering } = await openRun(smallRun, async () => {})().overview();
-  const place = { window: { fromNs: 0, toNs: 1e9 }, scrollTop: 0, following: false, rowOptions: defaultRowOptions };
+  const place = {
+    window: { fromNs: 0, toNs: 1e9 },
+    scrollTop: 0,
+    following: false,
+    rowOptions: { ...defaultRowOptions, filter: 'kind:task' },
+  };
   const selected = {
     range: { fromNs: 1e8, toNs: 3e8, rows: null },
     reference: { kind: 'slice', index: 1 },
@@ -126,4 +131,5 @@ it('a restored tab shows its selected area and its two compared items', async ()
   const page = await openRunPage(fixture, smallRun, { savedView: { ...place, ...selected, startedAt, numbering, version: 2 } });
   await page.getByRole('button', { name: 'Stop comparing' }).waitFor();
   await page.locator('[data-page=area]', { hasText: '200 ms of all threads' }).waitFor({ state: 'attached' });
+  expect(await page.getByRole('combobox').inputValue()).toBe('kind:task');
 });

@@ -74,6 +74,13 @@ describe('a released view', () => {
     expect(restoreView(view, { ...overview, numbering: 'other' })).toMatchObject({ range: null, reference: null });
   });
 
+  it('of a tab keeps its filter, also if the run has been numbered again', async () => {
+    const stored = readStoredView(readJson(secondRelease, 'savedView.json'))!;
+    const filtered = { filter: 'fetchPage', hideUnmatched: true };
+    const view = { ...stored, numbering: 'live', rowOptions: { ...stored.rowOptions, ...filtered } };
+    expect(restoreView(view, await open(secondRelease).overview())?.rowOptions).toMatchObject(filtered);
+  });
+
   it('of a later version is not shown', () => {
     const { savedView } = readJson<PersistedState>(secondRelease, 'savedView.json');
     const shared = { ...readJson(secondRelease, 'sharedView.json'), version: storedVersions.sharedView + 1 };

@@ -28,6 +28,10 @@ describe('overview', () => {
     expect(await endedAs({ code: null, signal: 'SIGKILL' })).toEqual({ words: 'killed by SIGKILL', failed: true });
     expect(await endedAs(null)).toEqual({ words: null, failed: false });
   });
+  it('reports a program that the user has stopped as neither failed nor succeeded', async () => {
+    const header = { ...trace.header, ended: { code: null, signal: 'SIGINT' } };
+    expect(await sourceOfTrace({ ...trace, header }).overview()).toMatchObject({ ended: 'killed by SIGINT', failed: false, stopped: true });
+  });
   it('reports damage of the file before other gaps', async () => {
     expect((await sourceOfTrace(trace, 'byte 12: expected a chunk').overview()).gaps).toEqual([
       'The file is damaged: byte 12: expected a chunk.',

@@ -41,6 +41,15 @@ it.each([
   expect(headlineOf(traceFromText('A: a', exit(code)), [{ rule, severity, evidence } as Finding], [])).toBe(headline);
 });
 
+it('a run with code that was not instrumented gets no all-clear, and says which code and why', () => {
+  const note = 'Not instrumented: plugin.js, because it runs through node:vm.';
+  const trace = runOf((records) => {
+    records.mark(10, codeOf(markKinds, 'note'), note);
+    records.end(1000, 0, 0);
+  });
+  expect(storyOf(trace)).toMatchObject({ isAllClear: false, noFindings: 'No problems found in what was recorded', missing: [note] });
+});
+
 it('a run without findings is not called free of problems if it or a request failed', () => {
   expect(storyOf(failedActivity('request')).noFindings).toBe('1 of 1 request failed. No other problems found.');
   const complete = [segmentOf({}, (records) => records.end(1000, 0, 0))];
