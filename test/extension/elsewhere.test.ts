@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { contentKey } from '../../src/model/contentKey.ts';
+import { recordSource } from '../e2e/support/record.ts';
+import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { loadExtension } from '../support/standIn/loadExtension.ts';
 import { makeProject, openWindow, useVariable } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
@@ -13,9 +16,9 @@ import { storedFolder, storedProject } from '../support/vscode/stored.ts';
 import { start } from '../unit/cli/commandLine.ts';
 
 describe('a trace from another folder', () => {
-  async function openForeign(name: string) {
+  async function openForeign(name: string, trace = join(storedFolder, `${name}.ctrace`)) {
     const w = openWindow();
-    cpSync(join(storedFolder, `${name}.ctrace`), w.path('ci.ctrace'));
+    cpSync(trace, w.path('ci.ctrace'));
     await w.vscode.commands.executeCommand('vscode.open', w.uri('ci.ctrace'));
     const page = await w.timeline();
     await page.last('opened');
@@ -34,6 +37,29 @@ describe('a trace from another folder', () => {
     expect(w.cursor()).toBe('wrong.ts:7');
     await w.execute('showInTimeline');
     expect((await w.page.last('show')).target.range.files).toContain(file);
+  });
+
+  it('says without values that a file differs, unless the run has loaded two versions of it', async () => {
+    // Node.js runs another text than that on the disk: without the byte order mark, and with a compiled enum.
+    const source = `\ufeffimport { writeFileSync } from 'node:fs';
+      enum Version { first, second }
+      for (const version of [Version.first, Version.second]) {
+        writeFileSync('twice.mjs', 'await ' + version);
+        await import('./twice.mjs?' + version);
+      }`;
+    const { cwd, trace } = await recordSource('plain.mts', source);
+    const w = await openForeign('plain', trace);
+    const reveal = (name: string) => w.page.send({ kind: 'reveal', location: { file: join(cwd, name), line: 1, column: 1 } });
+    for (const name of ['plain.mts', 'twice.mjs']) {
+      cpSync(join(cwd, name), w.path(name));
+      reveal(name);
+    }
+    await expect.poll(() => w.statusMessages).toEqual([expect.stringMatching(/twice\.mjs\. The trace does not tell/)]);
+    const { files } = await sourceOfTrace(loadTrace(trace).trace).recordedFiles();
+    expect(files).toContainEqual({ path: join(cwd, 'plain.mts'), key: contentKey(source) });
+    appendFileSync(w.path('plain.mts'), '// edited');
+    reveal('plain.mts');
+    await w.prompt('plain.mts differs from the file that was recorded');
   });
 
   it('shows its values, answers for a line, and says that a file differs', async () => {

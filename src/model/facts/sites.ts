@@ -101,6 +101,8 @@ const types = {
   /** Of a `then`, `catch` or `finally`: the function whose result its callback returns, and how many lines below that call is. */
   returnedCall: 'text',
   linesBelow: 'number',
+  /** Of the first site in a record: the `contentKey` of its file on the disk. The tracer adds it when the file is loaded. */
+  fileKey: 'text',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -1,7 +1,12 @@
 // The text of the program's source files, from the disk or from a load hook.
 
 import type { LoadFnOutput } from 'node:module';
+import { attempt } from '../../model/attempt.ts';
+import { contentKey } from '../../model/contentKey.ts';
 import { readFileSync } from '../base/originalFs.ts';
+import { readRegularFile } from './sourceMap.ts';
+
+const maxKeyedBytes = 20e6;
 
 /** Undefined if the file can't be read. */
 export function readSource(path: string): string | undefined {
@@ -10,6 +15,11 @@ export function readSource(path: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** The key of the text that an editor shows, which a loader may have changed before it runs. Empty if the file can't be read. */
+export function keyOfFile(path: string): string {
+  return attempt(() => contentKey(readRegularFile(path, maxKeyedBytes))) ?? '';
 }
 
 export function sourceTextOf(source: LoadFnOutput['source']): string | undefined {

@@ -3,14 +3,14 @@
 import { isBuiltin } from 'node:module';
 import { dirname, join, matchesGlob, sep } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
-import { contentKey } from '../../model/contentKey.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
 import { isInPackageFolder } from '../../model/userCode.ts';
 import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
-import { readRegularFile, type SourceMapLookup } from './sourceMap.ts';
+import { keyOfFile } from './sourceFiles.ts';
+import type { SourceMapLookup } from './sourceMap.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
 interface SourceFile {
@@ -21,7 +21,6 @@ interface SourceFile {
   checkpoints: number;
 }
 
-const maxSourceBytes = 20e6;
 // Captured at startup, because the program may replace it.
 const parse = JSON.parse;
 
@@ -61,8 +60,7 @@ export class VariableFiles {
   add(path: string, firstSite: number, sites: readonly Site[], map: SourceMapLookup | undefined): void {
     this.onSites(firstSite + sites.length);
     if (!sites.some(({ spots }) => spots !== undefined)) return;
-    const text = attempt(() => readRegularFile(path, maxSourceBytes));
-    const file = { path: this.#recorder.recordedPath(path), key: text === undefined ? '' : contentKey(text), checkpoints: -1 };
+    const file = { path: this.#recorder.recordedPath(path), key: keyOfFile(path), checkpoints: -1 };
     sites.forEach(({ spots }, at) => {
       if (spots === undefined) return;
       const json = this.#withInstalledPackages(spots, dirname(path));

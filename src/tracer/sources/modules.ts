@@ -1,11 +1,13 @@
 // The source of the events of loading. It connects the loader, which rewrites the program's files, to the recorder.
 
-import { dirname } from 'node:path';
+import { dirname, isAbsolute } from 'node:path';
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import type { Site } from '../../model/facts/sites.ts';
 import { autoInstances } from '../../model/trace/survey.ts';
 import { guarded } from '../base/guard.ts';
 import { installLoading, type Loading } from '../loading/installLoading.ts';
 import type { ModuleScope } from '../loading/moduleScope.ts';
+import { keyOfFile } from '../loading/sourceFiles.ts';
 import { VariableFiles } from '../loading/variableFiles.ts';
 import { recordOwnWork } from '../recording/ownWork.ts';
 import type { Recorder } from '../recording/recorder.ts';
@@ -30,7 +32,8 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     onRead: (path, source) => topicOf('moduleRead').publish(path, source),
     onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),
     defineSourceFile: (path, sites) => {
-      const first = recorder.sourceFile(path, sites);
+      // A process that was already running may have loaded an earlier version of the file.
+      const first = recorder.sourceFile(path, isAttached ? sites : withFileKey(path, sites));
       topicOf('sitesAdded').publish(first, sites);
       return first;
     },
@@ -40,6 +43,11 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     withoutRecording: (body) => (contract.scheduler === undefined ? asOwnWork(recorder, body) : recorder.withoutRecording(body)),
     suppressRecording: () => recorder.suppressRecording(),
   });
+}
+
+/** Unlike an observation, a site is still known after a gap and in an excerpt. */
+function withFileKey(path: string, sites: readonly Site[]): readonly Site[] {
+  return isAbsolute(path) ? sites.map((site, at) => (at === 0 ? { ...site, fileKey: keyOfFile(path) } : site)) : sites;
 }
 
 function asOwnWork<T>(recorder: Recorder, body: () => T): T {

@@ -47,9 +47,20 @@ export function createSteppingSource(current: () => OpenTrace): SteppingSource {
 }
 
 function filesOf(trace: Trace): RecordedFiles {
-  const keys = valueLogOf(trace)?.recorded.files;
-  const paths = new Set([...Array.from(new Set(trace.sources.file), (file) => trace.strings[file]), ...(keys?.keys() ?? [])]);
-  return { cwd: trace.header.cwd, files: Array.from(paths, (path) => ({ path, key: keys?.get(path) ?? null })) };
+  const keys = new Map([...loadedKeysOf(trace), ...(valueLogOf(trace)?.recorded.files ?? [])]);
+  const paths = new Set([...Array.from(new Set(trace.sources.file), (file) => trace.strings[file]), ...keys.keys()]);
+  return { cwd: trace.header.cwd, files: Array.from(paths, (path) => ({ path, key: keys.get(path) ?? null })) };
+}
+
+/** By path; null if the run has loaded several versions of the file. */
+function loadedKeysOf({ sources, strings }: Trace): ReadonlyMap<string, string | null> {
+  const keys = new Map<string, string | null>();
+  sources.facts.forEach(({ fileKey }, source) => {
+    if (fileKey === undefined) return;
+    const path = strings[sources.file[source]];
+    keys.set(path, keys.has(path) && keys.get(path) !== fileKey ? null : fileKey);
+  });
+  return keys;
 }
 
 function openRecording(index: TraceIndex, start: RecordingStart): Recording | null {
