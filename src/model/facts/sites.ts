@@ -102,6 +102,8 @@ const types = {
   /** Of a `then`, `catch` or `finally`: the function whose result its callback returns, and how many lines below that call is. */
   returnedCall: 'text',
   linesBelow: 'number',
+  /** Of the first site in a record: the `contentKey` of its file on the disk. The tracer adds it when the file is loaded. */
+  fileKey: 'text',
   /** Of a `yield` in a synchronous generator: it has no operand, or it is in a loop such as `while (true)`. */
   isBare: 'flag',
   isInEndlessLoop: 'flag',
