@@ -100,7 +100,8 @@ export function createTileStore(
       (tile) => {
         inFlight = null;
         newest = { tile, generation: current.generation };
-        wayBack = [...wayBack.filter((each) => each.tile.request.nsPerPixel > tile.request.nsPerPixel), newest];
+        const ofSameRows = wayBack.filter(({ generation }) => generation === current.generation);
+        wayBack = [...ofSameRows.filter((each) => each.tile.request.nsPerPixel > tile.request.nsPerPixel), newest];
         onChange();
         fetchNext();
       },

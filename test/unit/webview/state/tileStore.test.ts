@@ -80,6 +80,17 @@ describe('createTileStore', () => {
     expect(requests).toHaveLength(3);
   });
 
+  it('drops the coarser tiles of earlier rows', async () => {
+    const { store, reply } = createStore();
+    const coarse = { ...viewport, nsPerPixel: 2 };
+    store.setViewport(coarse);
+    await reply(0);
+    store.setViewport({ ...viewport, generation: 2 });
+    await reply(1);
+    store.setViewport(coarse);
+    expect(store.tileFor(1)).toBeNull();
+  });
+
   it('shows the previous tile until the next one arrives, except after a change of rows', async () => {
     const { requests, store, reply } = createStore();
     store.setViewport(viewport);
