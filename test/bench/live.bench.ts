@@ -11,6 +11,7 @@ import { packExtension } from '../support/vscode/packedExtension.ts';
 import { waitFor } from '../support/vscode/waitFor.ts';
 import { openWorkbench, type Workbench } from '../support/vscode/workbench.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
+import { latenciesOf } from './paintLatency.ts';
 import { rounds, selected } from './pairs.ts';
 import { provideWorkbench } from './timelinePage.ts';
 
@@ -34,21 +35,30 @@ for (let done = 0; Date.now() < start + Number(process.argv[3]) * 1000; await sl
   while (done < due) { await work(done); done++; }
 }
 `;
+
+export interface Load {
+  readonly callsPerSecond: number;
+  readonly seconds: number;
+}
+
 /** About 100,000 events per second: four events for each call of `work`, and as many for the caller. */
-const callsPerSecond = 14_000;
+const fullLoad: Load = { callsPerSecond: 14_000, seconds };
 
 /** Opens the editor on `folder`, with the two programs. `extension`: the path of a package. */
-export async function openLiveWorkbench(folder: string, extension: string, busySeconds: number): Promise<Workbench> {
+export async function openLiveWorkbench(folder: string, extension: string, load: Load): Promise<Workbench> {
   await provideWorkbench();
   writeFileSync(join(folder, 'small.mjs'), shortProgram);
   writeFileSync(join(folder, 'busy.mjs'), busyProgram);
-  const settings = { 'traceConcurrency.arguments': [callsPerSecond, busySeconds].map(String), 'traceConcurrency.node': process.execPath };
+  const settings = {
+    'traceConcurrency.arguments': [load.callsPerSecond, load.seconds].map(String),
+    'traceConcurrency.node': process.execPath,
+  };
   return openWorkbench(folder, { extension, settings }, 'default');
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
-  const workbench = await openLiveWorkbench(folder, process.env.BENCH_VSIX ?? packExtension(), seconds);
+  const workbench = await openLiveWorkbench(folder, process.env.BENCH_VSIX ?? packExtension(), fullLoad);
   try {
     const parts = selected(['start', 'sustained']);
     // The first webview of a window takes longer.
@@ -153,7 +163,11 @@ export async function measureSustained(workbench: Workbench, folder: string): Pr
   const { trace } = loadTrace(join(traces, name));
   const startMs = Date.parse(trace.header.startedAt);
   const paints = await readPaints(timeline);
-  const latencies = latenciesOf(paints.map(([durationNs, atMs]) => [durationNs / 1e6, atMs - startMs]));
+  const latencies = latenciesOf(
+    paints.map(([durationNs, atMs]) => [durationNs / 1e6, atMs - startMs]),
+    trace.header.durationNs / 1e6,
+    Date.now() - startMs,
+  );
   const rate = trace.events.count / (trace.header.durationNs / 1e9);
   return { latencies, note: `${rate.toFixed(0)} events per second for ${seconds} s, ${paints.length} paints` };
 }
@@ -170,15 +184,4 @@ function notePaints(): void {
 
 function readPaints(timeline: Frame): Promise<readonly Paint[]> {
   return timeline.evaluate(() => (window as unknown as { benchPaints: Paint[] }).benchPaints);
-}
-
-/** Returns the time until each millisecond of the run was painted, except for the first second, in ascending order. */
-function latenciesOf(paints: readonly (readonly [shownMs: number, atMs: number])[]): readonly number[] {
-  const latencies: number[] = [];
-  let next = 0;
-  for (let eventMs = 1000; eventMs < (paints.at(-1)?.[0] ?? 0); eventMs++) {
-    while (next < paints.length && paints[next][0] < eventMs) next++;
-    if (next < paints.length) latencies.push(paints[next][1] - eventMs);
-  }
-  return latencies.sort((one, other) => one - other);
 }

@@ -14,6 +14,7 @@ import { readRun } from '../../src/model/stored/recordedRun.ts';
 import { replay } from '../../src/replay/replay.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { type Figures, inTurns } from './compareRounds.ts';
+import { type SharpPaint, timeUntilSharp } from './paintLatency.ts';
 import { rounds, selected } from './pairs.ts';
 import { referenceBuild, root } from './reference.ts';
 import { launchBrowser, openTimeline, pageSize, type TimelinePage } from './timelinePage.ts';
@@ -48,7 +49,7 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   }
 }
 
-interface Exported {
+export interface Exported {
   readonly trace: string;
   readonly page: string;
   readonly exportMs: number;
@@ -131,14 +132,15 @@ export async function measureMoves(timeline: TimelinePage, turns: number): Promi
     await moveByKeys(page, turns);
     await moveByWheel(page, turns);
   });
-  const { sharp } = await timeline.watch(() => zoomInSteps(timeline, turns));
+  const { inward, back } = await zoomInSteps(timeline, turns);
   return {
     'script per frame p95': percentile(scripts, 0.95),
     'frame p50': percentile(frames, 0.5),
     'frame p95': percentile(frames, 0.95),
     'all the moves': frames.reduce((sum, frame) => sum + frame, 0),
-    'sharp after a zoom p50': percentile(sharp, 0.5),
-    'sharp after a zoom p95': percentile(sharp, 0.95),
+    'sharp after a zoom p50': percentile(inward, 0.5),
+    'sharp after a zoom p95': percentile(inward, 0.95),
+    'sharp on the way back p50': percentile(back, 0.5),
   };
 }
 
@@ -206,17 +208,40 @@ async function moveByWheel(page: Page, turns: number): Promise<void> {
   }
 }
 
-/** Zooms in steps, and waits after each one until the page is idle. */
-async function zoomInSteps({ page, ask }: TimelinePage, turns: number): Promise<void> {
-  for (let step = 0; step < 20 * turns; step++) {
-    const key = step % 20 < 10 ? 'w' : 's';
-    for (let press = 0; press < 4; press++) await page.keyboard.press(key);
-    // The last tile may be requested only when the one before it has arrived.
-    for (let tile = 0; tile < 2; tile++) {
-      await ask('overview');
-      await page.waitForTimeout(60);
+/** As parts of the page's width. Each is far from the one before it, so that zooming in finds no tile in the cache. */
+const zoomPlaces = [0.9, 0.4, 0.8, 0.3];
+const stepsOfZoom = 6;
+
+/** Returns the time until each step was sharp. The way back is kept apart, because it can reuse tiles. */
+async function zoomInSteps(timeline: TimelinePage, turns: number): Promise<Record<'inward' | 'back', readonly number[]>> {
+  const { page } = timeline;
+  const inward: number[] = [];
+  const back: number[] = [];
+  for (let turn = 0; turn < turns; turn++)
+    for (const place of zoomPlaces) {
+      await page.keyboard.press('0');
+      await page.mouse.move(pageSize.width * place, pageSize.height / 2);
+      // The tile of the first step is so wide that the previous place may have fetched it.
+      await zoomOneStep(timeline, 'w');
+      for (let step = 1; step < stepsOfZoom; step++) inward.push(await zoomOneStep(timeline, 'w'));
+      for (let step = 0; step < stepsOfZoom; step++) back.push(await zoomOneStep(timeline, 's'));
     }
-  }
+  await page.mouse.move(pageSize.width / 2, pageSize.height / 2);
+  return { inward, back };
+}
+
+/** Waits until the worker is idle, presses `key` four times, and returns the time from the last press until the view is sharp. */
+async function zoomOneStep({ page, ask }: TimelinePage, key: string): Promise<number> {
+  await ask('overview');
+  for (let press = 0; press < 3; press++) await page.keyboard.press(key);
+  const sinceMs = await page.evaluate(() => performance.now());
+  await page.keyboard.press(key);
+  return timeUntilSharp(() => page.evaluate(readSharpPaints), sinceMs);
+}
+
+/** Runs in the page. */
+function readSharpPaints(): readonly SharpPaint[] {
+  return performance.getEntriesByName('timeline sharp').map(({ startTime, duration }) => ({ startTime, duration }));
 }
 
 async function times<Item>(items: readonly Item[], measure: (item: Item) => Promise<number>): Promise<readonly number[]> {

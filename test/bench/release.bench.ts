@@ -10,23 +10,26 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { throttlePage } from '../support/throttlePage.ts';
 import { type BenchmarkResult, formatResult, percentile } from './benchmarkResult.ts';
-import { compareRounds, type Figures, inTurns } from './compareRounds.ts';
-import { measureFirstLanes, measureSustained, openLiveWorkbench } from './live.bench.ts';
-import { exportMix, measureMoves, measureOpening, prepareMoves } from './opening.bench.ts';
+import { type Comparison, compareRounds, type Figures, inTurns } from './compareRounds.ts';
+import { type Load, measureFirstLanes, measureSustained, openLiveWorkbench } from './live.bench.ts';
+import { type Exported, exportMix, measureMoves, measureOpening, prepareMoves } from './opening.bench.ts';
 import { measurePairs, selected, traced } from './pairs.ts';
 import { referenceBuild, referenceName, root } from './reference.ts';
 import { launchBrowser, openTimeline, type TimelinePage } from './timelinePage.ts';
 
 const rounds = Number(process.env.BENCH_ROUNDS ?? 4);
 const slowdown = Number(process.env.BENCH_SLOWDOWN ?? 2);
-const liveSeconds = 8;
+/** About 14,000 events per second. At the rate of `live`, a throttled page saturates two cores, and the latency is mostly noise. */
+const liveLoad: Load = { callsPerSecond: 2_000, seconds: 8 };
+const units = { 'memory of the worker': 'MB', 'memory of the page': 'MB' };
 
 /** Each list has the later build first. */
 interface Setup {
   readonly builds: readonly string[];
   readonly folder: string;
   readonly browser: Browser;
-  pages(): readonly string[];
+  /** The trace and the page of the earlier build. */
+  baseMix(): Exported;
 }
 
 type Rounds = Promise<readonly (readonly Figures[])[]>;
@@ -39,28 +42,25 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   const builds = [later === undefined ? root : referenceBuild(later), referenceBuild()];
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-bench-'));
   const browser = await launchBrowser();
-  let pages: readonly string[] | undefined;
-  const setup = { builds, folder, browser, pages: () => (pages ??= exportPages(builds, folder)) };
-  const worse: string[] = [];
+  let baseMix: Exported | undefined;
+  const setup = { builds, folder, browser, baseMix: () => (baseMix ??= exportMix(builds[1], join(folder, 'base'))) };
+  const results: Comparison[] = [];
   try {
     for (const part of selected(Object.keys(parts)))
-      for (const result of compareRounds(part, await parts[part](setup))) {
+      for (const result of compareRounds(part, await parts[part](setup), units)) {
         console.log(formatResult(result));
-        if (result.isWorse) worse.push(result.name);
+        results.push(result);
       }
   } finally {
     await browser.close();
     rmSync(folder, { recursive: true });
   }
+  const namesOf = (wanted: Comparison['verdict']): string[] => results.filter(({ verdict }) => verdict === wanted).map(({ name }) => name);
+  const [worse, inconclusive] = [namesOf('worse'), namesOf('inconclusive')];
   console.log(worse.length === 0 ? '\nNo figure is worse in every round.' : ['\nWorse in every round:', ...worse].join('\n  '));
+  if (inconclusive.length > 0) console.log(['\nInconclusive, because worse in most rounds:', ...inconclusive].join('\n  '));
   if (worse.length > 0) process.exitCode = 1;
   return [];
-}
-
-/** Both show the trace that the earlier build has recorded, because two recordings differ in what there is to draw. */
-function exportPages([own, base]: readonly string[], folder: string): readonly string[] {
-  const { trace, page } = exportMix(base, join(folder, 'base'));
-  return [exportMix(own, join(folder, 'own'), trace).page, page];
 }
 
 /** A throttled page uses the CPU even while it is idle, which would disturb the other build. */
@@ -69,16 +69,26 @@ async function whileThrottled(page: Page, measure: () => Promise<Figures>): Prom
   return measure().finally(endThrottling);
 }
 
-function loading({ browser, pages }: Setup): Rounds {
-  return inTurns(pages(), rounds, async (page) => {
-    const { firstFrameMs, sharpMs, indexedMs, storyMs } = await measureOpening(await openTimeline(browser, page, slowdown));
-    return { 'first frame': firstFrameMs, 'first sharp frame': sharpMs, indexed: indexedMs, 'findings and story': storyMs };
+/** Each build loads its own recording, so that new kinds of records count. */
+function loading({ builds, folder, browser, baseMix }: Setup): Rounds {
+  return inTurns([exportMix(builds[0], join(folder, 'loading')), baseMix()], rounds, async ({ page }) => {
+    const opened = await measureOpening(await openTimeline(browser, page, slowdown));
+    return {
+      'first frame': opened.firstFrameMs,
+      'first sharp frame': opened.sharpMs,
+      indexed: opened.indexedMs,
+      'findings and story': opened.storyMs,
+      'memory of the worker': opened.workerMb,
+      'memory of the page': opened.pageMb,
+    };
   });
 }
 
-async function moving({ browser, pages }: Setup): Rounds {
+/** Both show the trace that the earlier build has recorded, because two recordings differ in what there is to draw. */
+async function moving({ builds, folder, browser, baseMix }: Setup): Rounds {
   const timelines: TimelinePage[] = [];
-  for (const page of pages()) timelines.push(await prepareMoves(await openTimeline(browser, page)));
+  for (const { page } of [exportMix(builds[0], join(folder, 'moving'), baseMix().trace), baseMix()])
+    timelines.push(await prepareMoves(await openTimeline(browser, page)));
   const figures = await inTurns(timelines, rounds, (timeline) => whileThrottled(timeline.page, () => measureMoves(timeline, 1)));
   for (const timeline of timelines) await timeline.close();
   return figures;
@@ -90,7 +100,7 @@ async function live({ builds, folder }: Setup): Rounds {
     for (const build of builds) {
       execFileSync(process.execPath, ['scripts/package.mjs'], { cwd: build });
       const workspace = mkdtempSync(join(folder, 'live-'));
-      const workbench = await openLiveWorkbench(workspace, join(build, 'build/trace-concurrency.vsix'), liveSeconds);
+      const workbench = await openLiveWorkbench(workspace, join(build, 'build/trace-concurrency.vsix'), liveLoad);
       windows.push({ workbench, workspace });
       // The first webview of a window takes longer.
       await measureFirstLanes(workbench, workspace);

@@ -8,11 +8,10 @@ export const pageSize = { width: 1600, height: 900 } as const;
 const deviceScaleFactor = Number(process.env.BENCH_RATIO ?? 1);
 const launchArguments = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-background-networking'];
 
-/** Measurements of `watch`, in milliseconds: intervals between frames, script time per frame, and time until a zoomed view is sharp. */
+/** Measurements of `watch`, in milliseconds: intervals between frames, and script time per frame. */
 export interface FrameLog {
   readonly frames: readonly number[];
   readonly scripts: readonly number[];
-  readonly sharp: readonly number[];
 }
 
 export interface TimelinePage {
@@ -154,7 +153,7 @@ function askWorker(request: {
 /** Runs in the page before its own scripts. Measures the script time of each frame and the intervals between frames. */
 function watchFrames(): void {
   let scriptMs = 0;
-  let log: { frames: number[]; scripts: number[]; sharp: number[] } | null = null;
+  let log: { frames: number[]; scripts: number[] } | null = null;
   const timed =
     <Rest extends unknown[]>(work: (...rest: Rest) => unknown) =>
     (...rest: Rest): unknown => {
@@ -183,12 +182,11 @@ function watchFrames(): void {
   };
   new PerformanceObserver((list) => {
     for (const { startTime, duration } of list.getEntriesByName('timeline sharp')) {
-      log?.sharp.push(duration);
       if (performance.getEntriesByName('bench sharp').length === 0) performance.mark('bench sharp', { startTime: startTime + duration });
     }
   }).observe({ entryTypes: ['measure'] });
   window.addEventListener('bench-start', () => {
-    log = { frames: [], scripts: [], sharp: [] };
+    log = { frames: [], scripts: [] };
     last = 0;
     request(eachFrame);
   });
