@@ -1,6 +1,6 @@
 // Adds to the wait-for graph who waits for a generator. No promise says that, because its driver keeps its own books.
 //
-//   await run(main)              presumed to need `main`, if a library has made a promise just before its start, or one is awaited next
+//   await run(main)              presumed to need `main`, if that starts within a library's `new Promise`, or such a promise is awaited next
 //   main:  yield all(jobs)       presumed to need each `job` that has started during this wait, unless that is idle
 //   job:   yield* acquire()      needs that call
 //
@@ -69,14 +69,15 @@ function waiterOf(graph: WaitGraph, task: TaskIndex, promises: ReadonlyMap<TaskI
   const node = graph.ofTask(starter);
   const wait = node < 0 ? -1 : graph.waitOf(node);
   if (tasks.kind[starter] === taskCode.generator) return wait >= 0 && waits.startNs.at(wait) <= startNs ? node : -1;
-  if (driverOf(trace, task) !== 'library') return -1;
+  const driver = driverOf(trace, task);
+  if (driver !== 'library' && driver !== 'promise') return -1;
   const slice = lastSliceBy(trace, starter, startNs);
   const isJustBefore = (row: PendingPromiseIndex): boolean =>
     pendingPromises.createdNs.at(row) >= slices.startNs.at(slice) && pendingPromises.createdNs.at(row) <= startNs;
   const before = (promises.get(starter) ?? [])
     .filter(isJustBefore)
     .sort((a, b) => pendingPromises.createdNs.at(b) - pendingPromises.createdNs.at(a));
-  const result = before.length === 0 ? -1 : graph.ofPromise(before[0]);
+  const result = driver !== 'promise' || before.length === 0 ? -1 : graph.ofPromise(before[0]);
   if (wait < 0 || slice !== tasks.lastSlice[starter] || factsAt(trace, waits.source[wait]).event !== undefined) return result;
   const awaited = reachable(graph.needs.of(node), (each) => (graph.isTask(each) ? [] : graph.needs.of(each)), new Set());
   return awaited.includes(result) ? result : (awaited.find((each) => isOfLibrary(graph, each)) ?? result);

@@ -6,6 +6,7 @@ export const drivers = [
   'scheduler', // user code that runs each generator until it is done
   'steps', // user code that may stop after any step
   'library', // other code that answers each `yield`. It may drop a generator, as after a failure
+  'promise', // a library that starts it within `new Promise`, as for `runPromise(main)`
 ] as const;
 export type Driver = (typeof drivers)[number];
 

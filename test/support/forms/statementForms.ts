@@ -12,6 +12,21 @@ export interface Form {
 }
 
 export const forms: readonly Form[] = [
+  {
+    write: (a, b) => `attempt(() => {
+  function* body(${a}: any): any {
+    yield
+    [${a}] = [2]
+    try { const { ${b} } = yield function () {}; log(${b}); yield* [${a}]; } finally { if (${a}) return; else return(yield), 1 }
+  }
+  const step = (task: any) => task.next({ ${b}: 3 });
+  const task = body(1);
+  log(step(task), step(task).value.name, step(task), task.return(4), showsProbe(\`\${body}\${step}\`));
+  attempt(() => [...(function* (): any { (yield)(); })()]);
+  for (const each of [function* (): any { const [first] = yield; }, function* (): any { for (const item of yield); }])
+    try { [...each()]; } catch (error: any) { log(error.name, showsProbe(error.message)); }
+});`,
+  },
   { isOuter: true, write: (_a, _b, id) => `declare var absent${id}: unknown; log(typeof absent${id});` },
   {
     isOuter: true,
@@ -121,6 +136,7 @@ export const surroundings: readonly ((inner: string, a: string) => string)[] = [
   (inner) => `(class { static { ${inner} } });`,
   (inner) => `later(async () => { await 0; ${inner} });`,
   (inner) => `[...(function* () { yield 1; ${inner} })()];`,
+  (inner) => `for (const task = (function* () { yield; ${inner} })(); !task.next(1).done; );`,
 ];
 
 /** CommonJS as people write it. Node.js finds some of these exports in the text, and must find the same ones when it has probes. */

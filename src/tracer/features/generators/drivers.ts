@@ -39,6 +39,7 @@ export class Drivers {
     for (let at = 2; at < frames.length && isResumeMethod(frames[at - 1]!); at += 2) {
       const resumption = this.#resumptionAt(frames[at]!);
       if (resumption === 'pull') return hasBareYield ? 'steps' : undefined;
+      if (resumption === 'library' && frames.some(({ script, name }) => script === '' && name === 'Promise')) return 'promise';
       if (resumption !== 'none') return resumption;
       if (isInCoroutine) break;
     }
