@@ -9,6 +9,7 @@
 
 import { entryOf } from '../model/entryOf.ts';
 import { type Driver, driverMark } from '../model/kinds/drivers.ts';
+import { boundNames } from './declarations.ts';
 import { lastSegment, nameOfNode } from './names.ts';
 import { closest, consumerOf, contains, isLoop } from './paths.ts';
 import { isArgument } from './probePlaces.ts';
@@ -78,6 +79,14 @@ function changesReceiver({ call, receiver, variable }: Step): boolean {
   return (is(receiver, 'MemberExpression') && receiver.computed) || (scope !== undefined && contains(repeater, scope.node));
 }
 
+/** Whether the generator is a parameter, or a field. */
+function isGiven({ call, receiver, variable }: Step): boolean {
+  const scope = scopeOf(variable, call)?.node;
+  return (
+    is(receiver, 'MemberExpression') || (scope !== undefined && isFunction(scope) && scope.params.flatMap(boundNames).includes(variable))
+  );
+}
+
 /** A scheduler must know when a generator is done. One that is a generator itself only combines the values of others. */
 function schedules(step: Step, uses: Uses, source: string): boolean {
   const { call, variable } = step;
@@ -85,11 +94,15 @@ function schedules(step: Step, uses: Uses, source: string): boolean {
   if (fieldRead(step) === 'value' || owner?.node.generator) return false;
   const repeater = repeaterOf(call);
   if (repeater === undefined) return false;
-  // A test makes a generator and then takes it through some of its steps.
-  const isLocal = scopeOf(variable, call)?.node === owner?.node.body && !isLoop(repeater);
-  if (answers(step) && !isDropped(call) && !isLocal) return true;
+  // Otherwise the code has one generator of its own, as in a test that takes it through some of its steps.
+  const isForAny = isLoop(repeater) || isGiven(step);
+  if (answers(step) && !isDropped(call) && isForAny) return true;
   const isPutBack = (use: IndexedPath): boolean =>
-    use.order > call.order && contains(repeater, use.node) && isArgument(use) && isDropped(consumerOf(use) as IndexedPath);
+    (isForAny || use.owner !== owner) &&
+    use.order > call.order &&
+    contains(repeater, use.node) &&
+    isArgument(use) &&
+    isDropped(consumerOf(use) as IndexedPath);
   const ownName = owner && nameOfNode(owner.node, owner.parent!.node, source);
   const isForLater = (use: IndexedPath): boolean => use.owner !== owner || isArgument(use);
   return (uses.get(variable) ?? []).some(isPutBack) || (uses.get(ownName ?? '') ?? []).some(isForLater);

@@ -28,7 +28,7 @@ export function visitGenerator(node: FunctionNode, body: NodeOf<'BlockStatement'
   const name = generatorName(path, className, walk.source);
   const hasBareYield = inSubtree(tree.all('YieldExpression'), path).some((each) => each.owner === path && !each.node.argument);
   const ids = ['\0', Number(hasBareYield)];
-  const enter = walk.isDebugged ? `var ${c};${withoutStop(`(${c}=${debugProbe('G.e', ids)})&&null`)}` : `const ${c}=${G}.G.e(${ids});`;
+  const enter = walk.isDebugged ? `var ${c};${withoutStop(`(${c}=${debugProbe('G.e', ids)})?null:null`)}` : `const ${c}=${G}.G.e(${ids});`;
   edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${enter}try{`, edits.site('generator', name, node));
   visitBody(node, body, generatorScope(name), walk);
   edits.insert(body.end - 1, `;${probes.statement('G.t', c)}}finally{${probes.statement('G.x', c)}}`);
@@ -36,7 +36,7 @@ export function visitGenerator(node: FunctionNode, body: NodeOf<'BlockStatement'
 }
 
 /** `job` for `const job = (id) => Effect.gen(function* () {…})`. */
-function generatorName(path: IndexedPath<FunctionNode>, className: string, source: string): string {
+export function generatorName(path: IndexedPath<FunctionNode>, className: string, source: string): string {
   const declared = declaredName(path.node, path.parent!.node, className, source, 'function*');
   for (let at: IndexedPath = path; at.parent !== undefined; at = at.parent) {
     // The variable in `const result = await run(function* () {…})` is not the generator.

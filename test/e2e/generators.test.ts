@@ -10,7 +10,8 @@ import { keywordOfWait, waitsOf } from '../../src/model/trace/taskHistory.ts';
 import { outcomes } from '../../src/model/vocabulary.ts';
 import { untimedFindings } from '../support/anySpeed.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
-import { record } from './support/record.ts';
+import { record, recordSource } from './support/record.ts';
+import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder } from './support/runs.ts';
 
 async function open(file, options = {}, level = 'full') {
@@ -114,4 +115,15 @@ run(function* main() { yield dropped; yield stuck; }).then(console.log);`,
   const { generators, nameOf, findings } = await open('app.cjs', { cwd });
   expect(generators.map(nameOf)).toEqual(['idle', 'main', 'dropped', 'stuck']);
   expect(findings).toEqual(['never-settled 2']);
+});
+
+it('why follows the result of a yield into the generator that has returned it', async () => {
+  const source = `function* price(count) { yield; return count * 7; }
+function* order() {
+  const total = yield* price(3);
+  console.log(total);
+}
+for (const task = order(); !task.next(0).done; );`;
+  const { cwd, trace } = await recordSource('app.mjs', source, ['--variables']);
+  expect((await runCliHere(cwd, 'why', trace, 'app.mjs:4')).stdout).toContain('computed at app.mjs:1 from count = 3');
 });

@@ -1,6 +1,6 @@
 // Reads the rows of `--variables`: their spots and values, the operands of an expression, and the calls that it has made.
 
-import { shapeCode } from '../../model/codes.ts';
+import { shapeCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type ValueShape, valueShapes } from '../../model/facts/spots.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -46,8 +46,10 @@ export class ValueLog {
     this.#byThread = new RowGroups(rows.count, trace.threads.length, (row) => this.threadOf(row));
     this.#calledAt = new RowGroups(frames.count, rows.count, (frame) => frames.calledAt[frame]);
     this.#frameOfTask = new Int32Array(trace.tasks.count).fill(-1);
-    for (let frame = frames.count - 1; frame >= 0; frame--)
-      if (this.functionOf(frame).isAsync) this.#frameOfTask[rows.task[frames.first[frame]]] = frame;
+    for (let frame = frames.count - 1; frame >= 0; frame--) {
+      const task = rows.task[frames.first[frame]];
+      if (this.functionOf(frame).isAsync || trace.tasks.kind[task] === taskCode.generator) this.#frameOfTask[task] = frame;
+    }
   }
 
   /** The files of which any code has run. O(spots). */

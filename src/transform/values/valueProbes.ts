@@ -7,6 +7,7 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { exitSpot } from '../../model/facts/spots.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { canBeBlock } from '../declarations.ts';
+import { generatorName } from '../generators.ts';
 import { declaredName, nameOfNode } from '../names.ts';
 import { outermost, takesName } from '../probePlaces.ts';
 import { existsAtRuntime } from '../structure.ts';
@@ -52,7 +53,11 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   const [{ node }, { walk }, body] = [path, outer, bodyOf(path)];
   if (body === undefined || walk.isLibrary(node)) return;
   const id = `${G}v${path.order}`;
-  const name = declaredName(node, outermost(path).parent!.node, classNameOf(path, walk), walk.source, node.async ? 'async' : '');
+  const className = classNameOf(path, walk);
+  const name =
+    node.generator && !node.async
+      ? generatorName(path, className, walk.source)
+      : declaredName(node, outermost(path).parent!.node, className, walk.source, node.async ? 'async' : '');
   const region = new Region(node, { name: name.replace(/([( ]) …/, '$1…'), isAsync: node.async }, id, walk);
   const context: Context = { ...outer, region, id, scopes: new Map(outer.scopes).set(node, id), isSecret: false };
   for (const each of childrenOf(path)) if (each !== body && !walk.compiled.restored.has(node)) planInner(each, outer);

@@ -13,6 +13,7 @@ it.each([
   ['steps', 'ping.next(); pong.next();'],
   ['steps', 'tasks = tasks.filter((task) => !task.next().done);'],
   ['steps', 'test(() => { const saga = load(); expect(saga.next()); expect(saga.next(user)); });'],
+  ['steps', 'var saga = load(); test(() => { const step = saga.next(user); check(saga); });'],
   [undefined, 'const nextId = () => ids.next().value;'],
   [undefined, 'rows.next(); for (const row of rows) print(row);'],
   [undefined, 'function count(items) { let n = 0; while (!items.next().done) n++; return n; }'],

@@ -9,7 +9,7 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { followItem, followMember, followParameter, followPattern } from './bindings.ts';
 import { inputsOf, isInstance, isSpread } from './operands.ts';
 import { followCondition, followPlace } from './reads.ts';
-import { followAwaited, followCall, followObject, followResult } from './results.ts';
+import { followAwaited, followCall, followObject, followResult, followYield } from './results.ts';
 import type { Criterion, Slicer } from './slicer.ts';
 
 export function followRow(log: ValueLog, criterion: Criterion, slicer: Slicer): void {
@@ -32,8 +32,9 @@ export function followRow(log: ValueLog, criterion: Criterion, slicer: Slicer): 
       return memberKey === '' ? followOperands(log, criterion, slicer) : followPattern(log, criterion, slicer);
     case 'setField':
     case 'literal':
-    case 'computed':
       return followOperands(log, criterion, slicer);
+    case 'computed':
+      return followYield(log, criterion, slicer) ? undefined : followOperands(log, criterion, slicer);
     case 'import':
       return followImport(log, criterion, slicer);
     case 'this':

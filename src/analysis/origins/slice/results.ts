@@ -1,7 +1,9 @@
 // Follows the result of a call or an `await` into the function that has returned it, or else to the inputs of the call.
 
+import { taskCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { waitBefore } from '../../blocks/blocks.ts';
 import { startedAt } from '../../values/callTree.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
@@ -116,6 +118,19 @@ export function followAwaited(log: ValueLog, whole: Criterion, slicer: Slicer): 
   const promise = list === 0 ? -1 : (writersOf(log).lastChange({ owner: list, key: `.${index}` }, awaited)?.value ?? -1);
   followPromise(log, criterion, promise, followMemberOf(log, whole.row, index, criterion, ofMember), ofMember);
   if (promise < 0) slicer.depend(awaited, 'data', { asOf: -1, rank: 4 });
+}
+
+/** For the result of a `yield` in a coroutine, which is the first row of its turn. @returns whether its origin is known */
+export function followYield(log: ValueLog, criterion: Criterion, slicer: Slicer): boolean {
+  const { row } = criterion;
+  const { rows, trace } = log;
+  const { tasks, events, waits } = trace;
+  const [task, slice] = [rows.task[row], rows.slice[row]];
+  if (tasks.kind[task] !== taskCode.generator || slice < 0 || rows.slice[rows.previous[row]] === slice) return false;
+  const waker = events.task[waits.wokenBy[waitBefore(trace, slice)]];
+  // Any other generator has only had its turn before this one.
+  const mayHaveAnswered = tasks.kind[waker] !== taskCode.generator || tasks.parent[waker] === task;
+  return (mayHaveAnswered && followAwait(log, criterion, slicer)) || followObject(log, row, slicer) || followEqual(log, row, slicer);
 }
 
 /** `isKnown`: whether its waker has told where the value has come from. */
