@@ -99,11 +99,10 @@ export class Coroutines {
   }
 
   replaceRows(replacer: RowReplacer): void {
-    const { task, promise } = replacer;
     this.generators.replaceRows(replacer);
-    this.lastPromise = promise(this.lastPromise);
-    this.#thenableAwaiter = task(this.#thenableAwaiter);
-    this.#enteredInGap.replaceTasks(task);
+    this.lastPromise = replacer.promise(this.lastPromise);
+    this.#thenableAwaiter = replacer.task(this.#thenableAwaiter);
+    this.#enteredInGap.replaceTasks(replacer.task);
   }
 
   /** Removes the coroutines whose tasks were removed. `newRow`: returns the new row of a task; −1 if it was removed. */
@@ -145,7 +144,7 @@ export class Coroutines {
     const { tasks, groups, texts } = this.#thread;
     if (this.#enteredInGap.length === 0 || task === this.#thread.root || groups.list[tasks.group[task]].site !== 0) return;
     const entered = texts.functionOf[site];
-    if (this.#kindAt(entered) === taskCode.generator) tasks.kind[task] = taskCode.generator;
+    if (groups.kindOfFunction(entered) === taskCode.generator) tasks.kind[task] = taskCode.generator;
     if (entered > 0) tasks.regroup(task, groups.groupOf(tasks.kind[task], 'async function', entered));
   }
 
@@ -154,7 +153,7 @@ export class Coroutines {
     thread.suspendAwaitingIterations();
     thread.nowNs = time;
     this.#settling.forget();
-    const kind = this.#kindAt(site);
+    const kind = thread.groups.kindOfFunction(site);
     const task =
       kind === taskCode.generator
         ? this.generators.create(site)
@@ -164,12 +163,6 @@ export class Coroutines {
     thread.tasks.id[task] = this.#ids.lastId;
     if (this.#claimPromise(task)) thread.tasks.promise[task] = this.lastPromise;
     thread.push(task, thread.tasks.createEvent[task]);
-  }
-
-  #kindAt(site: number): number {
-    const kind = this.#thread.texts.sites[site]?.kind;
-    if (kind === siteCode.generator) return taskCode.generator;
-    return kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
   }
 
   /** Assigns the last promise to the task, unless it belongs to another task or has settled. Returns whether it was assigned. */
@@ -299,15 +292,8 @@ export class Coroutines {
     if (id === rootId) thread.finish(task, outcomeCode.finished);
     else if (tasks.kind[task] === taskCode.generator) this.generators.exit(task);
     else if (promise === 0 || tasks.kind[task] === taskCode['async generator']) thread.finish(task, thread.outcomeOf(task));
-    else if (id <= this.#lastWatchedId) this.#settleWatched(task, promise);
+    else if (id <= this.#lastWatchedId) this.#settling.settleWatched(task, promise);
     else if (promises.follows[promise] > 0) thread.block(task, reasonCode.await, 0, promises.follows[promise]);
     return task;
-  }
-
-  #settleWatched(task: number, promise: number): void {
-    const thread = this.#thread;
-    if (thread.promises.follows[promise] > 0) thread.setFlag(task, taskFlags.followsUnknown);
-    if (thread.outcomeOf(task) === outcomeCode.finished) thread.finish(task, outcomeCode.finished);
-    else this.#settling.settle(promise);
   }
 }

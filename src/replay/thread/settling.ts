@@ -54,6 +54,14 @@ export class Settling {
     if (owner >= 0 && tasks.settleEvent[owner] < 0) this.#settleOwner(promise, owner, event);
   }
 
+  /** For a call that has ended at level `watch`, where no record says when its promise settles. */
+  settleWatched(task: number, promise: number): void {
+    const thread = this.#thread;
+    if (thread.promises.follows[promise] > 0) thread.setFlag(task, taskFlags.followsUnknown);
+    if (thread.outcomeOf(task) === outcomeCode.finished) thread.finish(task, outcomeCode.finished);
+    else this.settle(promise);
+  }
+
   /** Returns the task that settles a promise without an owner; −1 if V8 settles it. */
   #settler(promise: number, parentSettled: number): number {
     const { promises, tasks, stack } = this.#thread;

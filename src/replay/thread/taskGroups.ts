@@ -1,5 +1,6 @@
 // Groups the tasks of one thread by function or call site, or by kind and name if the site is unknown.
 
+import { siteCode, taskCode } from '../../model/codes.ts';
 import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import type { TraceTexts } from '../assemble/traceTexts.ts';
 
@@ -32,6 +33,13 @@ export class TaskGroups {
     if (site !== 0) return this.#bySite.get(site) ?? this.#add(this.#bySite, site, this.#nameOfSite(site) || name, site, resource);
     this.#byName[kind] ??= new Map();
     return this.#byName[kind].get(name) ?? this.#add(this.#byName[kind], name, name, 0, resource);
+  }
+
+  /** The kind of the tasks of the function at a site. */
+  kindOfFunction(site: number): number {
+    const kind = this.#texts.sites[site]?.kind;
+    if (kind === siteCode.generator) return taskCode.generator;
+    return kind === siteCode['async generator'] ? taskCode['async generator'] : taskCode['async function'];
   }
 
   /** A timer or a `then` is named after its callback, or after what that calls. */

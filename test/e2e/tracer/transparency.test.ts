@@ -87,10 +87,12 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
     it('neither keeps the program alive nor wakes it while it is idle', async () => {
       const run = await runTraced('setTimeout(() => {}, 300)');
       expect(run.code).toBe(0);
-      // The work at startup has records of its own.
-      const isStartup = (line) => toText(line).startsWith(`observation ${observationTypes.tracerWork.code} `);
-      const times = run.segments[0].lines.flatMap((line) => (isStartup(line) ? [] : (line.timeNs ?? [])));
-      expect(times.length).toBeLessThan(20);
+      // The numbers of these records, and of collections, depend on the speed of the machine.
+      const timed = ['span ', ...['tracerWork', 'busyTurn', 'timerOverdue'].map((kind) => `observation ${observationTypes[kind].code} `)];
+      const others = run.segments[0].lines.filter(
+        (line) => line.timeNs !== undefined && !timed.some((start) => toText(line).startsWith(start)),
+      );
+      expect(others.length).toBeLessThan(19);
     });
 
     it('writes no records to files of the program after the program closed all descriptors', async () => {
