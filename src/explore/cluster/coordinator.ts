@@ -1,6 +1,7 @@
 // Gives one thread at a time the turn, and carries out what it asks for.
 
 import { type FaultPlan, type RunRules, truncateEvent } from '../../model/schedule/faults.ts';
+import { instanceRulesOf } from '../../model/schedule/instanceRules.ts';
 import type { Effect, Place, Question, Start, Turn } from '../../model/schedule/lockstep.ts';
 import { type Machine, NotSimulatedError, type RealEnding, type ThreadLine } from '../../model/schedule/machine.ts';
 import { maskText } from '../../model/texts/secrets.ts';
@@ -80,9 +81,7 @@ export class Coordinator implements LifeListener {
       ...start,
       fatalNames: fatalNamesOf(plan.faults),
       plannedNames: plannedNamesOf(plan.faults),
-      holdsPlainCallsOnly: rules.holdsPlainCallsOnly === true,
-      holdsNoCallsOfNodes: rules.holdsNoCallsOfNodes === true,
-      presumesSenders: rules.presumesSenders === true,
+      instanceRules: instanceRulesOf(rules),
       namesByShape: rules.namesByShape === true,
     } satisfies Start);
   }

@@ -77,10 +77,8 @@ export interface Start {
   readonly fatalNames: readonly string[] | null;
   /** The names of the messages to which the plan ties faults. */
   readonly plannedNames: readonly string[];
-  /** See `RunRules`. */
-  readonly holdsPlainCallsOnly: boolean;
-  readonly holdsNoCallsOfNodes: boolean;
-  readonly presumesSenders: boolean;
+  /** See instanceRules.ts and `RunRules`. */
+  readonly instanceRules: number;
   readonly namesByShape: boolean;
   /** The ids of the streams behind its stdin and its further descriptors. */
   readonly descriptors: readonly (readonly [fd: number, id: string])[];
@@ -287,12 +285,10 @@ export interface TracerLink {
   onInstance?: (name: string) => void;
   /** If the message is held, `release` is called when it arrives. */
   offerMessage?: (message: InnerMessage, release: () => void) => { readonly nth: number; readonly isHeld: boolean };
-  /** For a message that stays in its queue. `settle` runs no code of the program. It is absent with `holdsPlainCallsOnly`. */
+  /** For a message that stays in its queue. `settle` runs no code of the program. It is absent before `since.queues`. */
   offerEntry?: (message: InnerMessage, settle: (isLost: boolean) => void) => { readonly nth: number; readonly isHeld: boolean };
-  /** See `RunRules.holdsNoCallsOfNodes`. */
-  holdsCallsOfNodes?: boolean;
-  /** See `RunRules.presumesSenders`. */
-  presumesSenders?: boolean;
+  /** See instanceRules.ts. */
+  instanceRules?: number;
   /** Blocks the thread until it has an input, such as the release of an entry. */
   waitForMessages?: () => void;
   /** To be called between callbacks. */

@@ -2,6 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { entryOf } from '../../model/entryOf.ts';
+import { since } from '../../model/schedule/instanceRules.ts';
 import type { UnheldKind } from '../../model/schedule/limits.ts';
 import type { InnerMessage, Place } from '../../model/schedule/lockstep.ts';
 import type { World } from './world.ts';
@@ -28,8 +29,7 @@ export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind,
   };
   link.onInstance = (name) => line.tell({ kind: 'instance', name });
   link.onUnheld = logLimit;
-  link.holdsCallsOfNodes = !world.start.holdsNoCallsOfNodes;
-  link.presumesSenders = world.start.presumesSenders;
+  link.instanceRules = world.start.instanceRules;
   link.offerMessage = (message, release) => {
     const isOrdered = message.isOrdered || hasConstantDelay(`${message.from}\n${message.to}`);
     const offered = offer({ ...message, isOrdered }, parts.steps.running?.site.userCode ?? null);
@@ -45,7 +45,7 @@ export function simulateInnerMessages(world: World, logLimit: (kind: UnheldKind,
     });
     return offered;
   };
-  if (!world.start.holdsPlainCallsOnly)
+  if (world.start.instanceRules >= since.queues)
     link.offerEntry = (message, settle) => {
       // The running line is that of the reader.
       const offered = offer(message, null);

@@ -1,5 +1,6 @@
 // Keeps the stack of the user's calls, so that it is known at each moment for which node the thread runs.
 
+import { since } from '../../../model/schedule/instanceRules.ts';
 import { anyName, callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { arrive, noteEffect, restoreArguments } from './arrivals.ts';
@@ -167,7 +168,7 @@ function isChosenByNode(frame: Frame, outer: Frame | null): boolean {
 function roleOf(frame: Frame, outer: Frame | null, values: readonly unknown[], parts: InstanceParts): Transit['role'] {
   const { args, site } = frame.caller!;
   // An actor calls its behavior for each message, or once as its loop.
-  const mayAct = args.length > 0 || frame.has(isAsync) || parts.presumesSenders();
+  const mayAct = args.length > 0 || frame.has(isAsync) || parts.rules() < since.provenSenders;
   if (mayAct && (parts.behaviors[frame.site] || parts.behaviors[site])) return 'behavior';
   const takesData = someValue(values, (value) => isContent(value, parts));
   const isOfTransport = outer?.node !== undefined && !outer.isInCallback;

@@ -1,6 +1,7 @@
 // Finds the node whose own code a call is, and creates one for a new instance or for a call of a chosen function.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
+import { since } from '../../../model/schedule/instanceRules.ts';
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { getOwnPropertyDescriptor, getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { isData } from './contents.ts';
@@ -56,7 +57,7 @@ export function startConstruction(frame: Frame, values: readonly unknown[], part
   parts.nodeNames.readArguments(owner!, facts, values);
   parts.deliveries.noteReceipt(owner!, values, caller!.node === undefined);
   // A class of the user has its own methods, so the functions that it gets are hooks, such as `onDone`.
-  if (frame.has(functionTraits.isConstructor) && !frame.has(functionTraits.isOfPackage) && !parts.presumesSenders()) return;
+  if (frame.has(functionTraits.isConstructor) && !frame.has(functionTraits.isOfPackage) && parts.rules() >= since.provenSenders) return;
   for (let at = 0; at < values.length; at++) {
     const text = typeof values[at] === 'function' ? textOf(values[at]) : '';
     const start = text.indexOf(entryProbe);

@@ -1,5 +1,6 @@
 // Decides whether a value that leaves a transport is from the node for which it runs, or may be a copy that it has kept of another.
 
+import { since } from '../../../model/schedule/instanceRules.ts';
 import { callTraits, functionTraits } from '../../../model/source/instanceProbes.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import { decode, hasFieldsOf, holds, includes, isData, isJsonText, someField, someValue } from './contents.ts';
@@ -40,7 +41,7 @@ export function isProven(frame: Frame, values: readonly unknown[], parts: Instan
   if (send === undefined)
     return original !== undefined || frame.owner === undefined || !someValue(values, (value) => isContent(value, parts));
   const isFromHelper = original === undefined && role === undefined && to !== undefined && to !== from;
-  if (isFromHelper && !parts.presumesSenders() && !isRelated(send, values, to, parts)) return false;
+  if (isFromHelper && parts.rules() >= since.provenSenders && !isRelated(send, values, to, parts)) return false;
   return isNotReleased(frame, send, original, values, parts);
 }
 
@@ -52,7 +53,7 @@ function isNotReleased(frame: Frame, send: Send, original: unknown, values: read
   // A helper collects what it builds for its node, and the behavior of an actor builds that actor's messages.
   const isOfActor = frame.transit.role === 'behavior' || frame.base?.has(functionTraits.isOfPackage);
   const isForNode = isQueued && frame.callTraits & callTraits.keeps ? frame.base : isOfActor;
-  if (parts.usesLegacySenderRules() || (isForNode && isBuilt(send, values))) return true;
+  if (parts.rules() < since.queues || (isForNode && isBuilt(send, values))) return true;
   // The queue that gets the values is not where they come from.
   const mayKeep = frame.transit.envelope || (keptAt[entry] !== undefined && !(isQueued && keptAt[entry] === frame.callSite));
   if (!mayKeep && !(send.hasDecoded && send.values.length === 0) && !isKept(values, parts)) return true;

@@ -29,21 +29,36 @@ export function findSender(call: Call, parts: InstanceParts): Sender {
   );
 }
 
-/** The node that has queued the entry which the caller has taken or looked at. */
+/**
+ * The node that has queued the entry which the caller has taken or looked at.
+ *
+ *     queue.push({ to: b, message });             // in a method of a
+ *     const entry = queue.shift();                // later, in the driver
+ *     entry.to.receive(entry.message);            // a → b
+ */
 function byMailbox(call: Call, parts: InstanceParts): Sender | undefined {
   const { envelope } = call.caller.transit;
   if (envelope === undefined || !holdsMessage(envelope, call, parts)) return undefined;
   return isOutdated(envelope, call.caller, call.values) ? unknownSender : queued(envelope.departure);
 }
 
-/** The node whose call, timer or promise has carried the values here. */
+/**
+ * The node whose call, timer or promise has carried the values here.
+ *
+ *     setTimeout(() => b.receive(message), 5);    // in a method of a: a → b
+ */
 function byCall({ caller, to, values }: Call, parts: InstanceParts): Sender | undefined {
   if (!isProven(caller, values, parts, to)) return undefined;
   const departure = caller.base === undefined ? caller.transit.departure : caller.base.scheduled;
   return { from: actingNodeOf(caller)!, way: departure === undefined ? 'call' : 'scheduled', departure };
 }
 
-/** The only node that has left this very object in a transport. Nodes share much data, so it must be new to a node that finds it itself. */
+/**
+ * The only node that has left this very object in a transport. Nodes share much data, so it must be new to a node that finds it itself.
+ *
+ *     inFlight.set(id, message);                  // in a method of a
+ *     b.receive(inFlight.get(id));                // later, in the driver: a → b
+ */
 function bySameObject({ caller, to, values }: Call): Sender | undefined {
   const { envelope, fromHandle } = caller.transit;
   // A package that calls the node may be the mailbox of an actor, whichever node has scheduled it.
@@ -57,7 +72,11 @@ function bySameObject({ caller, to, values }: Call): Sender | undefined {
   return undefined;
 }
 
-/** Code that works for no node, or reacts to one, if the values can't be what a node has sent. */
+/**
+ * Code that works for no node, or reacts to one, if the values can't be what a node has sent.
+ *
+ *     b.receive({ type: 'start' });               // in top-level code: driver → b
+ */
 function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   const { caller, to, values } = call;
   const { fromHandle, role, send, stream } = caller.transit;
@@ -70,7 +89,11 @@ function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
   return history?.written && role === undefined && !history.isKnownTo(to) ? queued(history.written) : driver;
 }
 
-/** Nobody, if the receiver's own timer, socket or helper calls it with nothing that another node may have sent. */
+/**
+ * Nobody, if the receiver's own timer, socket or helper calls it with nothing that another node may have sent.
+ *
+ *     setTimeout(this.tick.bind(this), 50);       // in a method of b: no message
+ */
 function byOwnWork(call: Call, parts: InstanceParts): Sender | undefined {
   const { caller, to, values } = call;
   const acting = actingNodeOf(caller);

@@ -2,6 +2,7 @@
 
 import { attempt } from '../../../model/attempt.ts';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
+import { since } from '../../../model/schedule/instanceRules.ts';
 import type { UnheldKind } from '../../../model/schedule/limits.ts';
 import type { TracerLink } from '../../../model/schedule/lockstep.ts';
 import { holdTraits } from '../../../model/source/holdProbes.ts';
@@ -43,8 +44,6 @@ export function withHolding(probes: object, stack: CallStack, { link, recorder }
   const { offers } = holder;
   const queues = new Queues(offers, link);
   deliveries.simulation = holder;
-  stack.parts.usesLegacySenderRules = () => link.offerMessage !== undefined && link.offerEntry === undefined;
-  stack.parts.presumesSenders = () => link.presumesSenders === true;
   link.findInstance = () => {
     const { node } = stack.top;
     return node && (() => deliveries.nameOf(node));
@@ -185,7 +184,7 @@ class Holder {
     const isSenderRunning =
       departure.callback === parts.deliveries.callback && (departure.from === outside || top.caller?.base !== undefined);
     const isAtEntry = this.entered !== undefined && top.site === site && (top.owner ?? outside) === to && !!this.#link.offerMessage;
-    const isOfNode = isAtEntry && departure.from !== outside && this.#link.holdsCallsOfNodes === true;
+    const isOfNode = isAtEntry && departure.from !== outside && parts.rules() >= since.callsOfNodes;
     const isActor = top.has(functionTraits.isOfPackage) && dataProperty(this.entered?.self, 'mailbox') !== undefined;
     if (isOfNode && isActor && name !== facts.name && top.has(holdTraits.canWait) && !top.caller!.usesResult) return 'posted';
     const isDirect = way === 'call' || isSenderRunning;

@@ -24,7 +24,7 @@ export const callStackOf: (tracer: Tracer) => CallStack | undefined = shared((tr
   const { instances } = tracer.contract;
   const names = instances && namesOf(tracer);
   if (!instances || !names) return undefined;
-  const stack = { top: new Frame(0, noFacts, undefined), parts: createParts(tracer.recorder, names, instances) };
+  const stack = { top: new Frame(0, noFacts, undefined), parts: createParts(tracer, names, instances) };
   followWork(stack, tracer);
   return stack;
 });

@@ -1,6 +1,6 @@
 // Creates the parts that the code for `--instances` shares.
 
-import type { Recorder } from '../../recording/recorder.ts';
+import type { Tracer } from '../../sources/feature.ts';
 import type { MessageNames } from '../messages/names/messageNames.ts';
 import { CallNames } from './callNames.ts';
 import { Deliveries } from './deliveries.ts';
@@ -15,30 +15,19 @@ export interface InstanceParts {
   readonly deliveries: Deliveries;
   /** Those that the running code may be carrying. Its timers, and the promises that it settles, take them along. */
   replies: readonly Reply[] | undefined;
-  /** A schedule of version 3 numbers its messages as if no transport kept any. */
-  usesLegacySenderRules: () => boolean;
-  /** See `RunRules.presumesSenders`. */
-  presumesSenders: () => boolean;
+  /** The version of the rules, to be compared with `since`. Only the replay of an old schedule lacks some. */
+  readonly rules: () => number;
   /** How many frames on the stack have a `look`. */
   looks: number;
   /** By its site: whether a factory or a package has got the function when it made a node. */
   readonly behaviors: boolean[];
 }
 
-export function createParts(recorder: Recorder, names: MessageNames, chosen: readonly string[]): InstanceParts {
+export function createParts({ recorder, link }: Tracer, names: MessageNames, chosen: readonly string[]): InstanceParts {
   const owners = new Owners(chosen, recorder);
   const nodeNames = new InstanceNames(names.spelling, owners);
   const callNames = new CallNames(names, owners);
   const deliveries = new Deliveries(recorder, owners, nodeNames, callNames);
-  return {
-    owners,
-    usesLegacySenderRules: () => false,
-    presumesSenders: () => false,
-    looks: 0,
-    behaviors: [],
-    nodeNames,
-    callNames,
-    deliveries,
-    replies: undefined,
-  };
+  const rules = (): number => link?.instanceRules ?? Infinity;
+  return { owners, nodeNames, callNames, deliveries, rules, looks: 0, behaviors: [], replies: undefined };
 }
