@@ -2,6 +2,7 @@
 
 import { threadHas, traceHas } from '../analysis/coverage.ts';
 import { describeCutSearches } from '../analysis/cutSearches.ts';
+import { hasUnknownSender } from '../analysis/nodes/checkInvariants.ts';
 import { familyName, threadName } from '../analysis/threadNames.ts';
 import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
@@ -56,8 +57,13 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
     ...missingTexts(trace),
     ...describeCutSearches(trace),
     ...describeLostSamples(trace),
+    ...describeUnknownSenders(trace),
     ...(convertedFrom === undefined ? [] : [olderLayoutTexts[convertedFrom]]),
   ];
+}
+
+export function describeUnknownSenders(trace: Trace): readonly string[] {
+  return hasUnknownSender(trace) ? [t('Some messages between instances have an unknown sender, so their arrows have no start.')] : [];
 }
 
 /** Null if the trace has a thread, or had one whose records have expired. */

@@ -51,7 +51,7 @@ export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = onc
   return [...verdicts, ...invariants.map((each) => (lattice === null ? unchecked(each, why) : checkByNames(trace, lattice, each, budget)))];
 });
 
-function hasUnknownSender({ threads }: Trace): boolean {
+export function hasUnknownSender({ threads }: Trace): boolean {
   return threads.some(({ node }) => node?.deliveries?.some(({ from, way }) => from === null && way !== 'driven'));
 }
 

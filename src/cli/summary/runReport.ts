@@ -13,7 +13,7 @@ import { endOfRun } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
-import { describeEmptyRun, missingTexts } from '../../report/missing.ts';
+import { describeEmptyRun, describeUnknownSenders, missingTexts } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
@@ -99,9 +99,12 @@ export function reportRun(
     ),
     ...computedLines(report, maxComputed, style),
     ...missingSection(
-      [...missingTexts({ ...trace, header: { ...header, gaps } }), ...describeCutSearches(trace), ...describeLostSamples(trace)].filter(
-        (text) => text !== report.headline,
-      ),
+      [
+        ...missingTexts({ ...trace, header: { ...header, gaps } }),
+        ...describeCutSearches(trace),
+        ...describeLostSamples(trace),
+        ...describeUnknownSenders(trace),
+      ].filter((text) => text !== report.headline),
       showPath(result.trace),
       style,
     ),
