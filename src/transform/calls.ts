@@ -90,7 +90,7 @@ function visitAggregate(node: CallNode, mode: number, scope: Scope, walk: Walk):
   edits.insert(node.end, ')');
 }
 
-function probedCallee({ type, callee }: CallNode): (NamedPart & { readonly builtin: Builtin }) | null {
+export function probedCallee({ type, callee }: CallNode): (NamedPart & { readonly builtin: Builtin }) | null {
   if (type === 'NewExpression')
     return is(callee, 'Identifier') && callee.name === 'Promise' ? { name: 'Promise', at: callee, builtin: 'Promise' } : null;
   if (is(callee, 'Identifier'))

@@ -16,6 +16,8 @@ function startOf(node: Node): number {
     : node.start;
 }
 
+type FindDeclaration = (name: string, at: Node) => Node | undefined;
+
 /** Accepts edits at any offset, in any order. Texts at the same offset keep the order of the calls. */
 export class EditList {
   readonly #source: string;
@@ -24,15 +26,19 @@ export class EditList {
   readonly #moved = new Map<number, number>();
   readonly #sites: Site[] = [];
   readonly #skipped: SkippedFunction[] = [];
+  readonly #findDeclaration: FindDeclaration | undefined;
 
-  constructor(source: string, lines: LineIndex) {
+  constructor(source: string, lines: LineIndex, findDeclaration?: FindDeclaration) {
+    this.#findDeclaration = findDeclaration;
     this.#lines = lines;
     this.#source = source;
   }
 
   /** Adds a site. @returns its index, to be passed to {@link insert} */
   site(kind: SiteKind, name: string, at: Node, facts?: Omit<Site, 'kind' | 'name' | 'line' | 'column'>): number {
-    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, ...this.#lines.positionAt(startOf(at)), ...facts }) - 1;
+    const declaration = this.#findDeclaration?.(name, at);
+    const named = declaration && { namedAt: this.#lines.positionAt(declaration.start) };
+    return this.#sites.push({ kind: codeOf(siteKinds, kind), name, ...this.#lines.positionAt(startOf(at)), ...named, ...facts }) - 1;
   }
 
   /** Adds facts to a site. */

@@ -54,7 +54,7 @@ const declaresTest = new RegExp(`(?:^|\\.)(?:${Object.values(testCalls).join('|'
 const route = /^[/*]\S*$/;
 
 /** The first argument, if it names an event, a test or a route. Any other literal is data, such as a key or the name of a lock. */
-function topicOf(call: { readonly callee: Node; readonly arguments: readonly Node[] }): NodeOf<'StringLiteral'> | undefined {
+export function topicOf(call: { readonly callee: Node; readonly arguments: readonly Node[] }): NodeOf<'StringLiteral'> | undefined {
   const [first] = call.arguments;
   if (!is(first, 'StringLiteral')) return undefined;
   const callee = calleeName(call.callee);

@@ -87,15 +87,16 @@ function comesFromPackage({ callee }: CallNode, bindings: Bindings, derivations:
   );
 }
 
-/** Surrounds the visit of the body, if the function is such a callback. */
+/** Surrounds the visit of the body, if the function is such a callback, or the stage of a stream. */
 export function measureCallback(node: FunctionNode, body: Node, walk: Walk, visitBody: (start: string) => void): void {
-  const name = walk.packageCallbacks.get(node);
+  const stage = walk.streamStages.get(node);
+  const name = stage ?? walk.packageCallbacks.get(node);
   if (name === undefined || walk.isLibrary(node) || !canBeBlock(node) || walk.statements.has(body))
     return visitBody(walk.statements.opensBodyOf(node) ? 'return ' : '');
   const { edits } = walk;
   const site = edits.site('call', name, node);
-  const begin = `const ${G}m=${G}.M(\0);try{`;
-  const end = `}finally{${G}m&&${G}.O(\0,${G}m,${escapeNonAscii(JSON.stringify(name))})}`;
+  const begin = `const ${G}m=${G}.M(\0${stage ? ',true' : ''});try{`;
+  const end = `}finally{${G}m&&${G}.O(\0,${G}m,${stage ? 'null' : escapeNonAscii(JSON.stringify(name))})}`;
   if (is(body, 'BlockStatement')) edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${begin}`, site);
   else edits.insert(body.start, `{${begin}`, site);
   visitBody('return ');

@@ -21,6 +21,7 @@ import { planLateSendProbes } from './lateSends.ts';
 import { LineIndex } from './lineIndex.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
+import { findNameDeclaration } from './nameDeclarations.ts';
 import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
 import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
@@ -30,6 +31,7 @@ import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
 import { StatementProbes } from './sharedState/statementProbes.ts';
 import { planStateProbes } from './state/followedState.ts';
+import { findStreamStages } from './streamStages.ts';
 import { existsAtRuntime } from './structure.ts';
 import { isErased, type Node, type NodeOf } from './syntax.ts';
 import { findPlainFunctions } from './timerCallbacks.ts';
@@ -132,7 +134,8 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
   const { source, tree } = settings;
   const bindings = findBindings(tree);
   const hasMembers = settings.desugar && /\b(?:enum|namespace)\b/.test(source);
-  const edits = new EditList(source, settings.lines);
+  const hasMap = source.includes('sourceMappingURL=');
+  const edits = new EditList(source, settings.lines, hasMap ? (name, at) => findNameDeclaration(name, at, tree) : undefined);
   const startsWithoutProbe = (node: Node): boolean => settings.isLibrary(node) || settings.compiled.restored.has(node);
   const unlessDebugged: RunOptional = settings.isDebugged ? () => undefined : optional;
   const walk: Walk = {
@@ -150,6 +153,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     knownFunctions: unlessDebugged('the calls of local functions', () => findKnownFunctions(tree, startsWithoutProbe)) ?? new Set(),
     plainFunctions: optional('the names of timers', () => findPlainFunctions(tree, source)) ?? new Set(),
     packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
+    streamStages: unlessDebugged('the stages of streams', () => findStreamStages(tree, source, bindings)) ?? new Map(),
     ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),
     awaitRoles: optional('the independent awaits', () => findIndependentAwaits(tree, source, bindings)) ?? new Map(),
     bindings,

@@ -86,6 +86,7 @@ export interface Walk {
   readonly plainFunctions: ReadonlySet<string>;
   /** With their names: see packageCallbacks.ts. */
   readonly packageCallbacks: ReadonlyMap<Node, string>;
+  readonly streamStages: ReadonlyMap<Node, string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;
   readonly awaitRoles: ReadonlyMap<Node, AwaitRole>;

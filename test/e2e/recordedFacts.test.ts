@@ -78,6 +78,7 @@ const inOtherTests = {
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
   'e2e/otherMachines.test.ts': ['nodeLoading'],
+  'e2e/callbackStyles.test.ts': ['callbackUncalled', 'callbackHolder', 'streamStage'],
   'e2e/generators.test.ts': ['generatorDriver', 'generatorClosed'],
   'e2e/sendLines.test.ts': ['sendSite'],
   'e2e/swimLanes.test.ts': ['importsRead', 'writePutOff'],

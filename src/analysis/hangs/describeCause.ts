@@ -39,7 +39,7 @@ export function adviceFor({ promise, event, timer }: Pick<Unsettled, 'promise' |
     return translatableText('Check that "{0}" is emitted on every path, and also listen for the events that can come instead.', event);
   if (timer >= 0) return translatableText('Keep the timer referenced while the program waits for it.');
   return promise?.source
-    ? translatableText('Call resolve or reject on every path, also after an error.')
+    ? translatableText('Check the code that must call resolve or reject: it may still be waiting itself, or skip the call on some path.')
     : translatableText('Check what must happen before this promise can settle, such as the end of a stream, a queue or an observable.');
 }
 

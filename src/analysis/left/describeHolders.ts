@@ -76,8 +76,25 @@ export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   };
 }
 
+/** Null if unknown. If more callbacks of the site are in memory than were never called, a holder may be that of another one. */
+export function describeCallbackHolders(
+  trace: Trace,
+  { source, task, count, timeNs }: Observation<'callbackUncalled'>,
+): TranslatableText | null {
+  const { thread } = trace.tasks;
+  const rows = observationsOf(trace, 'callbackHolder').filter(
+    (row) => row.passedAt === source && thread[row.task] === thread[task] && row.timeNs >= timeNs,
+  );
+  const texts = rows.length > count ? [] : rows.flatMap((row) => describe(trace, row) ?? []);
+  const [first = null, second] = new Map(texts.map((text) => [JSON.stringify(text), text])).values();
+  return first && second ? translatableText('{0}, or {1}', first, second) : first;
+}
+
 /** Null if the way to the promise has no name. */
-function describe(trace: Trace, { holder, variable, className, fields, event, packageName, source }: Holder): TranslatableText | null {
+function describe(
+  trace: Trace,
+  { holder, variable, className, fields, event, packageName, source }: Omit<Holder, 'kind' | 'promise'>,
+): TranslatableText | null {
   if (holder === 'timer') return translatableText('a timer');
   // The private fields inside of a package say little to its user.
   const path = packageName === '' || holder === 'listener' ? fields : fields.split(/\.[#_]/, 1)[0];

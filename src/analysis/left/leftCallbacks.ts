@@ -1,4 +1,4 @@
-// The callbacks that were called twice, cut off or not awaited by a library, and the timers that are not those of Node.js.
+// The callbacks that were never called, called twice, cut off or not awaited by a library, and the timers that are not those of Node.js.
 
 import { activityCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
@@ -12,10 +12,32 @@ import { exitCallOf } from '../exitCalls.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
 import { foreignTimersOf } from '../things/foreignTimers.ts';
+import { describeCallbackHolders } from './describeHolders.ts';
 import { groupByLine, type Left, type Moment, relatedExit } from './left.ts';
 
 export function leftCallbacks(moment: Moment): readonly Left[] {
-  return [...droppedPromises(moment), ...foreignTimers(moment), ...repeatedCallbacks(moment), ...cutCallbacks(moment)];
+  return [
+    ...droppedPromises(moment),
+    ...foreignTimers(moment),
+    ...repeatedCallbacks(moment),
+    ...cutCallbacks(moment),
+    ...uncalledCallbacks(moment),
+  ];
+}
+
+function uncalledCallbacks({ trace, atNs }: Moment): readonly Left[] {
+  const uncalled = atNs === Number.POSITIVE_INFINITY ? observationsOf(trace, 'callbackUncalled') : [];
+  const calleeOf = ({ source }: { readonly source: SourceIndex }): string => nameOfSource(trace, source);
+  return groupByLine(uncalled, ({ source }) => sourceLocation(trace, source), calleeOf).map(([location, all]) => {
+    const count = all.reduce((sum, each) => sum + each.count, 0);
+    const fact =
+      count === 1
+        ? translatableText('A callback that was passed to {0} here was never called.', calleeOf(all[0]))
+        : translatableText('{0} callbacks that were passed to {1} here were never called.', { count }, calleeOf(all[0]));
+    const holders = describeCallbackHolders(trace, all[0]);
+    const message = holders === null ? fact : translatableText('{0} Held by: {1}.', fact, holders);
+    return { kind: 'callback', count, message, location, related: [], evidence: null, isUnusual: true };
+  });
 }
 
 function repeatedCallbacks({ trace, timeOf }: Moment): readonly Left[] {

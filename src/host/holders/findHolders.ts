@@ -29,9 +29,13 @@ interface Names {
 export function findHolders(graph: HeapGraph, tracerFolder: string, onProgress?: () => void): HolderReport {
   const code = new HeapCode(graph, tracerFolder);
   const pending: { readonly id: number; readonly node: number }[] = [];
+  const continuations: { readonly passedAt: number; readonly node: number }[] = [];
+  const stampOf = (node: number, field: string): number => Number(graph.nameOf(graph.follow(graph.follow(node, field), 'value')));
   for (let node = 0; node < graph.size; node++) {
-    const id = isPending(graph, node) ? Number(graph.nameOf(graph.follow(graph.follow(node, '#promiseId'), 'value'))) : 0;
+    const id = isPending(graph, node) ? stampOf(node, '#promiseId') : 0;
     if (id > 0) pending.push({ id, node });
+    const passedAt = graph.typeOf(node) === 'closure' ? stampOf(node, '#continuationSite') : 0;
+    if (passedAt > 0) continuations.push({ passedAt, node });
   }
   const sources = new Map<string, string>();
   const sourceOf = (file: string): string => entryOf(sources, file, () => valueOrNull(() => readFileSync(file, 'utf8')) ?? '');
@@ -60,7 +64,13 @@ export function findHolders(graph: HeapGraph, tracerFolder: string, onProgress?:
       // Two variables can lead to the same place.
       return { id, holders: all.filter((each, at) => at === 0 || each.holder !== all[0]!.holder || each.event !== all[0]!.event) };
     });
-  return { promises, isCut: pending.length > maxPromises };
+  const outerFinder = new PathFinder(graph, code, true);
+  const callbacks = (continuations.length > maxPromises ? [] : continuations).map(({ passedAt, node }) => {
+    onProgress?.();
+    const path = outerFinder.findPaths(node)?.[0];
+    return { ...(path === undefined ? nothing : describePath(graph, code, path, names)), passedAt };
+  });
+  return { promises, callbacks, isCut: pending.length > maxPromises };
 }
 
 function describePath(graph: HeapGraph, code: HeapCode, { edges, variable }: HolderPath, names: Names): Holder {

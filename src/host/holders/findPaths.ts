@@ -47,9 +47,12 @@ export class PathFinder {
   readonly #code: HeapCode;
   readonly #holds = new Map<number, readonly Hold[]>();
   readonly #shared = new Map<number, Found>();
+  readonly #skipsLocals: boolean;
   #stepsLeft: number;
 
-  constructor(graph: HeapGraph, code: HeapCode) {
+  /** `skipsLocals`: for a callback, whose own scope often has a variable for its holder. */
+  constructor(graph: HeapGraph, code: HeapCode, skipsLocals = false) {
+    this.#skipsLocals = skipsLocals;
     this.#graph = graph;
     this.#code = code;
     this.#stepsLeft = baseSteps + graph.size;
@@ -113,7 +116,8 @@ export class PathFinder {
   #holdsOf(node: number): readonly Hold[] {
     const [graph, code] = [this.#graph, this.#code];
     const describe = (edge: number): Hold => {
-      const variable = variableAt(graph, code, edge);
+      const isSkipped = this.#skipsLocals && code.isScope(graph.sourceOf(edge)) && !code.isOutermostScope(graph.sourceOf(edge));
+      const variable = isSkipped ? '' : variableAt(graph, code, edge);
       const isStart = variable !== '' || isRoot(graph, code, graph.sourceOf(edge));
       return { edge, variable, kind: isFromTimer(graph, edge) ? 'timer' : isStart ? 'start' : 'inner', isFailure: isFailure(graph, edge) };
     };

@@ -20,6 +20,8 @@ export interface Holder {
 export interface HolderReport {
   /** By ascending id of the promise. */
   readonly promises: readonly { readonly id: number; readonly holders: readonly Holder[] }[];
+  /** One for each continuation that is in memory, with the site at which it was handed over. */
+  readonly callbacks?: readonly (Holder & { readonly passedAt: number })[];
   /** Whether further pending promises, with higher ids, are missing. */
   readonly isCut: boolean;
 }

@@ -419,6 +419,20 @@ const rows = {
   generatorDriver: { driver: drivers as typeof drivers },
   /** The running generator is about to end because of `return()`. */
   generatorClosed: {},
+  /** The thread has run out of work, and so many continuations that were handed over at the site have not been called. */
+  callbackUncalled: { count: 'number' },
+  /** As `holder`, for one continuation in a heap snapshot, which may have been called. */
+  callbackHolder: {
+    passedAt: 'site',
+    holder: holderKinds as typeof holderKinds,
+    variable: 'text',
+    className: 'text',
+    fields: 'text',
+    event: 'text',
+    packageName: 'text',
+  },
+  /** A call of the method of a stream at the site starts or ends. Replay makes it a task. */
+  streamStage: { isOver: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -130,6 +130,8 @@ export interface Site extends SiteFacts {
   readonly column: number;
   /** With `--variables`: the JSON of the function's `PlannedSpot`s. It is no part of the site's record. */
   readonly spots?: string;
+  /** In a file with a source map: where the first part of the name is declared. It is no part of the record either. */
+  readonly namedAt?: { readonly line: number; readonly column: number };
 }
 
 /** `filter` for the name `items.filter` of a function. */

@@ -22,7 +22,8 @@ const obstacleProbes = ['unansweredRequest', 'responseKept'] as const;
 
 /** See transform/duties. */
 const dutyProbes = ['callbackSkipped', 'callbackCalled', 'flagLeft', 'flagTested', 'flagChanged', 'callbackRepeated'] as const;
-export type DutyProbe = (typeof dutyProbes)[number];
+const continuationProbes = ['continuationPassed', 'continuationCalled', 'stepCompleted'] as const;
+export type DutyProbe = (typeof dutyProbes | typeof continuationProbes)[number];
 
 export type FactProbe =
   | (typeof lockProbes | typeof obstacleProbes)[number]
@@ -41,6 +42,7 @@ export const factProbes: readonly FactProbe[] = [
   'stateConstant',
   'senderCalled',
   'senderResumed',
+  ...continuationProbes,
 ];
 
 /**

@@ -13,6 +13,7 @@ const tasks = new RegExp(
     String.raw`, ?_?(?:res|response|reply)[,:)]|\w\((?:null|undefined|err|error)[,)]|\b(?:cb|callback|done|next)\(`,
     String.raw`\.(?:writeHead|setHeader|statusCode|sendStatus)\b|\.(?:status|json|redirect|end)\(`,
     String.raw`\.connect\(|\bwatch\(`,
+    String.raw`['":-]stream['"]|\b(?:Readable|Writable|Transform)Stream\b`,
     '__awaiter|__async|[aA]sync(?:To)?Generator|async_(?:to_)?generator',
     String.raw`\bnew${trivia}Promise\b`,
     String.raw`\bPromise${trivia}\??\.`,

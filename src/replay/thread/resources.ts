@@ -176,7 +176,20 @@ export class Resources {
     const callback = thread.stack.task;
     const kind = thread.tasks.kind[callback];
     if (site === 0 || (kind !== taskCode.io && kind !== taskCode.tick) || thread.sourceOf(callback) !== 0) return;
-    const task = thread.create(taskCode.io, thread.groups.groupOf(taskCode.io, 'listener', site), callback);
+    this.#startCall(site);
+  }
+
+  /** The call of a stream's method is a task within the one that has written or read. Its start may be in a gap. */
+  stage(site: number, isOver: boolean): void {
+    const thread = this.#thread;
+    if (site === 0 || thread.stack.task < 0) return;
+    if (!isOver) this.#startCall(site);
+    else if (thread.sourceOf(thread.stack.task) === site) thread.unwindTo(thread.stack.depth - 1);
+  }
+
+  #startCall(site: number): void {
+    const thread = this.#thread;
+    const task = thread.create(taskCode.io, thread.groups.groupOf(taskCode.io, 'listener', site), thread.stack.task);
     thread.push(task, thread.tasks.createEvent[task]);
   }
 

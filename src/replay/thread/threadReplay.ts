@@ -739,6 +739,7 @@ export class ThreadReplay implements Records {
       return this.messages.link(time, observation, () =>
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
+    if (observation?.kind === 'streamStage') return this.#resources.stage(this.#ids.sourceOf(site), observation.isOver);
     if (observation?.kind === 'loopWaits') return this.#reactions.loopWaits();
     if (observation?.kind === 'tracerWork' && time - observation.startNs >= minTracerSpanNs)
       this.spans.push(createSpan(spanCode.tracer, observation.startNs, time, this.state.texts.intern('Trace Concurrency'), -1));

@@ -16,6 +16,12 @@ export interface SitesBySource {
   readonly edits: readonly Edit[];
 }
 
+/** `Mutex.acquire` for the minified `e.acquire`. */
+function originalName({ name, namedAt }: Site, map: SourceMapLookup): string {
+  const original = namedAt && map.nameAt?.(namedAt.line, namedAt.column);
+  return original ? [original, ...name.split('.').slice(1)].join('.') : name;
+}
+
 /** Sites that the source map doesn't cover stay in the compiled file. O(sites + edits). */
 export function groupSitesBySource(path: string, { sites, edits }: Instrumentation, map: SourceMapLookup | undefined): SitesBySource {
   if (map === undefined) return { sources: [{ path, sites }], edits };
@@ -23,7 +29,10 @@ export function groupSitesBySource(path: string, { sites, edits }: Instrumentati
   sites.forEach((site, index) => {
     const original = map.find(site.line, site.column);
     const group = bySource.get(original?.file ?? path) ?? [];
-    group.push({ index, site: original === undefined ? site : { ...site, line: original.line, column: original.column } });
+    group.push({
+      index,
+      site: original === undefined ? site : { ...site, name: originalName(site, map), line: original.line, column: original.column },
+    });
     bySource.set(original?.file ?? path, group);
   });
   const renumbered: number[] = [];

@@ -14,6 +14,8 @@ export interface SourceMapLookup {
   readonly length?: number;
   /** The paths of the sources. */
   files?(): readonly string[];
+  /** The original name of the identifier that starts at a position, if the map has it. */
+  nameAt?(line: number, column: number): string | undefined;
   /** Maps a position of the compiled file to its source; undefined if the map doesn't cover it. Lines and columns count from 1. */
   find(line: number, column: number): { readonly file: string; readonly line: number; readonly column: number } | undefined;
 }
@@ -45,7 +47,12 @@ export function parseSourceMap(json: string, folder: string): SourceMapLookup {
   const sources: readonly unknown[] = payload.sources ?? [];
   const paths = new Map<string, string>();
   const pathOf = (source: unknown): string => entryOf(paths, String(source), () => toAbsolute(String(source), folder));
-  return { length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
+  const nameAt = (line: number, column: number): string | undefined => {
+    const entry: { generatedLine?: number; generatedColumn?: number; name?: unknown } = map.findEntry(line - 1, column - 1);
+    const isExact = entry.generatedLine === line - 1 && entry.generatedColumn === column - 1;
+    return isExact && typeof entry.name === 'string' ? entry.name : undefined;
+  };
+  return { nameAt, length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
 }
 
 /** A map that does not cover the code of sources which are not on the disk. */

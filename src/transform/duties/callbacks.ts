@@ -20,7 +20,8 @@ type Call = NodeOf<'CallExpression' | 'OptionalCallExpression'>;
 /** These call a closure any number of times. */
 const repeats = /^(?:on|addListener|addEventListener|subscribe|setInterval|forEach|map|watch)$/;
 
-export function addCallbackProbes(owner: IndexedPath, node: FunctionNode, walk: Walk): void {
+/** Adds the function to `steps` if it has a completion callback. */
+export function addCallbackProbes(owner: IndexedPath, node: FunctionNode, steps: Map<Node, readonly Path[]>, walk: Walk): void {
   const parent = owner.parent!.node;
   const isExecutor = is(parent, 'NewExpression') && lastSegment(parent.callee)?.name === 'Promise';
   const names = isExecutor ? node.params.flatMap(nameOfParameter) : nameOfParameter(node.params.at(-1));
@@ -30,6 +31,7 @@ export function addCallbackProbes(owner: IndexedPath, node: FunctionNode, walk: 
   const calls = uses.flatMap((use) => callOf(use) ?? []);
   if (!isExecutor && !(isCompletion(calls, owner) && responseOf(node, parent, walk.source) === undefined)) return;
   if (!isExecutor) addRepeatProbes(owner, calls, names[0]!, passesError, walk);
+  if (!isExecutor) steps.set(node, uses);
   const duty = findDuty(owner, uses);
   if (duty === null) return;
   const name = isExecutor ? 'Promise' : declaredName(node, parent, '', walk.source, node.async ? 'async' : 'function');
@@ -59,7 +61,7 @@ function lastRiskyArgument(use: Path): Node | undefined {
   return last !== undefined && last.type !== 'SpreadElement' && !isFunction(unwrap(last)) && args.some(mayThrow) ? last : undefined;
 }
 
-function nameOfParameter(parameter: Node | undefined): readonly string[] {
+export function nameOfParameter(parameter: Node | undefined): readonly string[] {
   const target = is(parameter, 'AssignmentPattern') ? parameter.left : parameter;
   return is(target, 'Identifier') && /^[\w$]+$/.test(target.name) ? [target.name] : [];
 }
@@ -81,7 +83,7 @@ function findUses(owner: IndexedPath, names: readonly string[], tree: TreeIndex)
   return uses;
 }
 
-function callOf(use: Path): Path | undefined {
+export function callOf(use: Path): Path | undefined {
   const call = consumerOf(use);
   return is(call.node, 'CallExpression', 'OptionalCallExpression') && unwrap(call.node.callee) === use.node ? call : undefined;
 }
@@ -97,7 +99,7 @@ function isCompletion(calls: readonly Path[], owner: Path): boolean {
   return calls.every(isLast) && calls.some(({ node }) => (node as Call).arguments.length === 0 || isErrorFirst(node as Call));
 }
 
-function passesError({ node }: Path): boolean {
+export function passesError({ node }: Path): boolean {
   return (node as Call).arguments.length > 0 && !isErrorFirst(node as Call);
 }
 
@@ -125,7 +127,7 @@ function isMistake({ kind, at, within }: Exit, owner: Path, calls: readonly Path
   return isAboutInput && (calls.some(({ node }) => isErrorFirst(node as Call)) || isPassedOn(owner, name, source));
 }
 
-function isRepeating(call: Node): boolean {
+export function isRepeating(call: Node): boolean {
   return is(call, 'CallExpression') && repeats.test(lastSegment(call.callee)?.name ?? '');
 }
 

@@ -8,6 +8,7 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
+import { continuationsOf } from './continuations.ts';
 import { Duties } from './duties.ts';
 import { stateOfServerResponse } from './obstacleStates.ts';
 import { watchObstacle } from './obstacles.ts';
@@ -16,6 +17,7 @@ import { watchObstacle } from './obstacles.ts';
 export function withObstacles(probeLock: LockProbe, tracer: Tracer): LockProbe {
   const { recorder } = tracer;
   const duties = new Duties(recorder, tracer.stacks);
+  const continuations = continuationsOf(tracer);
   const checkRepeat = createRepeatCheck(recorder);
   const watchResponse = (site: number, isKept: boolean, wrapper: unknown, isRoute: boolean): void => {
     if (typeof wrapper !== 'object' || wrapper === null) return;
@@ -31,7 +33,9 @@ export function withObstacles(probeLock: LockProbe, tracer: Tracer): LockProbe {
     if (code < lockProbes.length) return probeLock(site, code, operands);
     const kind = factProbes[code]!;
     try {
-      if (kind !== 'unansweredRequest' && kind !== 'responseKept') duties.probe(site, kind, operands as unknown[]);
+      if (kind === 'continuationPassed' || kind === 'continuationCalled' || kind === 'stepCompleted')
+        continuations.probe(site, kind, operands);
+      else if (kind !== 'unansweredRequest' && kind !== 'responseKept') duties.probe(site, kind, operands as unknown[]);
       // The rules for obstacles need full detail.
       else if (recorder.hasFullDetail)
         watchResponse(site, kind === 'responseKept', evaluate(operands[1] as Operand), (operands as readonly unknown[]).length > 2);

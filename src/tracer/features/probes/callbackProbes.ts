@@ -1,4 +1,4 @@
-// Records the long calls of synchronous functions that were passed to packages: see transform/packageCallbacks.ts.
+// Records the long calls of synchronous functions that were passed to packages, and the stages of streams: see transform/packageCallbacks.ts.
 
 import { SiteBudgets } from '../../base/siteBudgets.ts';
 import { failedCalls } from '../../base/stackOverflow.ts';
@@ -6,9 +6,9 @@ import type { Recorder } from '../../recording/recorder.ts';
 
 export interface CallbackProbes {
   /** Such a function starts. @returns the time; 0 if this call is not measured */
-  M(site: number): number;
-  /** A measured call is over. */
-  O(site: number, startNs: number, name: string): void;
+  M(site: number, isStage?: boolean): number;
+  /** A measured call is over. A stage has no name. */
+  O(site: number, startNs: number, name: string | null): void;
 }
 
 const minCallNs = 1e6;
@@ -18,9 +18,15 @@ const maxMeasuredPerSecond = 1000;
 export function createCallbackProbes(recorder: Recorder): CallbackProbes {
   const budgets = new SiteBudgets(recorder.clock, maxMeasuredPerSecond);
   return {
-    M: (site) => (recorder.hasFullDetail && budgets.take(site) ? recorder.now() : 0),
+    M(site, isStage) {
+      if (!recorder.hasFullDetail || !budgets.take(site)) return 0;
+      const startNs = recorder.now();
+      if (isStage) recorder.observe('streamStage', site, { isOver: false }, true);
+      return startNs;
+    },
     O(site, startNs, name) {
       try {
+        if (name === null) return recorder.observe('streamStage', site, { isOver: true });
         if (recorder.now() - startNs < minCallNs || recorder.hasEnded) return;
         recorder.endActivity(recorder.startActivity('callback', name, startNs), { outcome: 'unknown', site });
       } catch (error) {

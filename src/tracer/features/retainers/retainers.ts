@@ -5,6 +5,7 @@ import { getHeapStatistics } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
 import { attempt } from '../../../model/attempt.ts';
 import {
+  type Holder,
   type HolderReport,
   maxAutomaticHeapBytes,
   maxHeapBytes,
@@ -23,6 +24,7 @@ import type { StopWatcher } from '../../recording/mapping.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { hasFinished } from '../../sources/processEmit.ts';
 import { maxListedPromises } from '../../tasks/promises.ts';
+import { recordUncalled } from '../hangs/continuations.ts';
 import { isEmptyAfterCollection } from './collectGarbage.ts';
 import { freeMemoryBytes } from './freeMemory.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
@@ -38,7 +40,7 @@ export const retainers: Feature = {
   name: 'retainers',
   level: 'full',
   start(tracer) {
-    if (!workerThreads.isMainThread) return;
+    if (!workerThreads.isMainThread) return { beforeEnd: () => hasFinished() && recordUncalled(tracer) };
     const snapshots = new Retainers(tracer);
     return {
       threadConstructed: (worker) => snapshots.addWorker(worker),
@@ -75,9 +77,13 @@ class Retainers {
   }
 
   get #hasWaits(): boolean {
-    const { recorder, resources, isAttached } = this.#parts;
+    return this.#knowsAllPromises && this.#parts.recorder.hasOpenCalls;
+  }
+
+  get #knowsAllPromises(): boolean {
+    const { resources, isAttached } = this.#parts;
     // Only then does every promise so far have its id.
-    return resources.isEnabled && resources.interruptions === 0 && !isAttached && recorder.hasOpenCalls;
+    return resources.isEnabled && resources.interruptions === 0 && !isAttached;
   }
 
   /** To be called shortly after the program has run. Signals are caught only while a call waits. */
@@ -92,7 +98,9 @@ class Retainers {
 
   /** To be called when the thread has run out of work, before its last record. */
   onFinished(): void {
-    if (this.#parts.contract.takesHeapSnapshot === true && this.#hasWaits && !this.#isForked) this.#record(maxAutomaticHeapBytes, true);
+    const hasUncalled = recordUncalled(this.#parts);
+    if (this.#parts.contract.takesHeapSnapshot !== true || this.#isForked) return;
+    if (this.#hasWaits || (hasUncalled && this.#knowsAllPromises)) this.#record(maxAutomaticHeapBytes, !hasUncalled);
   }
 
   /** A snapshot lists the pending promises that are still in memory. If there are none, its report is known without it. */
@@ -143,14 +151,14 @@ class Retainers {
   }
 
   /** At the clock's last reading. */
-  #record(maxBytes: number, isFinished = false): void {
+  #record(maxBytes: number, collectsFirst = false): void {
     const { recorder, contract, stacks } = this.#parts;
     const heapBytes = heapStatistics().used_heap_size;
     const startNs = readNs();
     const found: { report: HolderReport | null } = { report: null };
     const take = (): void => {
       found.report = recorder.withoutRecording(() =>
-        isFinished && this.#isNothingHeld()
+        collectsFirst && this.#isNothingHeld()
           ? { promises: [], isCut: false }
           : pipeSnapshot(dirname(contract.preload), contract.folder, contract.includedPaths),
       );
@@ -169,11 +177,11 @@ class Retainers {
       { outcome, lastPromise, holders: count, heapBytes, ns: Number(readNs() - startNs), lackingBytes },
       true,
     );
+    const siteOf = ({ declared, variable }: Holder): number =>
+      declared === null ? 0 : stacks.sites.siteOf({ ...declared, column: 1, name: variable });
     report?.promises.forEach(({ id, holders }) => {
-      holders.forEach((holder) => {
-        const site = holder.declared === null ? 0 : stacks.sites.siteOf({ ...holder.declared, column: 1, name: holder.variable });
-        recorder.observe('holder', site, { ...holder, promise: id }, true);
-      });
+      holders.forEach((holder) => void recorder.observe('holder', siteOf(holder), { ...holder, promise: id }, true));
     });
+    report?.callbacks?.forEach((holder) => void recorder.observe('callbackHolder', siteOf(holder), holder, true));
   }
 }
