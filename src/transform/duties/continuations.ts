@@ -5,7 +5,7 @@
 //   }
 //   each(ids, job, () => report())             a continuation, because it follows a step among the arguments
 //
-// Each call of a step has a token with the site of the continuation that it has handed over last: see tracer/features/hangs/continuations.ts.
+// Each call of a step has a token with the site of the continuation that it has handed over last: see tracer/features/retainers/continuations.ts.
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
@@ -81,7 +81,7 @@ function takesOutcome({ params }: FunctionNode): boolean {
 /** Whether a call has a step before its last argument, or goes to an object that was created with one, as a queue is. */
 function createStepTest(steps: Steps, functions: ReadonlyMap<Node, FunctionPath>, walk: Walk): (call: CallNode) => boolean {
   const known = new Map<Node, boolean>();
-  const hasStep = (expression: Node | null): boolean => {
+  const hasStep = (expression: Node | null = null): boolean => {
     const node = expression && onlyValueOf(expression, walk);
     if (node === null || known.has(node)) return known.get(node!) === true;
     known.set(node, false);

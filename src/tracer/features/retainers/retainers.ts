@@ -24,8 +24,8 @@ import type { StopWatcher } from '../../recording/mapping.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { hasFinished } from '../../sources/processEmit.ts';
 import { maxListedPromises } from '../../tasks/promises.ts';
-import { recordUncalled } from '../hangs/continuations.ts';
 import { isEmptyAfterCollection } from './collectGarbage.ts';
+import { recordUncalled } from './continuations.ts';
 import { freeMemoryBytes } from './freeMemory.ts';
 import { pipeSnapshot } from './pipeSnapshot.ts';
 
