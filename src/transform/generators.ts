@@ -18,6 +18,8 @@ import { type IndexedPath, inSubtree } from './treeIndex.ts';
 import { generatorScope, openProbe, type Scope, visitBody, type Walk } from './walk.ts';
 
 const maxMentions = 16;
+/** A debugger loses its step at a `return` that leaves a `finally`. So there, a `return` sets this variable, and breaks to this label. */
+const result = `${G}g`;
 
 /** Returns false without a visit if the generator can't have probes, or if a compiler has made it from an async generator. */
 export function visitGenerator(node: FunctionNode, body: NodeOf<'BlockStatement'>, className: string, walk: Walk): boolean {
@@ -29,9 +31,13 @@ export function visitGenerator(node: FunctionNode, body: NodeOf<'BlockStatement'
   const hasBareYield = inSubtree(tree.all('YieldExpression'), path).some((each) => each.owner === path && !each.node.argument);
   const ids = ['\0', Number(hasBareYield)];
   const enter = walk.isDebugged ? `var ${c};${withoutStop(`(${c}=${debugProbe('G.e', ids)})?null:null`)}` : `const ${c}=${G}.G.e(${ids});`;
-  edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${enter}try{`, edits.site('generator', name, node));
+  const jumps = walk.isDebugged && inSubtree(tree.all('ReturnStatement'), path).some(({ owner }) => owner === path);
+  const [label, reset, end] = jumps
+    ? [`var ${result};${result}:`, withoutStop(`(${result}=void 0)??null`), `return ${result}`]
+    : ['', '', ''];
+  edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${enter}${label}try{`, edits.site('generator', name, node));
   visitBody(node, body, generatorScope(name), walk);
-  edits.insert(body.end - 1, `;${probes.statement('G.t', c)}}finally{${probes.statement('G.x', c)}}`);
+  edits.insert(body.end - 1, `;${reset}${probes.statement('G.t', c)}}finally{${probes.statement('G.x', c)}}${end}`);
   return true;
 }
 
@@ -87,13 +93,13 @@ function isEndless(node: Node): boolean {
 }
 
 export function visitGeneratorReturn(node: NodeOf<'ReturnStatement'>, scope: Scope, walk: Walk): void {
-  const { edits, probes } = walk;
+  const { edits, probes, isDebugged } = walk;
+  const keywordEnd = node.start + 'return'.length;
+  if (isDebugged) edits.replace(node.start, keywordEnd, `{(${result})=`);
   if (node.argument) {
     edits.insert(node.argument.start, `${probes.open('G.t', c)}(`);
     walk.visit(node.argument, node, scope);
     edits.insert(node.argument.end, '))');
-  } else {
-    edits.insert(node.start, `{${probes.statement('G.t', c)}${walk.isDebugged ? '' : ';'}`);
-    edits.insert(node.end, '}');
-  }
+  } else edits.insert(keywordEnd, `${probes.open('G.t', c)}void 0)${node.end === keywordEnd ? ';' : ''}`);
+  if (isDebugged) edits.insert(node.end, `;break ${result}}`);
 }

@@ -41,7 +41,7 @@ async function stopsOf(node: string, each: SteppingCase, isTraced: boolean): Pro
 export async function expectSameStops(node: string, name: string): Promise<void> {
   const [plain, traced] = await Promise.all([false, true].map((isTraced) => stopsOf(node, steppingCases[name], isTraced)));
   expect(plain.length).toBeGreaterThan(1);
-  expect(traced.join(', ')).toBe(plain.join(', '));
+  expect(traced.join(', ')).toBe(plain.toSpliced(-1, 0, ...(steppingCases[name].addedStops ?? [])).join(', '));
 }
 
 /** Further cases, which integration/programs/stepping.test.ts runs. */

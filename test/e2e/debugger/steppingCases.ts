@@ -6,6 +6,8 @@ export interface SteppingCase {
   /** Repeated from the first stop until the program ends. */
   readonly step: 'resume' | 'stepOver' | 'stepInto' | 'stepOut';
   readonly exceptions?: 'uncaught' | 'all';
+  /** A documented difference: the traced program has these stops before its last one. */
+  readonly addedStops?: readonly string[];
   readonly file?: string;
   readonly thread?: 'worker' | 'child';
 }
@@ -20,6 +22,10 @@ const main = (...body: string[]): string[] => [
 ];
 const awaits = [...inner, ...main('const a = await inner(1); //!', 'await inner(a)', 'await inner(await inner(a));', 'return a;')];
 const loop = [...values, ...main('let sum = 0; //!', 'for await (const v of values()) {', '  sum += v;', '}', 'return sum;')];
+const turns = [
+  ...['function* task() {', 'const a = yield 1; //!', 'yield;', 'yield* [a];', 'return a;', '}'],
+  ...['const own = task();', 'while (!own.next(1).done);'],
+];
 const caught = [
   ...fail,
   ...main('try {', '  await fail(); //!', '} catch (error) {', '  String(error);', '} finally {', '  Date.now();', '}'),
@@ -139,6 +145,14 @@ export const steppingCases: Readonly<Record<string, SteppingCase>> = {
     step: 'resume',
     exceptions: 'uncaught',
     code: ['async function* g() {', 'yield 1;', 'throw new Error();', '}', ...main('for await (const v of g()) String(v); //!')],
+  },
+  'steps over the turns of a generator': { step: 'stepOver', code: turns, addedStops: ['task 7:1', 'task 7:1'] },
+  'steps into the turns of a generator': { step: 'stepInto', code: turns.filter((line) => line !== 'return a;') },
+  'an uncaught exception in a synchronous generator': {
+    step: 'resume',
+    exceptions: 'uncaught',
+    file: 'program.cjs',
+    code: ['function* g() {', 'yield 1;', 'throw new Error();', '}', '[...g()];'],
   },
   'an uncaught exception in for await': {
     step: 'resume',

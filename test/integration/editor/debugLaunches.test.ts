@@ -52,6 +52,27 @@ new Service().start();
   );
 });
 
+it('at a breakpoint in a generator, the timeline shows that coroutine', async () => {
+  await resetWindow(workbench);
+  const source = `function* player(name) {
+  yield;
+  if (name === 'pong')
+    console.log(name);
+  yield;
+}
+const ready = [player('ping'), player('pong')];
+for (const task of ready) if (!task.next().done) ready.push(task);
+`;
+  writeFileSync(join(workspace, 'players.mjs'), source);
+  await workbench.open('players.mjs');
+  await toggleBreakpoint(workbench, 4);
+  await workbench.begin('traceConcurrency.debugCurrentFile');
+  const timeline = await workbench.timeline('.debug-bar li:first-child:has-text("player #2")');
+  await stackFrame(/players\.mjs\s*4:5/);
+  await timeline.getByRole('group', { name: 'Paused thread' }).getByRole('button', { name: 'Continue' }).click();
+  await waitFor(() => tracesIn(workspace).find((name) => name.includes('players')), 'the trace');
+});
+
 it('Debug This Failure stops at an event of the failure, and then fails in the same order', async ({ onTestFinished }) => {
   await resetWindow(workbench);
   cpSync(join(root, 'test/programs/flakyBank'), join(workspace, 'bank'), { recursive: true });
