@@ -55,9 +55,6 @@ function addCellLock(graph: WaitGraph, take: Observation<'cellTaken'>, waits: re
   const { trace } = graph;
   const thread = trace.tasks.thread[take.task];
   const lock: Lock = { thread, uses: [], isMutex: true };
-  const outlivesHolder = ({ task }: CellStep): boolean =>
-    seenUntil(trace, trace.tasks.thread[task]) - trace.threads[thread].endNs > longWaitNs;
-  const hasExited = (trace.threads[thread].exitCode !== null || endingCallsOf(trace).has(thread)) && waits.some(outlivesHolder);
   const sleeper = graph.tasks.findLast((each) => graph.threadOf(each) === thread && isAsleep(graph, each));
   // An async method of the lock has returned to the call that holds it.
   const caller = take.isLate ? -1 : findAncestor(trace, take.task, (task) => graph.ofTask(task) >= 0);
@@ -68,10 +65,17 @@ function addCellLock(graph: WaitGraph, take: Observation<'cellTaken'>, waits: re
   const isOwnWait = ({ task }: CellStep): boolean => descendsFrom(trace, task, caller);
   const node = graph.add(thread);
   graph.holds.set(node, [hold]);
-  if (hasExited) graph.needsAny.add(node);
+  if (waits.some(({ task }) => hasExitedBefore(trace, thread, trace.tasks.thread[task]))) graph.needsAny.add(node);
   else if (holder >= 0 && !waits.some(isOwnWait)) graph.needs.set(node, [holder]);
   for (const wait of waits) {
     graph.requests.set(waiterOf(graph, wait), addUse(wait, lock, 'cell'));
     graph.needs.set(waiterOf(graph, wait), [node]);
   }
+}
+
+/** False if both have only ended with their process. */
+function hasExitedBefore(trace: Trace, holder: ThreadIndex, waiter: ThreadIndex): boolean {
+  const { exitCode, isFinished, endNs, threadId } = trace.threads[holder];
+  if (threadId === 0 || (exitCode === null && !endingCallsOf(trace).has(holder))) return false;
+  return seenUntil(trace, waiter) - endNs > (isFinished || trace.threads[waiter].isFinished ? 0 : longWaitNs);
 }
