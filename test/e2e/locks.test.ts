@@ -70,7 +70,7 @@ describe('Web Locks', () => {
 
   it('a wait names the holder, and depends on its release', () => {
     const { trace } = run;
-    expect(run.target('waits')).toMatch(/^for a lock held by webLocks \d/);
+    expect(run.target('waits')).toMatch(/^for a lock .* first held by webLocks \d/);
     const causes = dependenciesOf(trace, pointOfEvent(trace, run.mark('write')).block).map(({ event }) => trace.events.cause[event]);
     expect(causes.map((event) => trace.events.kind[event])).toContain(eventCode.release);
   });

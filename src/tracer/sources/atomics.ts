@@ -1,6 +1,6 @@
 // Records Atomics.wait, waitAsync and notify: when a thread sleeps on shared memory, and what wakes it.
 //
-// The exchanges with which a thread takes a lock are followed by features/synchronization/lockCells.ts.
+// The exchanges with which a thread takes a lock are followed by sources/lockCells.ts.
 
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
 import { guarded } from '../base/guard.ts';

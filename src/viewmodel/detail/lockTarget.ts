@@ -35,11 +35,13 @@ export function lockPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] | null
   const isOpen = Number.isNaN(waits.endNs.at(wait));
   const [hold] = holdersAt(use.lock, isOpen && use.grantedNs === never ? Number.MAX_VALUE : waits.startNs.at(wait));
   if (hold === undefined || use.grantedNs <= waits.startNs.at(wait) || (use.grantedNs === never && use.mayGiveUp && !isOpen)) return null;
+  // A shared request that has joined the holder has not waited for it.
+  if (hold.releasedNs > use.grantedNs) return null;
   const thread = threadOfUse(trace, hold);
   const holder = thread === threadOfUse(trace, use) ? taskPhrase(index, hold.requester) : threadPhrase(trace, thread);
   if (use.grantedNs === never) return translatePhrases('for a lock held by {0}', holder);
   return translatePhrases(
-    'for a lock held by {0} ({1}), and then for its own callback',
+    'for a lock ({1}, first held by {0}), and then for its own callback',
     holder,
     formatDuration(use.grantedNs - waits.startNs.at(wait)),
   );

@@ -6,14 +6,14 @@
 //
 // A lock can be taken millions of times. Beyond the budget for stacks, it is recorded only if its thread waits or ends while holding it.
 
-import { startsWithWord } from '../../../model/words.ts';
-import { createObject, SafeWeakMap } from '../../base/intrinsics.ts';
-import { observe } from '../../base/patch.ts';
-import { refuse } from '../../base/refusals.ts';
-import { Share } from '../../resources/stackBudget.ts';
-import { cellAwaited, findSharedLocation } from '../../sources/atomics.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
-import { sharedBuffersOf } from '../../sources/sharedMemory.ts';
+import { startsWithWord } from '../../model/words.ts';
+import { createObject, SafeWeakMap } from '../base/intrinsics.ts';
+import { observe } from '../base/patch.ts';
+import { refuse } from '../base/refusals.ts';
+import { Share } from '../resources/stackBudget.ts';
+import { cellAwaited, findSharedLocation } from './atomics.ts';
+import type { Feature, Tracer } from './feature.ts';
+import { sharedBuffersOf } from './sharedMemory.ts';
 
 const name = 'locks on Atomics';
 const maxCells = 1000;
