@@ -60,6 +60,7 @@ import { fileWatchers } from './sources/fileWatchers.ts';
 import { http2Source } from './sources/http2.ts';
 import { httpClientSource } from './sources/httpClients.ts';
 import { httpServerSource } from './sources/httpServers.ts';
+import { lockCells } from './sources/lockCells.ts';
 import { moduleLoads } from './sources/moduleLoads.ts';
 import { outputSource } from './sources/output.ts';
 import { performanceMarks } from './sources/performanceMarks.ts';
@@ -71,6 +72,7 @@ import { streamSource } from './sources/streams.ts';
 import { timerCancels } from './sources/timerCancels.ts';
 import { topicOf } from './sources/topics.ts';
 import { userChanges } from './sources/userChanges.ts';
+import { webLocks } from './sources/webLocks.ts';
 import { webStreamSource } from './sources/webStreams.ts';
 import { workerSource } from './sources/workers.ts';
 
@@ -106,6 +108,8 @@ const features: readonly Feature[] = [
   garbageCollections,
   childSource,
   sharedMemory,
+  webLocks,
+  lockCells,
   fileWatchers,
   fileAccesses,
   aborts,
