@@ -1,7 +1,7 @@
 // Marks the calls of `next` that run a coroutine. The mark is a comment, which the tracer reads when such a call starts a generator.
 //
 //   if (!task.next().done) ready.push(task)                  a scheduler: it puts the generator back
-//   function step() { task.next(); setTimeout(step, 5); }    a scheduler: it comes back in a later callback
+//   function go() { task.next().done || setTimeout(go); }    a scheduler: it comes back in a later callback
 //   while (!step.done) step = task.next(await step.value)    a scheduler: it answers each `yield`
 //   ping.next(); pong.next();                                steps: they take turns, and their values are dropped
 //   task.next(); task.next('go');                            steps: it gets an answer
@@ -9,6 +9,7 @@
 
 import { entryOf } from '../model/entryOf.ts';
 import { type Driver, driverMark } from '../model/kinds/drivers.ts';
+import { probedCallee } from './calls.ts';
 import { boundNames } from './declarations.ts';
 import { lastSegment, nameOfNode } from './names.ts';
 import { closest, consumerOf, contains, isLoop } from './paths.ts';
@@ -38,14 +39,17 @@ export function markDrivers(walk: Walk): void {
     return walk.mayProbe(call) ? { call, receiver, variable: variableOf(receiver) ?? source.slice(receiver.start, receiver.end) } : [];
   });
   const usesByOwner = new Map<IndexedPath, Uses>();
-  const usesIn = (owner: IndexedPath): Uses =>
-    entryOf(usesByOwner, owner, () => Map.groupBy(inSubtree(tree.all('Identifier'), owner), ({ node }) => node.name));
+  const usesAround = ({ call: { owner } }: Step): Uses =>
+    entryOf(usesByOwner, owner ?? tree.root, () =>
+      Map.groupBy(inSubtree(tree.all('Identifier'), owner ?? tree.root), ({ node }) => node.name),
+    );
   const droppedIn = Map.groupBy(steps.filter(dropsValue), ({ call }) => call.owner);
   const takesTurns = (step: Step): boolean =>
     changesReceiver(step) || droppedIn.get(step.call.owner)!.some(({ variable }) => variable !== step.variable);
   const driverOf = (own: readonly Step[]): Driver | undefined => {
-    if (own.some((step) => schedules(step, usesIn(step.call.owner ?? tree.root), source))) return 'scheduler';
-    return own.some(answers) || (own.every(dropsValue) && own.some(takesTurns)) ? 'steps' : undefined;
+    const running = own.filter((step) => runsToEnd(step, usesAround(step)));
+    if (running.some((step) => schedules(step, usesAround(step), source))) return 'scheduler';
+    return own.some(answers) || running.some(givesTurns) || (own.every(dropsValue) && own.some(takesTurns)) ? 'steps' : undefined;
   };
   const keyOf = ({ call, variable }: Step): string => `${scopeOf(variable, call)?.node.start} ${variable}`;
   for (const own of Map.groupBy(steps, keyOf).values()) {
@@ -87,11 +91,26 @@ function isGiven({ call, receiver, variable }: Step): boolean {
   );
 }
 
-/** A scheduler must know when a generator is done. One that is a generator itself only combines the values of others. */
+/** Code that runs a generator to its end must read `done`. If it is a generator itself, it only combines the values of others. */
+function runsToEnd(step: Step, uses: Uses): boolean {
+  const readsDone = (uses.get('done') ?? []).some(
+    ({ parent }) => parent!.type === 'MemberExpression' || parent!.parent?.type === 'ObjectPattern',
+  );
+  return readsDone && fieldRead(step) !== 'value' && step.call.owner?.node.generator !== true;
+}
+
+/** Whether a loop resumes one generator after the other, or a timer resumes one. */
+function givesTurns(step: Step): boolean {
+  const { call } = step;
+  const repeater = repeaterOf(call);
+  if (repeater !== undefined && isLoop(repeater)) return changesReceiver(step);
+  const outer = call.owner?.parent?.node;
+  return is(outer, 'CallExpression') && probedCallee(outer) !== null && !contains(outer, scopeOf(step.variable, call)?.node ?? outer);
+}
+
 function schedules(step: Step, uses: Uses, source: string): boolean {
-  const { call, variable } = step;
+  const { call, variable, receiver } = step;
   const { owner } = call;
-  if (fieldRead(step) === 'value' || owner?.node.generator) return false;
   const repeater = repeaterOf(call);
   if (repeater === undefined) return false;
   // Otherwise the code has one generator of its own, as in a test that takes it through some of its steps.
@@ -103,7 +122,9 @@ function schedules(step: Step, uses: Uses, source: string): boolean {
     contains(repeater, use.node) &&
     isArgument(use) &&
     isDropped(consumerOf(use) as IndexedPath);
+  // `this.current` has no variable.
+  const own = uses.get(variable) ?? uses.get(lastSegment(receiver)?.name ?? '')?.map(({ parent }) => parent!) ?? [];
   const ownName = owner && nameOfNode(owner.node, owner.parent!.node, source);
   const isForLater = (use: IndexedPath): boolean => use.owner !== owner || isArgument(use);
-  return (uses.get(variable) ?? []).some(isPutBack) || (uses.get(ownName ?? '') ?? []).some(isForLater);
+  return own.some(isPutBack) || (uses.get(ownName ?? '') ?? []).some(isForLater);
 }

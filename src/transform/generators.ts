@@ -10,7 +10,7 @@ import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import type { SiteFacts } from '../model/facts/sites.ts';
 import { debugProbe, withoutStop } from '../model/source/probeSyntax.ts';
 import { canBeBlock } from './declarations.ts';
-import { anonymous, declaredName, lastSegment, nameOfNode } from './names.ts';
+import { anonymous, declaredName, factsOfCallback, lastSegment, nameOfNode } from './names.ts';
 import { closest } from './paths.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, skipTrivia, unwrap } from './syntax.ts';
@@ -41,7 +41,7 @@ export function visitGenerator(node: FunctionNode, body: NodeOf<'BlockStatement'
   return true;
 }
 
-/** `job` for `const job = (id) => Effect.gen(function* () {…})`. */
+/** `job` for `const job = (id) => Effect.gen(function* () {…})`. In a test or a route, it is named after that. */
 export function generatorName(path: IndexedPath<FunctionNode>, className: string, source: string): string {
   const declared = declaredName(path.node, path.parent!.node, className, source, 'function*');
   for (let at: IndexedPath = path; at.parent !== undefined; at = at.parent) {
@@ -49,6 +49,8 @@ export function generatorName(path: IndexedPath<FunctionNode>, className: string
     const canName = isFunction(at.node) || is(unwrap(at.node), 'CallExpression');
     const name = canName ? nameOfNode(at.node, at.parent.node, source) : anonymous;
     if (name !== anonymous) return at === path ? declared : name;
+    const isOfTopic = isFunction(at.node) && factsOfCallback(at.node, at.parent.node, source).event !== undefined;
+    if (isOfTopic) return declaredName(at.node, at.parent.node, '', source, 'function*');
   }
   return declared;
 }
@@ -83,6 +85,7 @@ function factsOfYield(node: NodeOf<'YieldExpression'>, { tree, source }: Walk): 
   return {
     ...(awaitedName !== undefined && { awaitedName }),
     ...(isEndless(around.node) && { isInEndlessLoop: true }),
+    ...(node.delegate && { delegates: true }),
     mentions: [...mentions].slice(0, maxMentions).join(),
   };
 }

@@ -110,11 +110,13 @@ function* stuck() { yield 'never'; }
 function* dropped() { yield 'fail'; }
 first(function* plain() { yield 1; });
 fork(function* idle() { yield 'never'; });
-run(function* main() { yield dropped; yield stuck; }).then(console.log);`,
+run(function* main() { yield* [dropped]; yield* [stuck]; }).then(console.log);
+run(function* failed() { yield 'fail'; });`,
   );
-  const { generators, nameOf, findings } = await open('app.cjs', { cwd });
-  expect(generators.map(nameOf)).toEqual(['idle', 'main', 'dropped', 'stuck']);
+  const { trace, generators, nameOf, findings } = await open('app.cjs', { cwd });
+  expect(generators.map(nameOf)).toEqual(['idle', 'main', 'dropped', 'stuck', 'failed']);
   expect(findings).toEqual(['never-settled 2']);
+  expect(generators.map((task) => outcomes[trace.tasks.outcome[task]]).slice(2)).toEqual(['unknown', 'pending', 'unknown']);
 });
 
 it('why follows the result of a yield into the generator that has returned it', async () => {

@@ -10,6 +10,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { isForCalls } from '../attribution/libraryWaits.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
+import { driverOf } from '../drivers.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
@@ -61,7 +62,8 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
       count === 1
         ? translatableText('The generator {0} is suspended here.', name)
         : translatableText('{1} generators {0} are suspended here.', name, { count });
-    return { ...entry, kind: 'generator', message, related: [], isUnusual: false };
+    const isUnusual = driverOf(trace, task) === 'scheduler' && trace.threads[thread].isFinished && moment.hasLasted(thread, sinceNs);
+    return { ...entry, kind: 'generator', message, related: [], isUnusual };
   }
   const promise = awaitedPromise(trace, oldest);
   const isSleep = promise !== null && timerOfPromise(trace, promise) >= 0;

@@ -10,6 +10,7 @@ import { isUserCall } from '../../model/userCode.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { lastPointOfActivity } from '../attribution/lastCode.ts';
 import { blocksOf, type Point, pointOfTask, pointOfThread, threadOfSlice } from '../blocks/blocks.ts';
+import { driverOf } from '../drivers.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { stopSnapshotFrom } from '../stopDelay.ts';
 import { endlessStallOf } from '../traceEnd.ts';
@@ -112,7 +113,8 @@ function boundsOfUnfinished(trace: Trace, thread: ThreadIndex, fromNs: Nanosecon
   const knownNs = Math.max(last?.atNs ?? fromNs, Math.min(toNs, blockedFrom(trace, thread), stopSnapshotFrom(trace, thread)));
   for (let task = 0; task < tasks.count && last?.atNs !== toNs; task++) {
     const isOwn = tasks.thread[task] === thread && functionCodes.has(tasks.kind[task]) && tasks.createdNs.at(task) >= fromNs;
-    const wait = isOwn && tasks.createdNs.at(task) < toNs ? openWaitOf(trace, task) : -1;
+    // A library may have dropped its generator.
+    const wait = isOwn && tasks.createdNs.at(task) < toNs && driverOf(trace, task) !== 'library' ? openWaitOf(trace, task) : -1;
     if (wait >= 0 && !mayHaveEnded(trace, wait, knownNs)) return { ...boundsOfTask(trace, task), fromNs, toNs: knownNs };
   }
   // Without a function that waits, the thread is only known to have waited until it worked without records.

@@ -7,6 +7,7 @@
 // A library drops a generator that fails or is interrupted. Its parent has then gone on, so nothing needs it.
 
 import { functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
+import { isLibraryDriver } from '../../model/kinds/drivers.ts';
 import type { PendingPromiseIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
@@ -70,7 +71,7 @@ function waiterOf(graph: WaitGraph, task: TaskIndex, promises: ReadonlyMap<TaskI
   const wait = node < 0 ? -1 : graph.waitOf(node);
   if (tasks.kind[starter] === taskCode.generator) return wait >= 0 && waits.startNs.at(wait) <= startNs ? node : -1;
   const driver = driverOf(trace, task);
-  if (driver !== 'library' && driver !== 'promise') return -1;
+  if (!isLibraryDriver(driver)) return -1;
   const slice = lastSliceBy(trace, starter, startNs);
   const isJustBefore = (row: PendingPromiseIndex): boolean =>
     pendingPromises.createdNs.at(row) >= slices.startNs.at(slice) && pendingPromises.createdNs.at(row) <= startNs;

@@ -6,6 +6,7 @@
 //
 // The return of an awaited call gets no arrow, because its lane already ends there.
 
+import { reasonCode, taskCode } from '../../model/codes.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { t } from '../../text/translate.ts';
@@ -26,6 +27,8 @@ export function gatherWakeUps(trace: Trace, { rowOfTask }: OwnRows, window: Tile
       const event = waits.wokenBy[wait];
       const fromRow = rowOfTask.get(events.task[event]) ?? toRow;
       if (fromRow === toRow || waits.awaited[wait] >= 0 || aggregateOfWait(trace, wait) >= 0) continue;
+      // At a bare `yield`, the lanes show whose turn it was.
+      if (tasks.kind[task] === taskCode.generator && waits.reason[wait] === reasonCode.yield) continue;
       const [fromNs, toNs] = [events.timeNs.at(event), waits.endNs.at(wait)];
       const isHandOver = fromNs > waits.startNs.at(wait) && tasks.thread[events.task[event]] === tasks.thread[task];
       if (isHandOver && fromNs <= window.toNs && toNs >= window.fromNs)

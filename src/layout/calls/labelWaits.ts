@@ -49,6 +49,8 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   const ns = waits.endNs.at(wait) - waits.startNs.at(wait);
   const reason = waitReasons[waits.reason[wait]];
   if (source === null || ns < minNs || !['await', 'for await', 'Atomics.wait'].includes(reason)) return [];
+  if (Number.isNaN(ns) && keywordOfWait(trace, wait) === 'yield')
+    return [t('suspended at {0}', shortLocation(source)), shortLocation(source)];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
   const { awaitedName } = factsAt(trace, waits.source[wait]);
   const target = awaitedCall(trace, wait) ?? (awaitedName === undefined ? shortLocation(source) : `${awaitedName}()`);

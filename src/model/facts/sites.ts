@@ -109,6 +109,8 @@ const types = {
   isInEndlessLoop: 'flag',
   /** The names in the operand of such a `yield`, separated by commas. */
   mentions: 'text',
+  /** It is a `yield*`. */
+  delegates: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -14,3 +14,7 @@ export type Driver = (typeof drivers)[number];
 export function driverMark(driver: Driver): string {
   return `${runtimeGlobal}.${drivers.indexOf(driver)}`;
 }
+
+export function isLibraryDriver(driver: Driver | undefined): boolean {
+  return driver === 'library' || driver === 'promise';
+}

@@ -241,11 +241,11 @@ export class Coroutines {
     const task = this.#find(id);
     if (task < 0 || thread.stack.find(task) >= 0) return;
     this.#settling.forget();
+    if (thread.tasks.kind[task] === taskCode.generator) return this.generators.resume(task);
     const caller = thread.stack.top;
     const wait = thread.tasks.openWait[task];
     if (caller !== undefined) this.#claimPromise(task);
     if (wait >= 0) thread.readyBy(wait, caller?.event ?? -1, time);
-    if (wait >= 0 && thread.tasks.kind[task] === taskCode.generator) this.generators.resume(task, wait);
     thread.wake(task);
   }
 

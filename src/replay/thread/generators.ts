@@ -10,8 +10,10 @@ import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { lastName } from '../../model/facts/sites.ts';
+import { type Driver, isLibraryDriver } from '../../model/kinds/drivers.ts';
 import type { RowReplacer } from '../rows/rowReplacer.ts';
 import { taskFlags } from '../rows/taskRows.ts';
+import { DroppedGenerators } from './droppedGenerators.ts';
 import { LockHandovers } from './lockHandovers.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
@@ -31,22 +33,24 @@ export class Generators {
   readonly #last: TurnEnd = { task: -1, timeNs: -1 };
   #lastEvent = -1;
   readonly #locks = new LockHandovers();
-  /** The promises that a library has made just before it started a generator, as in `runPromise(main)`. */
-  readonly resultPromises: number[] = [];
+  /** By function. */
+  readonly #drivers = new Map<number, Driver>();
+  readonly dropped: DroppedGenerators;
 
   constructor(thread: ThreadTasks) {
     this.#thread = thread;
+    this.dropped = new DroppedGenerators(thread);
   }
 
-  replaceRows({ parent }: RowReplacer): void {
-    for (const end of [this.#last, ...this.#bySite.values()]) end.task = parent(end.task);
-    // Totals have no pending promises.
-    this.resultPromises.length = 0;
+  replaceRows(replacer: RowReplacer): void {
+    for (const end of [this.#last, ...this.#bySite.values()]) end.task = replacer.parent(end.task);
+    this.dropped.replaceRows(replacer);
   }
 
   observe(observation: Observation): void {
     const { tasks } = this.#thread;
     const { kind, task } = observation;
+    if (observation.kind === 'generatorDriver') this.#drivers.set(observation.source, observation.driver);
     if (tasks.kind[task] !== taskCode.generator) return;
     if (kind === 'generatorClosed') this.#thread.setFlag(task, taskFlags.cancelled);
     else this.#locks.observe(tasks.id[task], observation);
@@ -59,17 +63,22 @@ export class Generators {
     const name = lastName(texts.sites[site]!.name);
     const caller = this.#findCaller(name);
     const task = thread.create(taskCode.generator, groups.groupOf(taskCode.generator, name, site), caller < 0 ? thread.stack.task : caller);
-    const wait = caller >= 0 && caller === this.#last.task ? tasks.openWait[caller] : -1;
-    if (wait >= 0 && texts.sites[waits.source[wait]]?.awaitedName === name) waits.awaited[wait] = task;
-    if (caller < 0) this.#noteResultPromise();
+    const [wait, driver] = [caller < 0 ? -1 : tasks.openWait[caller], this.#drivers.get(site)];
+    const at = wait < 0 ? null : texts.sites[waits.source[wait]];
+    if (caller === this.#last.task && at?.awaitedName === name) waits.awaited[wait] = task;
+    if (at?.delegates && isLibraryDriver(driver) && this.#byMention.get(name)!.includes(this.#bySite.get(waits.source[wait])!))
+      this.dropped.addCallee(caller, task);
+    if (caller < 0 && driver === 'promise') this.#noteResultPromise(task);
     this.#count(task, 1);
     return task;
   }
 
-  #noteResultPromise(): void {
+  /** The executor of that promise is still running. */
+  #noteResultPromise(task: number): void {
     const { promises, stack } = this.#thread;
     const last = promises.length - 1;
-    if (promises.creator[last] === stack.task && promises.site[last] === 0 && promises.owner[last] < 0) this.resultPromises.push(last);
+    const isOfLibrary = promises.creator[last] === stack.task && promises.site[last] === 0 && promises.owner[last] < 0;
+    if (isOfLibrary && promises.settleEvent[last] < 0 && !this.dropped.byPromise.has(last)) this.dropped.byPromise.set(last, task);
   }
 
   /** A `yield` of an earlier callback counts only if no other call of its function can be meant. */
@@ -98,11 +107,19 @@ export class Generators {
     return end;
   }
 
-  /** To be called before it wakes. Unless another generator has made way for it, its waker is the code that resumes it. */
-  resume(task: number, wait: number): void {
+  resume(task: number): void {
+    const thread = this.#thread;
+    this.dropped.resume(task);
+    if (thread.tasks.openWait[task] >= 0) this.#setWaker(task, thread.tasks.openWait[task]);
+    thread.wake(task);
+  }
+
+  /** Unless another generator has made way for it, its waker is the code that resumes it. */
+  #setWaker(task: number, wait: number): void {
     const thread = this.#thread;
     const { tasks, waits, occupiedSinceNs } = thread;
     const { task: previous, timeNs } = this.#last;
+    thread.readyBy(wait, thread.stack.top?.event ?? -1, thread.nowNs);
     if (waits.awaited[wait] >= 0 && tasks.settleEvent[waits.awaited[wait]] < 0) waits.awaited[wait] = -1;
     // In `yield* lock.acquire()`, the parent has asked for the lock.
     const parent = tasks.parent[task];
@@ -111,8 +128,8 @@ export class Generators {
       return thread.readyBy(wait, release.event, release.timeNs);
     if (previous < 0 || thread.stack.depth === 0 || timeNs < occupiedSinceNs) return;
     const hasCalleeEnded = tasks.parent[previous] === task && tasks.settleEvent[previous] >= 0;
-    const isSameCallback = waits.startNs[wait] >= occupiedSinceNs;
-    if (hasCalleeEnded || isSameCallback) thread.readyBy(wait, this.#lastEvent, timeNs);
+    const hasOnlyQueued = waits.startNs[wait] >= occupiedSinceNs && (previous === task || waits.reason[wait] === reasonCode.yield);
+    if (hasCalleeEnded || hasOnlyQueued) thread.readyBy(wait, this.#lastEvent, timeNs);
   }
 
   exit(task: number): void {

@@ -410,6 +410,7 @@ export class ThreadReplay implements Records {
     this.state.nowNs = time;
     const row = this.#promiseIds.rowOf(promise);
     const wokenBy = this.#memory.beforeSettle(row);
+    this.#coroutines.generators.dropped.settle(row);
     this.#settling.settle(row);
     if (wokenBy >= 0) this.#memory.afterSettle(row, wokenBy);
     this.#aborts.attributeSettle(row);
@@ -761,8 +762,8 @@ export class ThreadReplay implements Records {
     this.ignoredCalls.push({ source, caller, returnedNs: time, promise: this.state.promises.length - 1 - newer, alternatives });
   }
 
-  get resultPromises(): readonly number[] {
-    return this.#coroutines.generators.resultPromises;
+  get resultPromises(): Iterable<number> {
+    return this.#coroutines.generators.dropped.byPromise.keys();
   }
 
   #sendName(name?: StoredValue, origin?: StoredValue, values?: StoredValue): SendName | undefined {

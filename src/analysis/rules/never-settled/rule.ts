@@ -6,6 +6,7 @@ import type { ThreadIndex } from '../../../model/trace/indexes.ts';
 import { programThreadOf, programThreadsOf, runOf } from '../../../model/trace/runs.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { driverOf } from '../../drivers.ts';
 import { runLengthOfFinding, threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { withCause } from '../../hangs/describeCause.ts';
@@ -13,7 +14,7 @@ import { describeChains } from '../../hangs/describeChains.ts';
 import { describeObstacles } from '../../hangs/describeObstacles.ts';
 import { describeOpenRequests } from '../../hangs/describeOpenRequests.ts';
 import { describeSkips } from '../../hangs/describeSkips.ts';
-import { describeAwaited, describeUnsettled } from '../../hangs/describeUnsettled.ts';
+import { describeAwaited, describeUnsettled, waitsForDriver } from '../../hangs/describeUnsettled.ts';
 import { findUnsettled, type Unsettled } from '../../hangs/findUnsettled.ts';
 import { describeReturnedHandlers } from '../../hangs/returnedHandlers.ts';
 import { mergeAlike } from '../../waitGraph/describeWaits.ts';
@@ -23,7 +24,7 @@ export const neverSettled: Rule = {
   name: 'never-settled',
   question: 'Which async calls never finished?',
   help: [
-    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first. The same goes for a callback of `then` or `finally` that never ran.',
+    'An async function was still waiting when the program ended or its test timed out, so the code after this `await` never ran. The related locations show where the promise was created, and then who waits because of it, the nearest first. The same goes for a callback of `then` or `finally` that never ran, and for a generator that its scheduler did not resume at a `yield`.',
     'Call `resolve`, `reject` or the callback on every path, also after an error. Add a listener before its event can be emitted, and read each stream to its end.',
     'The finding names these causes: a path that calls neither `resolve` nor `reject`, an event that was emitted before the listener was added, a worker or child process that failed or called `process.exit` before it answered, a child process whose stdin stays open, and a handler that does not respond. A handler is a function with the parameters `req` and `res`, or one that is passed to a router or to `createServer`. For other shapes, such as the methods of a controller, the finding names the last async function of the request, if that has returned. That is only information, because the function may have kept the response for a long poll.',
     'If the wait closes a pool, as `await pool.end()` does, the finding shows up to three lines that requested connections from it, the latest first. It does not know which of them was not released.',
@@ -56,9 +57,15 @@ export const neverSettled: Rule = {
 function describe(trace: Trace, unsettled: Unsettled): Found {
   const found = describeUnsettled(trace, unsettled);
   const awaited = describeAwaited(trace, unsettled);
-  if (unsettled.ending !== 'stopped') return { ...found, severity: 'warning', message: neverSettledText(found, awaited) };
   const { threads, waits } = trace;
   const graph = waitGraphOf(trace);
+  // The user's scheduler may have stopped on purpose, as a simulation does at its time limit.
+  const mayBeMeant =
+    unsettled.ending === 'finished' &&
+    waitsForDriver(trace, unsettled) &&
+    driverOf(trace, graph.taskOf(unsettled.waiting[0])) === 'scheduler';
+  if (unsettled.ending !== 'stopped')
+    return { ...found, severity: mayBeMeant ? 'information' : 'warning', message: neverSettledText(found, awaited) };
   const ns = unsettled.waiting.reduce(
     (longest, node) => Math.max(longest, threads[graph.threadOf(node)].endNs - waits.startNs.at(graph.waitOf(node))),
     0,
