@@ -7,7 +7,12 @@ const cutSearches = oncePerTrace(() => new Set<string>());
 
 /** `subjects`: what there were too many of, in the plural, such as `failed calls`. */
 export function noteCutSearch(trace: Trace, subjects: string): void {
-  cutSearches(trace).add(subjects);
+  noteUnchecked(trace, `There were too many ${subjects} to check all, so a finding may be missing, or lack a line.`);
+}
+
+/** For a search that a rule has left out for another reason. */
+export function noteUnchecked(trace: Trace, sentence: string): void {
+  cutSearches(trace).add(sentence);
 }
 
 /** Whether a search may go on after `count` steps. */
@@ -23,8 +28,5 @@ export function limited<Each>(trace: Trace, candidates: readonly Each[], max: nu
 
 /** One sentence for each kind. Complete only after the findings were collected. */
 export function describeCutSearches(trace: Trace): readonly string[] {
-  return Array.from(
-    cutSearches(trace),
-    (subjects) => `There were too many ${subjects} to check all, so a finding may be missing, or lack a line.`,
-  );
+  return [...cutSearches(trace)];
 }

@@ -67,6 +67,7 @@ function* spansAndMarks(trace: Trace, { fromNs, toNs }: TimeRange): Generator<ob
   }
   for (let event = 0; event < events.count; event++) {
     const timeNs = events.timeNs.at(event);
+    if (events.detail[event] === markCode.memoryStep) continue;
     if (events.kind[event] !== eventCode.mark || events.detail[event] === markCode.nodeStep || timeNs < fromNs || timeNs > toNs) continue;
     const place = placeOf(trace, threadOfEvent(trace, event), timeNs);
     yield { ph: 'I', s: 't', cat: markKinds[events.detail[event]], name: strings[events.name[event]], ...place, args: {} };

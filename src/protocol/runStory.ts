@@ -75,6 +75,8 @@ export interface NumberedFinding extends Finding {
   readonly number: number;
   /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
   readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
+  /** Where the rest of its evidence is, if that has flags too. */
+  readonly otherFlags?: readonly NumberedFinding['flag'][];
 }
 
 /** What some code or thread did, possibly many times. */

@@ -1,5 +1,6 @@
 // Starts tracing a thread.
 
+import { memorySharing } from './features/memory/memorySharing.ts';
 import { syncBuiltinESMExports } from 'node:module';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { fail, guarded } from './base/guard.ts';
@@ -112,6 +113,8 @@ const features: readonly Feature[] = [
   workerSource,
   outgoingCalls,
   portMessages,
+  // The buffers of a message follow the record of its receive.
+  memorySharing,
   socketMessages,
   connectAttempts,
   ipcChannels,

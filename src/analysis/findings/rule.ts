@@ -28,6 +28,8 @@ export interface Rule {
   readonly headlines?: { readonly [Key in Occasion]?: (finding: Finding, trace: Trace) => TranslatableText | null };
   /** The row of evidence that has the time of the problem. The first one by default. */
   readonly timedRow?: (evidence: readonly Evidence[]) => Evidence;
+  /** Set if each row of the evidence gets a flag on the timeline. By default, only the first does. */
+  readonly flagsAllEvidence?: true;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

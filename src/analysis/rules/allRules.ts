@@ -1,5 +1,6 @@
 // The list of all rules. A new rule is a folder beside this file, and a line here.
 
+import { dataRace } from './data-race/rule.ts';
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
 import { behindBlockingCommand } from './behind-blocking-command/rule.ts';
@@ -54,6 +55,7 @@ export const rules: readonly Rule[] = [
   neverSettled,
   // The result may be wrong.
   invariantViolated,
+  dataRace,
   notAwaited,
   readAwaitWrite,
   overlappingWrites,

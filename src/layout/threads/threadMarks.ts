@@ -9,6 +9,7 @@ import { codeOf, eventKinds, isAlarm, markKinds } from '../../model/vocabulary.t
 
 const markCode = codeOf(eventKinds, 'mark');
 const stepCode = codeOf(markKinds, 'nodeStep');
+const memoryCode = codeOf(markKinds, 'memoryStep');
 const abortCode = codeOf(eventKinds, 'abort');
 
 /** Whether events of this kind appear as points on the timeline: marks and aborts. */
@@ -40,7 +41,7 @@ export class ThreadMarks {
 
   /** Marks must be added in order of time. `kind` is a code in markKinds. */
   add(event: EventIndex, kind: number): void {
-    if (kind === stepCode) return;
+    if (kind === stepCode || kind === memoryCode) return;
     if (isAlarm(kind)) {
       this.#alarms ??= new IntegerColumn();
       this.#alarms.push(event);

@@ -2,6 +2,7 @@
 // The writer and the reader derive from these rows.
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
 
+import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';
 import { drivers } from '../kinds/drivers.ts';
@@ -419,6 +420,12 @@ const rows = {
   generatorDriver: { driver: drivers as typeof drivers },
   /** The running generator is about to end because of `return()`. */
   generatorClosed: {},
+  /** The step number `ticket` of its process, during which `overlap` others started. `event` is not stored: replay adds a mark. */
+  memoryStep: { step: memorySteps as typeof memorySteps, ticket: 'number', buffer: 'number', offset: 'number', bytes: 'number', overlap: 'number', hasRanges: 'flag', subject: 'number', event: 'number' },
+  /** The site of a step with `hasRanges` has also used `count` times `bytes` bytes, `stride` apart, with the same clock. */
+  memoryRange: { ticket: 'number', offset: 'number', bytes: 'number', stride: 'number', count: 'number', isLast: 'flag' },
+  /** The process can have accesses of shared memory, or order between them, that have no steps. */
+  memoryDoubt: { reason: memoryDoubts as typeof memoryDoubts },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

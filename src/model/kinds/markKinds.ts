@@ -36,6 +36,8 @@ const rows = {
   nodeMark: { label: 'mark of a node', isAlarm: false, isDerived: true },
   /** A state or a message that the program has declared. They are too many to draw them on the timeline. */
   nodeStep: { label: 'step of a node', isAlarm: false, isDerived: true },
+  /** An access of shared memory, under `--variables`. Only those of a data race are drawn, as the flags of its finding. */
+  memoryStep: { label: 'shared memory', isAlarm: false, isDerived: true },
 } as const;
 
 export const markTraits: Readonly<Record<keyof typeof rows, MarkKindTraits>> = rows;

@@ -40,9 +40,10 @@ export function visitEvents({ eventRanges }: Thread, visit: (event: EventIndex) 
   for (const { first, end } of eventRanges) for (let event = first; event < end; event++) visit(event);
 }
 
-/** Whether it only notes that code has passed a value on, under `--instances`. That is no effect of the program. */
+/** Whether it only notes that code has passed a value on, under `--instances`, or through shared memory. That is no effect of the program. */
 export function isDeparture({ events }: Trace, event: EventIndex): boolean {
-  return events.kind[event] === eventCode.mark && events.detail[event] === markCode.nodeStep && events.name[event] === 0;
+  const mark = events.kind[event] === eventCode.mark ? events.detail[event] : -1;
+  return mark === markCode.memoryStep || (mark === markCode.nodeStep && events.name[event] === 0);
 }
 
 function rangeOf({ events: { ranges } }: Trace, event: EventIndex): EventRange {

@@ -1,6 +1,6 @@
 // Replays the values of one thread: numbers its calls, scopes and objects, and finds the call from which each one was made.
 
-import { shapeCode } from '../../model/codes.ts';
+import { eventCode, markCode, shapeCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import type { Observation } from '../../model/facts/observations.ts';
@@ -34,11 +34,20 @@ export class ValueReplay {
 
   /** @returns whether the observation is one of `--variables` */
   take(observation: Observation): boolean {
+    if (observation.kind === 'memoryStep') this.#place(observation);
     if (observation.kind === 'valueFile') this.#rows?.files.set(observation.path, observation.key);
     else if (observation.kind === 'spot') this.#define(observation);
     else if (observation.kind !== 'variablesRecorded') return false;
     this.isRecorded = true;
     return true;
+  }
+
+  /** Gives a step on shared memory its event, and a view the number of its object. */
+  #place(step: Observation<'memoryStep'>): void {
+    if (this.#rows === undefined) return;
+    const { events, stack, texts } = this.#thread;
+    const event = events.add(step.timeNs, eventCode.mark, stack.task, step.source, -1, texts.intern(step.step), markCode.memoryStep);
+    Object.assign(step, { event, subject: step.step === 'view' ? (this.#lookups?.ownerOf(step.subject) ?? 0) : step.subject });
   }
 
   #define({ kind: _kind, timeNs: _timeNs, task: _task, source, ...facts }: Observation<'spot'>): void {

@@ -180,6 +180,11 @@ export function intercept<Self = object, Args = unknown[]>(
   return replace(owner, name, (original) => new Proxy(original, { apply: call as never }));
 }
 
+/** As {@link intercept}, for a function that is too hot for a proxy. */
+export function substitute(owner: object, name: PropertyKey, create: (original: Method) => Method): void {
+  replace(owner, name, (original) => withPropertiesOf(original, create(original)));
+}
+
 /**
  * Calls `before` at the next call of an own method. The method is back by then, so that V8 finds its name for a stack. As with
  * {@link intercept}, the errors of `before` reach the program.

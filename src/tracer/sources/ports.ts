@@ -32,7 +32,7 @@ export const portSource: Feature = {
     const before = (): boolean => topicOf('copying').publish();
     observe(name, workerThreads, 'receiveMessageOnPort', {
       before,
-      after: (_self, args, taken) => taken !== undefined && topicOf('messageTaken').publish(args[0] as object),
+      after: (_self, args, taken) => taken !== undefined && topicOf('messageTaken').publish(args[0] as object, (taken as { readonly message: unknown }).message),
     });
     observe(name, globalThis, 'structuredClone', { before, after: (_self, args) => topicOf('cloned').publish(args[1]) });
     observe(name, workerThreads, 'moveMessagePortToContext', {
@@ -52,7 +52,7 @@ function observeLife(): void {
   observe<{ readonly [receivingPorts]?: readonly object[] }>(name, prototype, dispatch, {
     before(port, args) {
       // The program can dispatch events too: `emit` passes two arguments, and `dispatchEvent` an event as the third.
-      if (args.length === 3 && args[2] === undefined) receiving.publish(port, port[receivingPorts] ?? noPorts);
+      if (args.length === 3 && args[2] === undefined) receiving.publish(port, port[receivingPorts] ?? noPorts, args[0]);
       else if (args[1] === 'close' && !isOpen(port)) topicOf('portClosed').publish(port);
     },
   });

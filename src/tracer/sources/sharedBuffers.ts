@@ -3,6 +3,7 @@
 // A buffer that this thread created has a unique key. A buffer received from another thread has none, because the tracer
 // doesn't write to the program's memory to mark it. Replay identifies it by its size and the messages that transferred it.
 
+import { topicOf } from './topics.ts';
 import type * as workerThreads from 'node:worker_threads';
 import { guarded } from '../base/guard.ts';
 import { apply } from '../base/intrinsics.ts';
@@ -13,9 +14,12 @@ import { hasRoom } from '../base/refusals.ts';
 import type { Recorder } from '../recording/recorder.ts';
 
 // Captured at startup. SharedArrayBuffer can be missing (`--enable-sharedarraybuffer-per-context`): the rest of the tracer must still work.
-const maxByteLength = Object.getOwnPropertyDescriptor(globalThis.SharedArrayBuffer?.prototype ?? {}, 'maxByteLength')?.get as (
+export const maxByteLength = Object.getOwnPropertyDescriptor(globalThis.SharedArrayBuffer?.prototype ?? {}, 'maxByteLength')?.get as (
   this: object,
 ) => number;
+
+/** The integers that the tracers of all threads of a process share. features/memory/ uses all but the first. */
+export const processCells = { hasMemory: 0, tickets: 16, versions: 32, count: 288 } as const;
 
 /** The id that represents buffers that were possibly not found. */
 const unknownBuffers = 0;
@@ -42,31 +46,32 @@ export class SharedBuffers {
   readonly #threadId: number;
   readonly #ids = new WeakMap<object, number>();
   readonly #ownBuffers = new WeakSet<object>();
-  readonly #flag: Int32Array;
+  readonly cells: Int32Array;
   #keyCount = 0;
   #idCount = 0;
 
   /** @param flag - shared by all threads of the process, and set when one of them creates a SharedArrayBuffer; by default a new one */
-  constructor(recorder: Recorder, threadId: number, flag: SharedArrayBuffer = new SharedArrayBuffer(4)) {
+  constructor(recorder: Recorder, threadId: number, flag: SharedArrayBuffer = new SharedArrayBuffer(4 * processCells.count)) {
     this.#recorder = recorder;
     this.#threadId = threadId;
-    this.#flag = new Int32Array(flag);
+    this.cells = new Int32Array(flag);
   }
 
   get flag(): SharedArrayBuffer {
-    return this.#flag.buffer as SharedArrayBuffer;
+    return this.cells.buffer as SharedArrayBuffer;
   }
 
   /** Whether any thread has created shared memory. If not, messages are not searched. */
   get #hasSharedMemory(): boolean {
-    return this.#flag[0] !== 0;
+    return this.cells[processCells.hasMemory] !== 0;
   }
 
   /** Starts to observe the creation of buffers. */
   watch(): void {
     observeNew<SharedArrayBuffer>('shared memory', globalThis, 'SharedArrayBuffer', (buffer) => {
       this.#ownBuffers.add(buffer);
-      this.#flag[0] = 1;
+      this.cells[processCells.hasMemory] = 1;
+      topicOf('sharedBufferCreated').publish(buffer);
     });
   }
 
@@ -108,6 +113,7 @@ export class SharedBuffers {
 
   #idsWithin(value: unknown): readonly number[] {
     const { buffers, isComplete } = findSharedBuffers(value);
+    for (let at = 0; at < buffers.length; at++) topicOf('sharedBufferPassed').publish(buffers[at]!);
     const ids = buffers.map((buffer) => this.idOf(buffer));
     return isComplete ? ids : [...ids, unknownBuffers];
   }
@@ -117,7 +123,7 @@ export class SharedBuffers {
  * Finds the SharedArrayBuffers in a value that is about to be cloned, without running code of the program. Returns each buffer once, in
  * breadth-first order, which is the same for a value and its clone. O(objects), up to `maxVisited`.
  */
-function findSharedBuffers(value: unknown): SharedBuffersFound {
+export function findSharedBuffers(value: unknown): SharedBuffersFound {
   const walk = new Walk();
   walk.enqueue(value);
   walk.run();

@@ -116,7 +116,7 @@ export interface Events {
 
   portCreated: [port: object];
   /** This comes before the listeners of the program. `transferred` has the ports of the message, in the order of its transfer list. */
-  portReceiving: [port: object, transferred: readonly object[]];
+  portReceiving: [port: object, transferred: readonly object[], message: unknown];
   portClosed: [port: object];
   messageChannelCreated: [channel: MessageChannel];
   broadcastChannelCreated: [channel: BroadcastChannel];
@@ -127,7 +127,10 @@ export interface Events {
   /** `receiveMessageOnPort` or `structuredClone` is called, so the ports that are created next are copies. */
   copying: [];
   /** `receiveMessageOnPort` has returned a message of this port or broadcast channel. */
-  messageTaken: [receiver: object];
+  messageTaken: [receiver: object, message: unknown];
+  sharedBufferCreated: [buffer: SharedArrayBuffer];
+  /** It is in a message of this thread, or in `workerData`. */
+  sharedBufferPassed: [buffer: SharedArrayBuffer];
   cloned: [options: unknown];
   portMoved: [original: object, copy: object];
 

@@ -3,11 +3,12 @@
 // V8 quotes what is called, iterated or taken apart in its errors. Such an expression stays as it is, and a probe before it reads an
 // operand instead: `a.f(x)` → `(id&&p(site,2,id,[a]), a.f(R(x)))`.
 
+import { planElement, planQuotedElement } from './memoryProbes.ts';
 import type { SpotRole } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { replacesExports } from '../exportForms.ts';
 import { operandOf } from '../operands.ts';
-import { hiddenCallee, takesName } from '../probePlaces.ts';
+import { hiddenCallee, outermost, takesName } from '../probePlaces.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
@@ -87,8 +88,7 @@ function describe(path: IndexedPath, context: Context, anchor: Anchor, isQuoted:
   if (is(node, 'Identifier')) return node.name === 'undefined' ? undefined : readVariable(node.name, path, context);
   if (is(node, 'ThisExpression')) return { role: 'this' };
   if (isFunction(node) || is(node, 'ClassExpression')) return void context.planInner(path, context);
-  if (is(node, 'MemberExpression', 'OptionalMemberExpression'))
-    return { role: 'field', facts: member(path, context, isQuoted ? anchor : undefined, anchor) };
+  if (is(node, 'MemberExpression', 'OptionalMemberExpression')) return planRead(path, context, anchor, isQuoted);
   if (is(node, 'CallExpression', 'OptionalCallExpression', 'NewExpression', 'TaggedTemplateExpression'))
     return planCall(path, context, anchor, isQuoted, planner);
   if (is(node, 'AssignmentExpression')) return planAssignment(path, context, anchor, isQuoted, planner);
@@ -115,6 +115,19 @@ const maxMembers = 32;
 function readVariable(name: string, path: IndexedPath, context: Context): Found {
   const { facts, scope, isImported } = variableAt(name, path, context);
   return isImported ? { role: 'import', facts } : { role: 'variable', facts, scope };
+}
+
+function planRead(path: IndexedPath, context: Context, anchor: Anchor, isQuoted: boolean): Found {
+  const facts = member(path, context, isQuoted ? anchor : undefined, anchor);
+  if (!isTarget(path) && (isQuoted || !planElement(path, context, false))) planQuotedElement(path, context, anchor, false);
+  return { role: 'field', facts };
+}
+
+/** The write of `a[i] += 1` conflicts with all that its read does. `a[i] ||= 1` may only read. */
+function isTarget(path: IndexedPath): boolean {
+  const { node, parent } = outermost(path);
+  const outer = parent?.node;
+  return is(outer, 'UpdateExpression') || (is(outer, 'AssignmentExpression') && outer.left === node && !/\?|\|\||&&/.test(outer.operator));
 }
 
 function member(path: IndexedPath, context: Context, quotedAt: Anchor | undefined, anchor: Anchor): Facts {

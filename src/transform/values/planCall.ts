@@ -1,5 +1,6 @@
 // Plans the probes of the receiver and the arguments of a call, and marks the calls that can change a collection.
 
+import { planMemoryCall } from './memoryProbes.ts';
 import { changingMethods } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { originsOf } from '../bindings.ts';
@@ -42,6 +43,7 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
     );
   });
   if (changing.has(key)) markChange(callee, facts, spots, context, anchor);
+  planMemoryCall(callee.node, key, args.at(-1)?.node, context, anchor);
   if (!isLookup) region.effects++;
   return { role: 'call', facts: { ...facts, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) } };
 }

@@ -1,14 +1,15 @@
 // Plans the probes of assignments: `a.b = X` → `R(a).b = R(X)`, and `n += X` → `(p(site,2,id,[n]), R(n += X))`. See expressions.ts.
 
+import { planElement, planQuotedElement } from './memoryProbes.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { isExports } from '../exportForms.ts';
 import { operandOf } from '../operands.ts';
 import { takesName } from '../probePlaces.ts';
-import { is, type NodeOf, unwrap } from '../syntax.ts';
+import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, type IndexedPath, innermost, inSubtree } from '../treeIndex.ts';
 import { missed, planBlindWrite } from './blindWrites.ts';
 import { isDerived, nameOfExpression } from './describe.ts';
-import { type Anchor, anchorAt, type Found, type Planner } from './planner.ts';
+import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { type Context, type Draft, joined, peek, probe } from './region.ts';
 import { bindingProbes, classOfPrivate, targetsIn, variableAt } from './variables.ts';
 
@@ -31,6 +32,7 @@ export function planAssignment(
   const target = planTarget(innermost(childOf(path, left)), context, anchor, planner, operator !== '=', isQuoted || takesName(right));
   const firstOfValue = region.next;
   planner.wrapped(childOf(path, right), target?.facts.isSecret ? { ...context, isSecret: true } : context);
+  planElementWrite(innermost(childOf(path, left)), context, isLogical ? conditional(anchor) : anchor, isQuoted, right);
   region.effects++;
   const isAtValue = (operator === '=' || isLogical) && !takesName(right);
   if (target === undefined || (!isAtValue && (isQuoted || isLogical))) return void planBlindWrite(path, context, anchor);
@@ -57,11 +59,16 @@ export function planUpdate(path: IndexedPath, context: Context, anchor: Anchor, 
   const [first, isDelete, inner] = [region.next, operator === 'delete', innermost(path.firstChild!)];
   const isProbed = !isQuoted && (inner.type === 'MemberExpression' || (inner.type === 'Identifier' && !isDelete));
   const target = isProbed ? planTarget(inner, context, anchor, planner, !isDelete, false) : void context.planInner(inner, context);
+  if (!isDelete) planElementWrite(inner, context, anchor, isQuoted);
   region.effects++;
   if (target === undefined) return planBlindWrite(path, context, anchor);
   const step = argument.start > path.node.start ? 0 : operator === '++' ? 1 : -1;
   const spot = region.add(isDelete ? 'deleteField' : target.role, argument, { ...target.facts, first, ...(step && { step }) });
   region.record(path.node, spot, id, target.scope);
+}
+
+function planElementWrite(target: IndexedPath, context: Context, anchor: Anchor, isQuoted: boolean, value?: Node): void {
+  if (isQuoted || !planElement(target, context, true, value)) planQuotedElement(target, context, anchor, true);
 }
 
 /** `keepsText`: V8 can quote the target, or names a function in stacks after it. */
@@ -105,6 +112,7 @@ function planPattern(path: IndexedPath, context: Context, anchor: Anchor, isQuot
   after.probes.push(...bindingProbes('setVariable', left, path, { first, holder }, context));
   const targets = targetsIn(left).map(([target]) => unwrap(target));
   for (const field of inSubtree(walk.tree.all('MemberExpression'), childOf(path, left)).filter(({ node }) => targets.includes(node))) {
+    planElementWrite(field, context, after, false);
     const operand = operandOf(field.node, field);
     const place = operand === undefined ? {} : planner.member(field, context, after, after);
     const spot = region.add('setField', field.node, { ...place, name: nameOfExpression(field.node), first });

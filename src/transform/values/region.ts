@@ -33,7 +33,9 @@ export type LateText = () => string;
 /** The id of the last start of a region that can't declare variables. */
 export const lastId: string = `${probe('t')}(\0)`;
 /** Every other region declares this variable. It has the value of the last expression, until the next one replaces it. */
-export const temporary: string = `${G}x`;
+const temporary: string = `${G}x`;
+
+const placeholders = /\0(?:<(\d+)>)?/g;
 
 export class Region {
   readonly spots: Draft[] = [];
@@ -41,6 +43,7 @@ export class Region {
   readonly id: string;
   /** Counts the expressions that can have changed something. */
   effects = 0;
+  readonly #variables = new Set([temporary]);
   readonly #site: number;
   readonly #walk: Walk;
   readonly #wrappers: (readonly [Node, LateText, LateText])[] = [];
@@ -68,7 +71,23 @@ export class Region {
 
   /** Each `\0` in `text` stands for the site of the function. */
   code(text: string): Code {
-    return { text, sites: Array.from(text.matchAll(/\0/g), () => this.#site) };
+    const sites = Array.from(text.matchAll(placeholders), ([, own]) => (own === undefined ? this.#site : Number(own)));
+    return { text: text.replaceAll(placeholders, '\0'), sites };
+  }
+
+  /** Adds a further site. @returns what stands for it in {@link code} */
+  site(name: string, node: Node): string {
+    return `\0<${this.#walk.edits.site('call', name, node)}>`;
+  }
+
+  /** Adds a temporary variable to {@link variables}. */
+  declare(name: string): string {
+    this.#variables.add(name);
+    return name;
+  }
+
+  get variables(): string {
+    return [...this.#variables].join();
   }
 
   /** Plans `X` → `open X close`, outside of what was planned before. */

@@ -16,7 +16,7 @@ import type { Walk } from '../walk.ts';
 import { planBlindWrite } from './blindWrites.ts';
 import { literalKey } from './describe.ts';
 import { planner } from './expressions.ts';
-import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region, temporary } from './region.ts';
+import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region } from './region.ts';
 import { planStatement } from './statements.ts';
 import { bindingProbes, classOfPrivate, contextOfValue } from './variables.ts';
 
@@ -33,9 +33,9 @@ export function planValueProbes(walk: Walk): void {
   const region = new Region(statements[0]!.node, { name: topLevelName }, id, walk);
   region.spots[exitSpot]!.line = walk.lines.lineAt(statements.at(-1)!.node.end);
   const enter = `${probe('o')}(\0,0)`;
-  walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${temporary},${id}=${enter}`};`));
+  walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${id}=${enter}`};`));
   planStatement(root, { walk, region, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });
-  walk.statements.add('after', statements.at(-1)!, region.code(`var${emptyDeclarator(exitProbe(id))};`));
+  walk.statements.add('after', statements.at(-1)!, region.code(`var ${isWrapper ? '' : `${region.variables},`}${emptyDeclarator(exitProbe(id))};`));
   region.finish();
 }
 
@@ -59,14 +59,14 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   const parameters = node.params
     .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
     .flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
-  const start = `var ${temporary},${id}=${probe(node.async ? 'o' : 'e')}(\0,${outerScopeOf(outer)});${joined(parameters)};`;
+  const start = `${id}=${probe(node.async ? 'o' : 'e')}(\0,${outerScopeOf(outer)});${joined(parameters)};`;
   const [open, close] = canBeBlock(node) ? [`${start}try{`, `}finally{${exitProbe(id)}}`] : [start, `;${exitProbe(id)}`];
   if (is(body.node, 'BlockStatement')) planStatement(body, context);
   else planResult(body, contextOfValue(name, context));
   // As in `getToken`.
   if (contextOfValue(name, context).isSecret) for (const spot of region.spots) spot.isSecret ||= spot.use === 'returned';
   region.finish();
-  walk.bodyProbes.set(node, { open: region.code(open), close: region.code(close) });
+  walk.bodyProbes.set(node, { open: region.code(`var ${region.variables},${open}`), close: region.code(close) });
 }
 
 /** The body of an arrow function counts as its statement. */

@@ -30,7 +30,9 @@ export function numberFindings(
   const findings = inRange.slice(0, maxFindings).map((at) => {
     const evidence = all[at].evidence.filter(isShown);
     const flagged = ruleOf(all[at]).timedRow?.(evidence) ?? evidence[0];
-    return { ...all[at], evidence, number: at + 1, flag: { ...flaggedTime(trace, flagged), rowKeys: rowKeysOf(trace, evidence[0]) } };
+    const flagOf = (row: Evidence, timed = row) => ({ ...flaggedTime(trace, timed), rowKeys: rowKeysOf(trace, row) });
+    const others = ruleOf(all[at]).flagsAllEvidence && { otherFlags: evidence.slice(1).map((row) => flagOf(row)) };
+    return { ...all[at], evidence, number: at + 1, flag: flagOf(evidence[0], flagged), ...others };
   });
   return { findings, findingCount: inRange.length };
 }

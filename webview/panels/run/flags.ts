@@ -13,7 +13,7 @@ export interface Flags {
 }
 
 /** They are only for the pointer. The list of findings and its keys do the same. */
-export function createFlags(showFinding: (finding: NumberedFinding) => void): Flags {
+export function createFlags(showFinding: (finding: NumberedFinding, position: number) => void): Flags {
   const layer = element('div', { class: 'flags', 'aria-hidden': 'true' });
   for (const type of ['pointerdown', 'pointerup', 'dblclick']) layer.addEventListener(type, (event) => event.stopPropagation());
   let shown: ViewState['story'] = null;
@@ -24,10 +24,10 @@ export function createFlags(showFinding: (finding: NumberedFinding) => void): Fl
       const findings = story?.findings ?? [];
       if (story !== shown) {
         shown = story;
-        flags = findings.map((finding) => createFlag(finding, showFinding));
+        flags = findings.flatMap((finding) => flagsOf(finding).map((_, at) => createFlag(finding, () => showFinding(finding, at))));
         layer.replaceChildren(...flags);
       }
-      const wanted = findings.map(({ flag }) => flag);
+      const wanted = findings.flatMap(flagsOf);
       const places = placeFlags(wanted, rows, scale);
       for (const [at, place] of places.entries()) {
         flags[at].hidden = place === null;
@@ -39,9 +39,13 @@ export function createFlags(showFinding: (finding: NumberedFinding) => void): Fl
   };
 }
 
+function flagsOf({ flag, otherFlags = [] }: NumberedFinding): readonly NumberedFinding['flag'][] {
+  return [flag, ...otherFlags];
+}
+
 /** A line along the evidence, with the number on it. */
-function createFlag(finding: NumberedFinding, show: (finding: NumberedFinding) => void): HTMLElement {
+function createFlag(finding: NumberedFinding, show: () => void): HTMLElement {
   const number = element('span', { class: badgeClass(finding), title: findingText(finding) }, String(finding.number));
-  number.addEventListener('click', () => show(finding));
+  number.addEventListener('click', show);
   return element('div', { class: 'flag' }, number);
 }

@@ -1,5 +1,6 @@
 // Follows a read of a variable, a field or an entry to its write, and an object to its changes.
 
+import { followSharedCell } from './sharedCells.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { anyKey, type Change, isFirstValue, type Place } from '../../values/places.ts';
@@ -23,6 +24,7 @@ function readOfObject(log: ValueLog, row: ValueIndex, owner: number, source: Cha
 
 /** @returns false if no write has a record, so that the value has come with its object */
 export function followPlace(log: ValueLog, { row, subject }: Criterion, place: Place, slicer: Slicer): boolean {
+  if (followSharedCell(log, row, place, slicer)) return true;
   const writer = writersOf(log).writerOf(place, row);
   if (writer.kind !== 'unknown') slicer.read(readOfPlace(log, row, place, writer.kind === 'recorded' ? writer.change : undefined));
   if (writer.kind === 'none') return false;

@@ -1,5 +1,6 @@
 // The terms of a dynamic backward slice: the rows on which a value depends, and how it depends on each.
 
+import type { Observation } from '../../../model/facts/observations.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { EventIndex } from '../../../model/trace/indexes.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
@@ -76,7 +77,9 @@ type StepFacts =
   | { readonly type: 'equalCopy' | 'equalOutside' | 'unwritten' | 'created' | 'literal' | 'import' | 'loop' | 'argument' | 'result' }
   | { readonly type: 'ended' | 'returned' | 'woken' }
   | { readonly type: 'computed'; readonly operands: readonly ValueIndex[] }
-  | { readonly type: 'write' | 'moved' | 'element' | 'outsideWrite'; readonly change: Change }
+  | { readonly type: 'write' | 'moved' | 'element' | 'outsideWrite' | 'sharedWrite'; readonly change: Change }
+  /** A write of shared memory whose value has no record. */
+  | { readonly type: 'sharedBytes'; readonly write: Observation<'memoryStep'> }
   | { readonly type: 'contents'; readonly changes: readonly Change[] }
   /** `doubt`: see `Writer`. For `hot`, the call without records. */
   | { readonly type: 'doubt' | 'hot'; readonly change: Change | null; readonly doubt: ValueIndex }

@@ -1,5 +1,8 @@
 // The probes of `--variables`. See transform/values/ and docs/decisions/0042-recording-values.md.
 
+import type { MemoryLog } from '../memory/memoryLog.ts';
+import { createMemoryProbes } from '../memory/memoryProbes.ts';
+import { memoryLogOf } from '../memory/memorySharing.ts';
 import { enterSpot, exitSpot } from '../../../model/facts/spots.ts';
 import { guarded } from '../../base/guard.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
@@ -12,15 +15,16 @@ import { ValueRecorder } from './valueRecorder.ts';
 
 const part = 'variables';
 
-export function withValues(probes: Probes, { loading, recorder }: Tracer): Probes {
+export function withValues(probes: Probes, tracer: Tracer): Probes {
+  const { loading, recorder } = tracer;
   if (loading?.variables === undefined) return probes;
   recorder.observe('variablesRecorded', 0, {});
-  return { ...probes, V: Object.freeze(createValueProbes(recorder, loading.variables)) };
+  return { ...probes, V: Object.freeze(createValueProbes(recorder, loading.variables, memoryLogOf(tracer))) };
 }
 
 /** An `id` of 0 says that the call or pass is over its budget. */
-function createValueProbes(recorder: Recorder, files: VariableFiles): object {
-  const values = new ValueRecorder(recorder, files);
+function createValueProbes(recorder: Recorder, files: VariableFiles, memory: MemoryLog): object {
+  const values = new ValueRecorder(recorder, files, memory);
   const accounts: Account[] = [];
   files.onSites = (end) => {
     for (let at = accounts.length; at < end; at++) accounts[at] = new Account();
@@ -75,7 +79,7 @@ function createValueProbes(recorder: Recorder, files: VariableFiles): object {
   const admits = (site: number, spot: number, payer: number): boolean => {
     const account = accounts[payer]!;
     if (isWriting || recorder.isBusy) return false;
-    if (account.pay(values.budget, values.isSharer(site), values.records, recorder.records - values.records)) return true;
+    if (account.pay(values.budget, values.isSharer(site), values.records, values.otherRecords)) return true;
     miss(site, spot);
     account.refusedAt = recorder.records;
     return false;
@@ -106,5 +110,6 @@ function createValueProbes(recorder: Recorder, files: VariableFiles): object {
     w: change,
     m: miss,
     k: (_site: number, value: unknown): unknown => value,
+    ...createMemoryProbes(memory, () => values.otherRecords),
   };
 }

@@ -1,5 +1,6 @@
 // Writes the records of `--variables`: the spots of each function that runs, and their values.
 
+import type { MemoryLog } from '../memory/memoryLog.ts';
 import { codeIn, type StoredValue } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
 import { isBrief, type PlannedSpot, type SpotFacts, type ValueShape, valueShapes } from '../../../model/facts/spots.ts';
@@ -55,6 +56,7 @@ export class ValueRecorder {
   records = 0;
   values = 1;
   readonly #recorder: Recorder;
+  readonly #memory: MemoryLog;
   readonly #files: VariableFiles;
   /** Its objects inherit nothing that the program has added to `Object.prototype`. */
   readonly #parse: JSON['parse'];
@@ -68,14 +70,20 @@ export class ValueRecorder {
   #lastAt = 0;
   readonly #fields: StoredValue[] = [0, 0, 0, 0, 0, ''];
 
-  constructor(recorder: Recorder, files: VariableFiles) {
+  constructor(recorder: Recorder, files: VariableFiles, memory: MemoryLog) {
     const realm = createRealm();
     this.#recorder = recorder;
     this.#files = files;
+    this.#memory = memory;
     this.#parse = realm.JSON.parse;
     this.#secrets = new SecretValues(realm, process.env);
     this.#texts = new TextPreviews(this.#secrets, realm);
     this.#previews = new Previews(this.objects, this.#texts, this.#secrets, realm);
+  }
+
+  /** The number of records that a run without `--variables` would have too. */
+  get otherRecords(): number {
+    return this.#recorder.records - this.records - this.#memory.records;
   }
 
   isSharer(site: number): boolean {
@@ -106,6 +114,7 @@ export class ValueRecorder {
       const isRepeated = spot.copiesLast && known === this.#lastObject && this.values === this.#lastAt && !isSecret;
       const preview = isRepeated ? this.#lastPreview : this.#previews.ofObject(value, known, spot.isBrief ? 0 : previewLength, isSecret);
       this.#write(site, index, id, known.shape, scope, known.id, preview);
+      if (this.#memory.isOn) this.#memory.nameView(value, known.id);
       this.#lastObject = spot.isBrief ? undefined : known;
       this.#lastPreview = preview;
       this.#lastAt = this.values;
@@ -132,7 +141,7 @@ export class ValueRecorder {
   }
 
   #startBurst(): void {
-    this.budget.startBurst(this.records, this.#recorder.records - this.records);
+    this.budget.startBurst(this.records, this.otherRecords);
   }
 
   /** Records them first if a reader may lack them. */

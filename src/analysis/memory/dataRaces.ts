@@ -1,0 +1,92 @@
+// Decides which conflicts on shared memory are data races, and says what could not be checked.
+
+import { noteUnchecked } from '../cutSearches.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { isAccess, maxMemorySteps, type MemoryDoubt } from '../../model/kinds/memorySteps.ts';
+import { baseName, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
+import { recordedGaps } from '../coverage.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { type Conflict, findConflicts } from './findConflicts.ts';
+import { orderSteps } from './orderSteps.ts';
+import { type ProcessMemory, type Step, sharedMemoryOf } from './sharedMemory.ts';
+
+export type Race = Conflict & { count: number };
+
+const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' | 'size', string>> = {
+  'no variables': 'in the memory that your code shares between threads. To check it, use run --variables, or Run Again with Variables',
+  budget: `after the first ${maxMemorySteps / 1000},000 steps on shared memory. Try fewer rounds`,
+  WebAssembly: 'because WebAssembly has shared memory, and can order threads without records',
+  addon: 'because a native addon was loaded, which can order threads without records',
+  context: 'because code in a vm context uses shared memory, and can order threads without records',
+  thread: 'because a worker that was not recorded has shared memory',
+  records: 'where records are missing, as when a worker is terminated while it uses shared memory',
+  identity: 'for shared memory of unknown origin. Pass it in workerData or in a small message',
+  size: 'in all of the shared memory, because the accesses or the threads were too many',
+};
+
+/** Each takes 8 bytes. */
+const maxClockEntries = 16e6;
+const maxNamedDoubts = 3;
+
+export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
+
+/** The first one for each two sources. */
+export function findDataRaces(trace: Trace): readonly Race[] {
+  const races = new Map<string, Race>();
+  const skip = (reason: string): void => noteUnchecked(trace, `Data races were not checked ${reason}.`);
+  const doubtful = new Set<string>();
+  for (const memory of sharedMemoryOf(trace))
+    checkProcess(trace, memory, skip, (conflict) => {
+      const { first, second } = conflict;
+      const sources = [first.step.source, second.step.source].sort((a, b) => a - b).join();
+      const isVague = [first, second].some(({ step }) => step.step.startsWith('possible'));
+      if (isVague || second.doubtNs >= first.step.timeNs) doubtful.add(sources);
+      else entryOf(races, sources, () => ({ ...conflict, count: 0 })).count++;
+    });
+  for (const sources of [...doubtful].filter((each) => !races.has(each)).slice(0, maxNamedDoubts)) {
+    const places = sources.split(',').map((source) => placeOfSource(trace, Number(source)) ?? 'a call without a known line');
+    skip(`between ${places.join(' and ')}, because their order or their exact bytes are unknown`);
+  }
+  return [...races.values()];
+}
+
+/** `count.ts:12`; null if unknown. */
+export function placeOfSource(trace: Trace, source: number): string | null {
+  const location = sourceLocation(trace, source);
+  return location && `${baseName(location.file)}:${location.line}`;
+}
+
+function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string) => void, report: (conflict: Conflict) => void): void {
+  const { steps, threads, doubts, ranges, originOf } = memory;
+  if (doubts.has('no variables')) return skip(reasons['no variables']);
+  if (doubts.has('WebAssembly')) return skip(reasons.WebAssembly);
+  if (doubts.has('budget')) skip(reasons.budget);
+  const known = withoutGaps(trace, memory);
+  const isOpen = ({ hasRanges, ticket }: Step): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
+  if (known.length < steps.length || (!doubts.has('budget') && steps.some(isOpen))) skip(reasons.records);
+  // Atomic operations alone have no races.
+  if (!steps.some((each) => isAccess(each) && !each.step.includes('atomic')) || !steps.some(({ step }) => step === 'found' || step === 'given')) return;
+  const ids = new Set(threads.map((thread) => trace.threads[thread].threadId));
+  for (const doubt of ['addon', 'context'] as const) if (doubts.has(doubt)) return skip(reasons[doubt]);
+  if (steps.some(({ step, subject }) => step === 'given' && !ids.has(subject))) return skip(reasons.thread);
+  const unidentified = known.filter((each) => each.buffer !== 0 && originOf(each) === undefined);
+  if (unidentified.some(({ step }) => step.includes('atomic'))) return skip(reasons.identity);
+  if (unidentified.some(isAccess)) skip(reasons.identity);
+  const checked = known.slice(0, maxClockEntries / threads.length);
+  if (checked.length < known.length) skip(reasons.size);
+  const accesses = orderSteps(clockIndexOf(trace), memory, checked).filter(({ step }) => isAccess(step));
+  const work = { visits: 0 };
+  for (const [origin, own] of Map.groupBy(accesses, ({ step }) => originOf(step))) {
+    const isShared = origin !== undefined && own.some(({ thread }) => thread !== own[0].thread);
+    if (isShared && !findConflicts(own, ranges, work, report)) skip(reasons.size);
+  }
+}
+
+/** The steps before the first missing record, which may have been an edge. */
+function withoutGaps(trace: Trace, { steps, threads }: ProcessMemory): readonly Step[] {
+  const gapNs = threads.reduce((first, thread) => Math.min(first, recordedGaps(trace, thread)[0]?.fromNs ?? Infinity), Infinity);
+  const end = steps.findIndex(({ ticket, timeNs }, at) => ticket !== at + 1 || timeNs > gapNs);
+  return end < 0 ? steps : steps.slice(0, end);
+}

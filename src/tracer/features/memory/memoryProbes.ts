@@ -1,0 +1,77 @@
+// The probes and patches with which `--variables` sees the accesses of shared memory. See transform/values/memoryProbes.ts.
+
+import { util } from '../../base/nodeUtil.ts';
+import { guarded } from '../../base/guard.ts';
+import { prepareMemoryMethods } from '../../sources/memoryMethods.ts';
+import { interceptAtomics } from '../../sources/memoryOrder.ts';
+import { topicOf } from '../../sources/topics.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { recordAtomics } from './atomicAccesses.ts';
+import { lengthOf, type MemoryLog } from './memoryLog.ts';
+import { PlainAccesses } from './plainAccesses.ts';
+
+const part = 'shared memory';
+const { isView } = ArrayBuffer;
+const { is } = Object;
+
+/** `otherRecords`: see `PlainAccesses`. */
+export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): object {
+  const plain = new PlainAccesses(log, otherRecords);
+  const call: { site: number; last: unknown } = { site: 0, last: undefined };
+  const takeSite = (last: unknown): number => {
+    if (!is(last, call.last) || log.recorder.isBusy) return 0;
+    const { site } = call;
+    call.site = 0;
+    return site;
+  };
+  interceptAtomics(log, recordAtomics(log, plain, otherRecords, takeSite));
+  log.onFirstBuffer = prepareMemoryMethods({
+    takeSite,
+    lengthOf: (view) => (util.types.isTypedArray(view) ? lengthOf(view, false) : NaN),
+    used: (site, isWrite, view, from, count) => log.hasBudget && plain.add(site, isWrite, view, from, count),
+    usedAgain: (site, view, offset, bytes) => !log.hasBudget || (site !== 0 && plain.tryAdd(site, view, offset, bytes)),
+  });
+  // The receiver of a message may terminate this thread.
+  for (const event of ['posting', 'afterActivity', 'beforeEnd'] as const)
+    topicOf(event).listen(part, () => {
+      call.site = 0;
+      call.last = undefined;
+      plain.endEpoch();
+    });
+  const element = (site: number, isWrite: boolean, view: unknown, key: unknown): void => {
+    if (typeof key !== 'number' || !plain.tryAdd(site, view, key, 1)) plain.element(site, isWrite, view, key);
+  };
+  const quoted = (site: number, isWrite: boolean, object: Operand, key: Operand | undefined, addend: number): void => {
+    const view = evaluate(object);
+    if (!isView(view)) return;
+    const index = key && evaluate(key);
+    if (typeof index === 'number') plain.element(site, isWrite, view, index + addend);
+    else if (index === undefined) plain.add(site, isWrite, view, NaN, NaN);
+  };
+  return {
+    /** An element is read, updated or written. */
+    R(site: number, key: unknown, view: unknown): unknown {
+      if (isView(view) && log.isOn) element(site, false, view, key);
+      return key;
+    },
+    U(site: number, key: unknown, view: unknown): unknown {
+      if (isView(view) && log.isOn) element(site, true, view, key);
+      return key;
+    },
+    W(site: number, value: unknown, view: unknown, key: unknown): unknown {
+      if (isView(view) && log.isOn) element(site, true, view, key);
+      return value;
+    },
+    /** Whether `Q` is needed, which takes an element as operands. */
+    S: (): boolean => log.isOn,
+    Q: (site: number, isWrite: boolean, object: Operand, key?: Operand, addend = 0): void =>
+      guarded(part, quoted, site, isWrite, object, key, addend),
+    /** A method is about to be called with this last argument. */
+    C(site: number, last: unknown): unknown {
+      if (!log.isOn) return last;
+      call.site = site;
+      call.last = last;
+      return last;
+    },
+  };
+}

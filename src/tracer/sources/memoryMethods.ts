@@ -1,0 +1,127 @@
+// Patches the methods of typed arrays, `DataView` and `Buffer`, and says which of their elements a call has used.
+
+import { numberMethod } from '../../model/kinds/memorySteps.ts';
+import { fail } from '../base/guard.ts';
+import { apply, getOwnPropertyDescriptor, getPrototypeOf } from '../base/intrinsics.ts';
+import { type Method, substitute } from '../base/patch.ts';
+import { dataProperty } from '../base/properties.ts';
+
+export interface MethodListener {
+  /** Returns the site of the call that has this last argument, or 0. */
+  takeSite(last: unknown): number;
+  /** NaN for anything but a typed array. */
+  lengthOf(view: unknown): number;
+  /** `from` and `count` are in elements. If one is NaN, any element may have been used. */
+  used(site: number, isWrite: boolean, view: unknown, from: number, count: number): void;
+  /** The fast way for a method that always uses one number of the same size. @returns false if {@link used} is needed */
+  usedAgain(site: number, view: unknown, offset: number, bytes: number): boolean;
+}
+
+type Use = (on: MethodListener, site: number, view: unknown, result: unknown, a: unknown, b: unknown, c: unknown) => void;
+
+const { max, min, trunc } = Math;
+
+/** NaN if converting it could run code of the program. */
+export function toInteger(value: unknown, absent = 0): number {
+  if (typeof value === 'number' || typeof value === 'string') return trunc(+value) || 0;
+  return value === undefined ? absent : NaN;
+}
+
+/** A negative position counts from the end. */
+function positionOf(value: unknown, length: number, absent = 0): number {
+  const at = toInteger(value, absent);
+  return at < 0 ? max(0, length + at) : min(at, length);
+}
+
+function useRange(on: MethodListener, site: number, isWrite: boolean, view: unknown, start?: unknown, end?: unknown): void {
+  const length = on.lengthOf(view);
+  const from = positionOf(start, length);
+  on.used(site, isWrite, view, from, positionOf(end, length, length) - from);
+}
+
+const readsSome: Use = (on, site, view) => on.used(site, false, view, NaN, NaN);
+const writesAll: Use = (on, site, view) => useRange(on, site, true, view);
+/** A text in the place of a position is an encoding. */
+const withoutEncoding = (value: unknown): unknown => (typeof value === 'string' ? undefined : value);
+
+const ofTypedArrays: Readonly<Record<string, Use | null>> = {
+  subarray: null,
+  keys: null,
+  toString: null,
+  sort: writesAll,
+  reverse: writesAll,
+  join: (on, site, view) => useRange(on, site, false, view),
+  fill: (on, site, view, _result, _value, start, end) => useRange(on, site, true, view, start, end),
+  slice: (on, site, view, _result, start, end) => useRange(on, site, false, view, start, end),
+  at: (on, site, view, result, index) => on.used(site, false, view, positionOf(index, on.lengthOf(view)), result === undefined ? 0 : 1),
+  set(on, site, view, _result, source, offset) {
+    const length = on.lengthOf(source);
+    on.used(site, false, source, 0, length);
+    on.used(site, true, view, toInteger(offset), length >= 0 ? length : toInteger(dataProperty(source, 'length'), NaN));
+  },
+  copyWithin(on, site, view, _result, target, start, end) {
+    const length = on.lengthOf(view);
+    const to = positionOf(target, length);
+    const from = positionOf(start, length);
+    const count = min(positionOf(end, length, length) - from, length - to);
+    on.used(site, false, view, from, count);
+    on.used(site, true, view, to, count);
+  },
+};
+
+const ofBuffers: Readonly<Record<string, Use>> = {
+  fill: (on, site, view, _result, _value, start, end) => useRange(on, site, true, view, withoutEncoding(start), withoutEncoding(end)),
+  write: (on, site, view, bytes, _text, offset) => on.used(site, true, view, toInteger(withoutEncoding(offset)), toInteger(bytes)),
+  toString: (on, site, view, _result, _encoding, start, end) =>
+    useRange(on, site, false, view, max(0, toInteger(start)), max(0, toInteger(end, Infinity))),
+  copy(on, site, view, bytes, target, to, from) {
+    on.used(site, false, view, toInteger(from), toInteger(bytes));
+    on.used(site, true, target, toInteger(to), toInteger(bytes));
+  },
+};
+
+function useOfNumber(name: string): Use | undefined {
+  const [, verb, type, bits] = numberMethod.exec(name) ?? [];
+  const bytes = Number(bits) / 8 || (type === 'Double' ? 8 : type === 'Float' ? 4 : 0);
+  if (verb === undefined) return undefined;
+  const [isWrite, startsWithValue] = [verb === 'set' || verb === 'write', verb === 'write'];
+  return (on, site, view, _result, a, b, c) => {
+    const offset = toInteger(startsWithValue ? b : a);
+    if (bytes === 0 || !on.usedAgain(site, view, offset, bytes)) on.used(site, isWrite, view, offset, bytes || toInteger(startsWithValue ? c : b));
+  };
+}
+
+/** To be called before the program runs. @returns the function that patches the methods, which are slower from then on */
+export function prepareMemoryMethods(on: MethodListener): () => void {
+  const patches: (() => void)[] = [];
+  const prepare = (owner: object, useOf: (name: string) => Use | null | undefined): void => {
+    const methodAt = (key: PropertyKey): unknown => getOwnPropertyDescriptor(owner, key)?.value;
+    // Aliases, such as `values` and `Symbol.iterator`, stay equal.
+    for (const [original, keys] of Map.groupBy(Reflect.ownKeys(owner), methodAt)) {
+      const use = typeof original === 'function' && keys[0] !== 'constructor' && useOf(String(keys[0]));
+      if (!use) continue;
+      const wrapper = createWrapper(original as Method, use, on);
+      for (const key of keys) patches.push(() => methodAt(key) === original && substitute(owner, key, () => wrapper));
+    }
+  };
+  prepare(getPrototypeOf(Int8Array.prototype), (name) => (Object.hasOwn(ofTypedArrays, name) ? ofTypedArrays[name] : readsSome));
+  prepare(DataView.prototype, useOfNumber);
+  prepare(Buffer.prototype, (name) => (Object.hasOwn(ofBuffers, name) ? ofBuffers[name] : useOfNumber(name)));
+  return () => {
+    for (let at = 0; at < patches.length; at++) patches[at]!();
+  };
+}
+
+function createWrapper(original: Method, use: Use, on: MethodListener): Method {
+  return {
+    method(this: unknown, ...args: unknown[]): unknown {
+      const result = apply(original, this, args);
+      try {
+        use(on, on.takeSite(args.length === 0 ? undefined : args[args.length - 1]), this, result, args[0], args[1], args[2]);
+      } catch (error) {
+        fail('shared memory', error);
+      }
+      return result;
+    },
+  }.method;
+}

@@ -1,0 +1,99 @@
+// Plans the probes of what may be an access of shared memory. Unlike those of values, they also run beyond the budget.
+//
+//   a[i]          (o=a)[read(site,i,o,o=0)]
+//   a[i] = X      (o=a)[k=i] = write(site,X,o,k,o=k=0)       X can take a lock, so the probe follows it
+//   a.fill(X)     a.fill(call(site,X))                       the patched method takes the site
+
+import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { numberMethod } from '../../model/kinds/memorySteps.ts';
+import { operandOf } from '../operands.ts';
+import { takesName } from '../probePlaces.ts';
+import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import type { IndexedPath } from '../treeIndex.ts';
+import { nameOfExpression } from './describe.ts';
+import type { Anchor } from './planner.ts';
+import { type Context, lastId, probe } from './region.ts';
+
+type Member = NodeOf<'MemberExpression' | 'OptionalMemberExpression'>;
+
+/** The methods of typed arrays and buffers whose arguments say which bytes they use. */
+const rangeMethod = /^(?:set|fill|copyWithin|slice|at|sort|reverse|join|write|copy|toString)$/;
+
+function mayBeElement(node: Node): node is Member {
+  if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || !node.computed || node.object.type === 'Super') return false;
+  return !(is(node.property, 'StringLiteral') && Number.isNaN(Number(node.property.value)));
+}
+
+/**
+ * To be called after the object, the key and the value were planned.
+ * @param value - what is assigned. Without it, the probe runs with the key
+ * @returns false if no probe can surround the object
+ */
+export function planElement(path: IndexedPath, { region }: Context, isWrite: boolean, value?: Node): boolean {
+  const { node } = path;
+  if (!mayBeElement(node) || [node.object, node.property, value].some((each) => each && takesName(each))) return true;
+  if (region.id === lastId || unwrap(node.object).type.startsWith('Optional')) return false;
+  const surround = (inner: Node, open: string, close: string): void =>
+    region.surround(
+      inner,
+      () => `${open}(`,
+      () => `)${close}`,
+    );
+  // V8 names the functions in an object literal after the target.
+  if (value !== undefined && is(unwrap(value), 'ObjectExpression', 'ArrayExpression')) return true;
+  const site = region.site(nameOfExpression(node), node);
+  const object = region.declare(`${G}o${depthOf(path)}`);
+  surround(node.object, `(${object}=`, ')');
+  if (value === undefined) surround(node.property, `${probe(isWrite ? 'U' : 'R')}(${site},`, `,${object},${object}=0)`);
+  else {
+    const key = region.declare(`${object}k`);
+    surround(node.property, `${key}=`, '');
+    surround(value, `${probe('W')}(${site},`, `,${object},${key},${object}=${key}=0)`);
+  }
+  return true;
+}
+
+/** An access within another one, or within its value, needs other variables. */
+function depthOf(path: IndexedPath): number {
+  let depth = 0;
+  for (let at: IndexedPath | undefined = path; at !== undefined && at !== path.owner; at = at.parent) {
+    const outer = at.parent?.node;
+    if (mayBeElement(at.node) || (is(outer, 'AssignmentExpression') && outer.right === at.node)) depth++;
+  }
+  return depth;
+}
+
+/** For an element that must stay as it is. If its index can't be read before, or it may be skipped, any element is possible. */
+export function planQuotedElement(path: IndexedPath, { region }: Context, anchor: Anchor, isWrite: boolean): void {
+  const { node } = path;
+  if (!mayBeElement(node)) return;
+  const isCertain = anchor.effects === region.effects;
+  const object = operandOf(node.object, path, !isCertain);
+  if (object === undefined) return;
+  const key = isCertain ? keyOperand(node.property, path) : undefined;
+  const site = region.site(nameOfExpression(node), node);
+  anchor.probes.push(() => `${probe('S')}(\0)&&${probe('Q')}(${site},${isWrite},${object}${key ? `,${key}` : ''})`);
+}
+
+/** `i + 1` becomes the operand of `i` and the number 1. */
+function keyOperand(key: Node, path: IndexedPath): string | undefined {
+  const mayBeSkipped = path.type === 'OptionalMemberExpression';
+  if (!is(key, 'BinaryExpression') || !/^[+-]$/.test(key.operator) || !is(key.right, 'NumericLiteral'))
+    return operandOf(key, path, mayBeSkipped);
+  const base = operandOf(key.left, path, mayBeSkipped);
+  return base && `${base},${key.operator}${key.right.value}`;
+}
+
+export function planMemoryCall(callee: Node, method: string, last: Node | undefined, { region }: Context, anchor: Anchor): void {
+  const name = nameOfExpression(callee);
+  if (!rangeMethod.test(method) && !numberMethod.test(method) && !name.startsWith('Atomics.')) return;
+  if (last !== undefined && (last.type === 'SpreadElement' || takesName(last))) return;
+  const start = `${probe('C')}(${region.site(`${name}()`, callee)}`;
+  if (last === undefined) anchor.probes.push(() => `${start})`);
+  else
+    region.surround(
+      last,
+      () => `${start},`,
+      () => ')',
+    );
+}
