@@ -16,6 +16,7 @@ import { announcedIn, corpusFolder, judge, loadTraceOf, type Verdict } from './r
 const nodeOptions = /^\/\/ NODE_OPTIONS=(?<NODE_OPTIONS>.*)/;
 /** The first line of a program that is recorded at that level. */
 const watchOption = '// --level watch\n';
+const variablesOption = '// --variables\n';
 /** What a program prints when it hangs. */
 const stopRequest = 'stop me';
 /** After that request. Rules ignore shorter waits when a program is stopped, and a later stop changes nothing. */
@@ -37,6 +38,7 @@ export async function recordRuleProgram(program: string, cwd: string, { folder =
     command: [file],
     cwd,
     level: readFileSync(file, 'utf8').startsWith(watchOption) ? 'watch' : 'full',
+    ...(readFileSync(file, 'utf8').startsWith(variablesOption) && { variablesIn: [] }),
     out,
     preload: join(root, 'dist/preload.cjs'),
     lifeline: lifelineOf(stop.signal),

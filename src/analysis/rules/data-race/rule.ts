@@ -42,8 +42,9 @@ function merge(alike: readonly Found[]): Found {
 function describe(trace: Trace, { first, second, offset, count }: Race): Found {
   const rankOf = (step: Step): number => (isAtomic(step) ? 2 : isWrite(step) ? 0 : 1);
   const lineOf = ({ source }: Step): number => trace.sources.line[source];
-  const steps = [first.step, second.step].sort((a, b) => rankOf(a) - rankOf(b) || lineOf(a) - lineOf(b));
-  const threads = steps.map(({ task }) => trace.tasks.thread[task]);
+  const threadOf = ({ task }: Step): number => trace.tasks.thread[task];
+  const steps = [first.step, second.step].sort((a, b) => rankOf(a) - rankOf(b) || lineOf(a) - lineOf(b) || threadOf(a) - threadOf(b));
+  const threads = steps.map(threadOf);
   const location = sourceLocation(trace, steps[0].source);
   const withClock = (step: Step): TranslatableText => {
     const clock = clockOf(clockIndexOf(trace), step.event);

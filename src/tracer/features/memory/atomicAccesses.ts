@@ -24,6 +24,8 @@ interface Cell {
 /** It has no view, which would keep the memory from being freed. */
 interface LastUse extends Pick<Cell, 'buffer' | 'offset' | 'bytes'> {
   readonly version: number;
+  /** The sites that have read this version in this epoch. */
+  readonly sites: Record<number, true>;
   readonly epoch: number;
   /** For a write, `MemoryLog.records` after it. */
   readonly records: number;
@@ -65,8 +67,10 @@ export function recordAtomics(log: MemoryLog, plain: PlainAccesses, otherRecords
     const { site, buffer, offset, bytes } = cell;
     log.step(step, site, buffer, offset, bytes, { ticket, overlap: log.ticketsAfter(ticket) });
     if (step !== 'atomic read') writes++;
+    const last = lastUseOf(cell);
+    const sites = { ...(last?.version === version && last.sites), [site]: true } as const;
     if (cell.bytes > 0 && (step === 'atomic read' || step === 'atomic update'))
-      lastUses[slotOf(cell)] = { buffer, offset, bytes, version, epoch: otherRecords() + writes, records: step === 'atomic read' ? -1 : log.records };
+      lastUses[slotOf(cell)] = { buffer, offset, bytes, version, sites, epoch: otherRecords() + writes, records: step === 'atomic read' ? -1 : log.records };
   };
   /** With `expected`, the operation has only read if it returns something else. */
   const run = (cell: Cell, step: MemoryStep, operation: Method, a?: unknown, b?: unknown, expected?: unknown): unknown => {
@@ -87,7 +91,8 @@ export function recordAtomics(log: MemoryLog, plain: PlainAccesses, otherRecords
   };
   const read = (cell: Cell): unknown => {
     const value = load(cell.view, cell.index);
-    return lastUseOf(cell)?.version === load(log.cells, slotOf(cell)) ? value : run(cell, 'atomic read', load as Method);
+    const last = lastUseOf(cell);
+    return last?.sites[cell.site] && last.version === load(log.cells, slotOf(cell)) ? value : run(cell, 'atomic read', load as Method);
   };
   /** The thread can be terminated while it sleeps, so no ticket stays open meanwhile. */
   const wait = (cell: Cell, operation: Method, value: unknown, timeout: unknown): unknown => {

@@ -27,7 +27,7 @@ export function runStep(run: Run, model: Model, task: number, step: number): voi
   record(run, 'finish', task, job);
 }
 
-function compute(durationMs: number): void {
+export function compute(durationMs: number): void {
   const endMs = performance.now() + durationMs;
   while (performance.now() < endMs);
 }

@@ -1,0 +1,77 @@
+// The rule `data-race` on real threads: the forms of accesses and of order, and where it says that it has not checked.
+
+import { readFileSync } from 'node:fs';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { describeCutSearches } from '../../src/analysis/cutSearches.ts';
+import { observationsOf } from '../../src/analysis/observations.ts';
+import { dataRace } from '../../src/analysis/rules/data-race/rule.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { numberFindings } from '../../src/viewmodel/run/numberFindings.ts';
+import { checkTrace } from '../support/traceInvariants.ts';
+import { record, recordSource } from './support/record.ts';
+import { runCliHere } from './support/runCliHere.ts';
+
+function judge(trace) {
+  const found = dataRace.find(trace);
+  return { trace, found, unchecked: describeCutSearches(trace).join('\n') };
+}
+
+describe('the forms of accesses and of order', () => {
+  const source = readFileSync(new URL('../programs/memory/forms.mjs', import.meta.url), 'utf8').split('\n');
+  const linesWith = (comment) => source.flatMap((text, at) => (text.endsWith(`// ${comment}`) ? at + 1 : []));
+  let run: ReturnType<typeof judge>;
+  let path: string;
+  beforeAll(async () => {
+    path = (await record(['--variables', 'memory/forms.mjs'], { node: process.execPath })).trace;
+    run = judge(loadTrace(path).trace);
+  });
+
+  it('finds the races, and no others', () => {
+    expect(checkTrace(run.trace)).toEqual([]);
+    expect([...new Set(run.found.map(({ location }) => location.line))]).toEqual(linesWith('race'));
+  });
+
+  it('names the lines whose order or bytes are unknown', () => {
+    expect([...new Set(Array.from(run.unchecked.matchAll(/mjs:(\d+)/g), ([, line]) => Number(line)))]).toEqual(linesWith('not checked'));
+  });
+
+  it('records a loop as one range, and few steps for a thread that spins', () => {
+    expect(observationsOf(run.trace, 'memoryRange').filter(({ count }) => count > 30_000)).toHaveLength(3);
+    expect(observationsOf(run.trace, 'memoryStep').length).toBeLessThan(20_000);
+  });
+
+  it('flags both accesses, each on its thread', () => {
+    const [{ flag, otherFlags }] = numberFindings(run.trace, [{ ...run.found[0], rule: 'data-race' }], { fromNs: 0, toNs: Infinity }).findings;
+    expect(otherFlags).toHaveLength(1);
+    expect(otherFlags[0].rowKeys).not.toEqual(flag.rowKeys);
+  });
+
+  it('follows a value to the write of another thread', async () => {
+    expect((await runCliHere(['why', path, '--output', 'left'])).stdout).toMatch(/presumably comes from .*, which ran a\[5\] = 42/);
+  });
+
+  it('raises no alarm after a step that a terminated worker could not record', () => {
+    const lost = observationsOf(run.trace, 'memoryStep').find(({ step }) => step === 'atomic write');
+    const { found, unchecked } = judge({ ...run.trace, observations: run.trace.observations.filter((each) => each !== lost) });
+    expect([...new Set(found.map(({ location }) => location.line))]).toEqual(linesWith('race').slice(0, -1));
+    expect(unchecked).toContain('where records are missing');
+  });
+});
+
+describe('a race that cannot be checked', () => {
+  it.each([
+    ['run --variables', [], ''],
+    ['WebAssembly', ['--variables'], 'new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });'],
+    ['vm context', ['--variables'], `process.getBuiltinModule('vm').runInNewContext('new Int8Array(b)', { b: a.buffer })[0];`],
+    ['first 200,000 steps', ['--variables'], 'for (let i = 0; i < 200_000; i++) Atomics.add(a, 0, 1);'],
+  ])('says "%s", and is no finding @variant %#', async (reason, options, code) => {
+    const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
+      const a = workerData ?? new Int32Array(new SharedArrayBuffer(4));
+      if (isMainThread) { ${code} new Worker(import.meta.filename, { workerData: a }); }
+      a[0]++;`;
+    const { trace, found, unchecked } = judge(loadTrace((await recordSource('race.mjs', source, options)).trace).trace);
+    expect(observationsOf(trace, 'memoryDoubt')).not.toEqual([]);
+    expect(found).toEqual([]);
+    expect(unchecked).toContain(reason);
+  });
+});
