@@ -32,6 +32,8 @@ export const eventKinds = [
   'receive',
   'mark',
   'abort', // an AbortController or AbortSignal.timeout aborted: the cause of promises that its listeners settle
+  'acquire', // a Web Lock was granted; if the request had to wait, its cause is the release
+  'release',
 ] as const;
 export type EventKind = (typeof eventKinds)[number];
 

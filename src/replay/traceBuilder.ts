@@ -171,7 +171,7 @@ export class TraceBuilder {
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
-      ...assembleMessages(metadata, this.#rows, this.#derived?.messages, this.#isClosed),
+      ...assembleMessages(metadata, this.#rows, tables, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
       ...(claims.length + endedCalls.size > 0 && { attribution: { claims, endedCalls } }),

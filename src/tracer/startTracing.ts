@@ -43,6 +43,7 @@ import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
 import { serviceCommands } from './features/services/installServices.ts';
 import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
+import { lockCells } from './features/synchronization/lockCells.ts';
 import { testRunners } from './features/tests/installTests.ts';
 import { runnerProcess } from './features/tests/runnerProcess.ts';
 import { levelChanges } from './features/watch/installLevels.ts';
@@ -71,6 +72,7 @@ import { streamSource } from './sources/streams.ts';
 import { timerCancels } from './sources/timerCancels.ts';
 import { topicOf } from './sources/topics.ts';
 import { userChanges } from './sources/userChanges.ts';
+import { webLocks } from './sources/webLocks.ts';
 import { webStreamSource } from './sources/webStreams.ts';
 import { workerSource } from './sources/workers.ts';
 
@@ -106,6 +108,8 @@ const features: readonly Feature[] = [
   garbageCollections,
   childSource,
   sharedMemory,
+  webLocks,
+  lockCells,
   fileWatchers,
   fileAccesses,
   aborts,

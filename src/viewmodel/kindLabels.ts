@@ -20,6 +20,8 @@ const eventLabels: Readonly<Record<Exclude<EventKind, 'mark'>, string>> = {
   send: translatable('send'),
   receive: translatable('receive'),
   abort: translatable('abort'),
+  acquire: translatable('lock granted'),
+  release: translatable('lock released'),
 };
 
 /** @param code - index in {@link taskKinds} */

@@ -79,7 +79,7 @@ const receiptsOf = oncePerTrace((trace) => {
   /** The message of a port is recorded after its synchronous listener has started. */
   const ofListeners = new Map<TaskIndex, EventIndex>();
   for (let message = 0; message < count; message++) {
-    if (receive[message] < 0 || transport[message] === transportCode.http) continue;
+    if (receive[message] < 0 || transport[message] === transportCode.http || transport[message] === transportCode.webLock) continue;
     entryOf(sends, receive[message], () => []).push(send[message]);
     const task = trace.events.task[receive[message]];
     if (isListener(trace, task)) ofListeners.set(task, Math.min(ofListeners.get(task) ?? Infinity, receive[message]));

@@ -19,6 +19,11 @@ export function isAccept({ events }: Trace, event: EventIndex): boolean {
   return events.kind[event] === eventCode.wake && events.detail[event] !== 0;
 }
 
+/** Whether it is the grant of a Web Lock for which the request has waited. */
+function isHandover({ events }: Trace, event: EventIndex): boolean {
+  return events.kind[event] === eventCode.acquire && events.cause[event] >= 0;
+}
+
 /** The `terminate()` or `kill()` that has ended a thread. Its end then does not depend on its own last work. */
 export function pointOfEndingCall(trace: Trace, thread: ThreadIndex): Point | null {
   const call = endingCallsOf(trace).get(thread);
@@ -43,7 +48,8 @@ const arrivalsByThread = oncePerMatching((trace) => {
   const arrivals = trace.threads.map((): EventIndex[] => []);
   for (const { first, end, thread } of ranges)
     for (let event = first; event < end; event++)
-      if (kind[event] === eventCode.receive || kind[event] === eventCode.join || isAccept(trace, event)) arrivals[thread].push(event);
+      if (kind[event] === eventCode.receive || kind[event] === eventCode.join || isAccept(trace, event) || isHandover(trace, event))
+        arrivals[thread].push(event);
   return arrivals;
 });
 

@@ -1,6 +1,6 @@
 // Blocks: the slices at the bottom of a thread's stack. A thread runs one at a time, so they are the nodes of the graph of waits.
 
-import { taskCode } from '../../model/codes.ts';
+import { eventCode, taskCode } from '../../model/codes.ts';
 import { countBefore, createFingerSearch } from '../../model/columns/binarySearch.ts';
 import { lengthenColumn } from '../../model/columns/lengthenColumn.ts';
 import type { RowList } from '../../model/columns/selectRows.ts';
@@ -10,7 +10,6 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { growingPerTrace, oncePerTrace } from '../oncePerTrace.ts';
-import { actorOf } from './waitCauses.ts';
 
 /** A microtask or a continuation follows the code that made it ready within this time. */
 export const maxBreakNs: Nanoseconds = 1e6;
@@ -114,6 +113,12 @@ export function pointOfTask(trace: Trace, task: TaskIndex, atNs: Nanoseconds): P
   const slice = lastSliceBy(trace, task, atNs);
   const block = slice >= 0 && trace.slices.endNs.at(slice) >= atNs ? blockOf(trace, slice) : -1;
   return block >= 0 ? { block, atNs } : pointOfThread(trace, trace.tasks.thread[task], atNs);
+}
+
+/** The task that performed an event. For the creation of a task, that is its parent. */
+export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
+  const task = trace.events.task[event];
+  return task >= 0 && trace.events.kind[event] === eventCode.create ? trace.tasks.parent[task] : task;
 }
 
 export function pointOfEvent(trace: Trace, event: EventIndex): Point | null {

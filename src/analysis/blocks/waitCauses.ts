@@ -1,12 +1,16 @@
 // Finds out why a task waited: the chain of events and tasks that made it ready, from the latest to the earliest.
 
 import { eventCode, taskCode, transportCode } from '../../model/codes.ts';
+import { transportTraits } from '../../model/kinds/transports.ts';
 import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { transports } from '../../model/vocabulary.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { arrivalsIn } from './arrivals.ts';
+import { actorOf, type Point, pointOfEvent } from './blocks.ts';
 
 export type CauseHop =
   /**
@@ -68,7 +72,7 @@ export function findWaitCauses(
       continue;
     }
     const actor = actorOf(trace, event);
-    const received = receivedBefore(trace, event, actor);
+    const received = Math.max(receivedBefore(trace, event, actor), receivedAround(trace, event, actor));
     if (received >= 0) {
       event = received;
       continue;
@@ -82,10 +86,17 @@ export function findWaitCauses(
   return hops;
 }
 
-/** The task that performed an event. For the creation of a task, that is its parent. */
-export function actorOf(trace: Trace, event: EventIndex): TaskIndex {
-  const task = trace.events.task[event];
-  return task >= 0 && trace.events.kind[event] === eventCode.create ? trace.tasks.parent[task] : task;
+/** A pool runs the `AsyncResource` of a job inside of the callback that has received its result from a worker. −1 for other tasks. */
+function receivedAround(trace: Trace, event: EventIndex, actor: TaskIndex): EventIndex {
+  const point = trace.tasks.kind[actor] === taskCode.io ? pointOfEvent(trace, event) : null;
+  return point === null || trace.slices.task[point.block] === actor ? -1 : lastPostIn(trace, point);
+}
+
+/** The last message that a block has received from a port up to this point; −1 if there is none. */
+function lastPostIn(trace: Trace, { block, atNs }: Point): EventIndex {
+  const arrival = arrivalsIn(trace, block, atNs).at(-1) ?? -1;
+  const { kind, detail } = trace.events;
+  return kind[arrival] === eventCode.receive && transportTraits[transports[detail[arrival]]].matching === 'ports' ? arrival : -1;
 }
 
 /** By some of the events that searches have passed: the result from there. One callback can settle thousands of promises. */

@@ -7,8 +7,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { type EventKind, eventKinds, taskKinds } from '../../model/vocabulary.ts';
-import { blockOf, type Point, pointOfEvent, threadOfSlice } from '../blocks/blocks.ts';
-import { actorOf } from '../blocks/waitCauses.ts';
+import { actorOf, blockOf, type Point, pointOfEvent, threadOfSlice } from '../blocks/blocks.ts';
 import { hopsInto } from './hops.ts';
 import { type ChainStep, eventStep, resumeStep } from './step.ts';
 

@@ -56,6 +56,7 @@ class ClockWalk {
       const cause = causeInOrder(trace, event);
       const crosses = cause >= 0 && threadOfEvent(trace, cause) !== thread;
       if (crosses && !this.#merge(clock, cause, event)) break;
+      if (trace.lockOrder?.get(event)?.some((release) => !this.#merge(clock, release, event))) break;
       clock[thread] = sequenceOfEvent(trace, event);
       if (this.#savedRow[event] >= 0) this.#savedClocks.set(clock, this.#savedRow[event] * clock.length);
       this.#visit(event, clock, thread);

@@ -28,19 +28,26 @@ export function causeInOrder(trace: Trace, event: EventIndex): EventIndex {
 export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
   const { threads } = trace;
   const effects = new IntegerColumn();
+  const causes = new IntegerColumn();
   const first = new Uint32Array(threads.length + 1);
   for (let t = 0; t < threads.length; t++) {
     for (const range of threads[t].eventRanges) {
       for (let event = range.first; event < range.end; event++) {
-        const cause = causeInOrder(trace, event);
+        const releases = trace.lockOrder?.get(event);
+        releases?.forEach((release) => {
+          effects.push(event);
+          causes.push(release);
+        });
+        const cause = releases === undefined ? causeInOrder(trace, event) : -1;
         if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
         effects.push(event);
+        causes.push(cause);
       }
     }
     first[t + 1] = effects.length;
   }
   const into = effects.drain();
-  const from = into.map((event) => causeInOrder(trace, event));
+  const from = causes.drain();
   return { first, into, from, fromThread: new Uint16Array(from.length).map((_, edge) => threadOfEvent(trace, from[edge])) };
 }
 

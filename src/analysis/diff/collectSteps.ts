@@ -12,7 +12,7 @@ import { eventKinds, markKinds, outcomes, taskKinds, transports, waitReasons } f
 import { requestNameIn } from '../../model/wire/responses.ts';
 import { statusOfEvent } from '../activities/statusOfEvent.ts';
 import { testAt } from '../activities/taskActivities.ts';
-import { actorOf } from '../blocks/waitCauses.ts';
+import { actorOf } from '../blocks/blocks.ts';
 import { traceHas } from '../coverage.ts';
 import type { ThreadIdentity } from './identifyThreads.ts';
 import { identifyThreads } from './identifyThreads.ts';

@@ -1,12 +1,15 @@
 // Finds the handles that kept a thread running at a given time.
 
-import { spanCode } from '../../model/codes.ts';
+import { spanCode, taskCode } from '../../model/codes.ts';
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { codeOf } from '../../model/vocabulary.ts';
+import { atomicsTime } from '../account/atomicsTime.ts';
+import { pointOfThread } from '../blocks/blocks.ts';
+import { threadHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { handleThingsOf } from '../things/recordedThings.ts';
 import { stateAt } from '../things/thing.ts';
@@ -42,8 +45,22 @@ export function handlesOpenDuring(trace: Trace, thread: ThreadIndex, fromNs: Nan
       if (location === null || state?.step !== 'open' || state.timeNs > fromNs || state.timeNs < gapEnds(trace)[thread]) return [];
       return [{ kind: name as HandleKind, port: detail, location, caller: sourceLocation(trace, caller), sinceNs: state.timeNs }];
     })
+    .filter((handle) => handle.kind !== 'timeout' || !hasFired(trace, thread, handle, fromNs))
     .sort((a, b) => codeOf(handleKinds, a.kind) - codeOf(handleKinds, b.kind) || a.sinceNs - b.sinceNs);
   return Array.from(Map.groupBy(handles, ({ location }) => `${location.file}:${location.line}`).values(), ([first]) => first);
+}
+
+/** The tracer reads handles between the turns of the event loop, so a thread that blocks can't record that its timeouts are over. */
+function hasFired(trace: Trace, thread: ThreadIndex, { location }: OpenHandle, atNs: Nanoseconds): boolean {
+  const { tasks, slices, sources } = trace;
+  const isBlocked = pointOfThread(trace, thread, atNs)?.atNs === atNs || atomicsTime(trace, thread, atNs - 1, atNs) > 0;
+  if (!isBlocked || !threadHas(trace, thread, 'all records')) return false;
+  for (let task = 0; task < tasks.count; task++) {
+    if (tasks.kind[task] !== taskCode.timer || tasks.thread[task] !== thread) continue;
+    const isOver = slices.startNs.at(tasks.lastSlice[task]) <= atNs || tasks.settledNs.at(task) <= atNs;
+    if (!isOver && (tasks.source[task] === 0 || sources.line[tasks.source[task]] === location.line)) return false;
+  }
+  return true;
 }
 
 /** Only a server that user code has created counts. */

@@ -75,22 +75,17 @@ function keptOpen({ trace, timeOf, hasThings, atNs }: Moment): readonly Left[] {
 }
 
 function heldLocks({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Left[] {
-  const held = locksOf(trace).flatMap(({ thread, uses }) =>
-    hasThings(thread)
-      ? uses.filter(
-          ({ kind, holder, grantedNs, releasedNs }) =>
-            kind !== 'internal' && holder >= 0 && grantedNs <= timeOf(thread) && timeOf(thread) < releasedNs,
-        )
-      : [],
+  const held = locksOf(trace).flatMap(({ uses }) =>
+    uses.filter(({ kind, holder, grantedNs, releasedNs }) => {
+      const thread = trace.tasks.thread[holder];
+      return kind !== 'internal' && holder >= 0 && hasThings(thread) && grantedNs <= timeOf(thread) && timeOf(thread) < releasedNs;
+    }),
   );
   return groupByLine(held, ({ source }) => sourceLocation(trace, source)).map(([location, { 0: first, length: count }]) => {
-    const { holder, source, grantedNs, lock } = first;
-    const values = [
-      capitalizedFunctionName(nameOfTask(trace, holder)),
-      nameOfSource(trace, source),
-      { ns: timeOf(lock.thread) - grantedNs },
-    ];
-    const hasEnded = trace.tasks.settledNs.at(holder) <= timeOf(lock.thread);
+    const { holder, source, grantedNs } = first;
+    const thread = trace.tasks.thread[holder];
+    const values = [capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, source), { ns: timeOf(thread) - grantedNs }];
+    const hasEnded = trace.tasks.settledNs.at(holder) <= timeOf(thread);
     return {
       kind: 'lock',
       count,
@@ -100,7 +95,7 @@ function heldLocks({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
       location,
       related: [],
       evidence: { kind: 'task', index: holder },
-      isUnusual: hasEnded && hasLasted(lock.thread, grantedNs),
+      isUnusual: hasEnded && hasLasted(thread, grantedNs),
     };
   });
 }

@@ -64,7 +64,7 @@ function hasPeers(trace: Trace): boolean {
   const { count, send, receive, transport } = trace.messages;
   const lives = livesOf(trace);
   const pairs = new Map<number, number>();
-  const ignored = [transportCode.http, transportCode.http2, transportCode.atomics, transportCode.workerStdio];
+  const ignored = [transportCode.http, transportCode.http2, transportCode.atomics, transportCode.webLock, transportCode.workerStdio];
   for (let row = 0; row < count; row++) {
     if (!hasOwnName(trace, row) || send[row] < 0 || receive[row] < 0 || ignored.includes(transport[row])) continue;
     const [from, to] = [lives[threadOfEvent(trace, send[row])].first, lives[threadOfEvent(trace, receive[row])].first];

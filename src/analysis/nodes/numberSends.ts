@@ -14,6 +14,7 @@ const unnumbered: ReadonlySet<number> = new Set([
   transportCode.worker,
   transportCode.broadcastChannel,
   transportCode.atomics,
+  transportCode.webLock,
   transportCode.workerStdio,
   transportCode.workerMessage,
 ]);

@@ -7,7 +7,7 @@ import type { EventIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
-import { actorOf } from '../blocks/waitCauses.ts';
+import { actorOf } from '../blocks/blocks.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 
 /** Of the runs of a line, so many of the last are searched for one that has failed or printed. */

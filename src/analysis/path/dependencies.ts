@@ -105,7 +105,8 @@ function startOfWait(trace: Trace, block: SliceIndex): Point | null {
 function wakersOf(trace: Trace, wait: WaitIndex): readonly EventIndex[] {
   const { waits, events, aggregates } = trace;
   const waker = wait < 0 ? -1 : waits.wokenBy[wait];
-  if (waker < 0) return [];
+  // The grant of a lock is among the arrivals.
+  if (waker < 0 || eventKinds[events.kind[waker]] === 'acquire') return [];
   // The end of an `Atomics.wait` is an event of the thread that slept.
   const wakers = [eventKinds[events.kind[waker]] === 'receive' ? events.cause[waker] : waker];
   const row = aggregateOfWait(trace, wait);

@@ -4,7 +4,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { actorOf } from '../blocks/waitCauses.ts';
+import { actorOf } from '../blocks/blocks.ts';
 import type { ValueLog } from './valueLog.ts';
 
 const maxDepth = 200;

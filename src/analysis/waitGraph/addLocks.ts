@@ -6,7 +6,7 @@ import { taskKinds } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
-import { isLeaked, isMutex, peakHolders, waitOfRequest } from './lockFacts.ts';
+import { isLeaked, isMutex, peakHolders, threadOfUse, waitOfRequest } from './lockFacts.ts';
 import { addUse, incompleteThreads, locksOf } from './lockUses.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
 import type { WaitGraph, WaitNode } from './waitNode.ts';
@@ -16,20 +16,32 @@ const longMutexWaitNs = 1e8;
 
 export function addLocks(trace: Trace, graph: WaitGraph): void {
   for (const lock of locksOf(trace).concat(findWorkerQueues(trace))) {
-    const nodeOf = (promise: number): WaitNode => graph.ofPromiseId(lock.thread, promise);
-    const holds = lock.uses.filter((use) => (use.grantedNs < never && use.releasedNs === never) || nodeOf(use.result) >= 0);
+    const nodeOf = (use: LockUse, promise: number): WaitNode => graph.ofPromiseId(threadOfUse(trace, use), promise);
+    const isWebLock = lock.isMutex !== undefined;
+    const holds = lock.uses.filter(
+      (use) => (use.grantedNs < never && use.releasedNs === never) || (!isWebLock && nodeOf(use, use.result) >= 0),
+    );
     for (const hold of holds) {
-      const call = nodeOf(hold.promise);
+      const call = nodeOf(hold, hold.promise);
       const job = holderOf(graph, hold);
       if (call >= 0 && graph.needs.count(call) === 0 && job >= 0) graph.needs.set(call, [job]);
     }
     const requests = lock.uses.filter((use) => use.grantedNs === never && waiterOf(trace, graph, use) >= 0);
-    if (isExhausted(trace, lock, holds, requests)) addLock(trace, graph, holds, requests);
+    if (isWebLock) addWebLock(trace, graph, holds, requests);
+    else if (isExhausted(trace, lock, holds, requests)) addLock(trace, graph, holds, requests);
   }
 }
 
-function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requests: readonly LockUse[]): void {
-  const node = graph.add(holds[0].lock.thread);
+/** Requests are served in order, so even a shared one that waits needs all holders. */
+function addWebLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requests: readonly LockUse[]): void {
+  const lasting = requests.filter((use) =>
+    isOverdue(trace, threadOfUse(trace, use), use.requestedNs, use.mayGiveUp ? never : longMutexWaitNs),
+  );
+  if (holds.length > 0 && lasting.length > 0) graph.needsAny.delete(addLock(trace, graph, holds, lasting));
+}
+
+function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requests: readonly LockUse[]): WaitNode {
+  const node = graph.add(threadOfUse(trace, holds[0]));
   const holders = holds.map((hold) => (hold.kind === 'callback' ? -1 : holderOf(graph, hold))).filter((holder) => holder >= 0);
   graph.holds.set(node, holds);
   graph.needs.set(node, holders);
@@ -39,6 +51,7 @@ function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requ
     graph.requests.set(waiter, request);
     graph.needs.set(waiter, [node]);
   }
+  return node;
 }
 
 /** Whether only a release can end the requests. The capacity of a lock is unknown, but at least its largest number of holders. */
@@ -57,12 +70,12 @@ function isExhausted(trace: Trace, lock: Lock, holds: readonly LockUse[], reques
   return isOverdue(trace, lock.thread, sinceNs, isMutex(trace, lock) ? longMutexWaitNs : longWaitNs);
 }
 
-function holderOf(graph: WaitGraph, { holder, lock, result }: LockUse): WaitNode {
-  return graph.ofTask(holder) >= 0 ? graph.ofTask(holder) : graph.ofPromiseId(lock.thread, result);
+export function holderOf(graph: WaitGraph, use: LockUse): WaitNode {
+  return graph.ofTask(use.holder) >= 0 ? graph.ofTask(use.holder) : graph.ofPromiseId(threadOfUse(graph.trace, use), use.result);
 }
 
 function waiterOf(trace: Trace, graph: WaitGraph, use: LockUse): WaitNode {
-  if (use.kind === 'job') return graph.ofPromiseId(use.lock.thread, use.promise);
+  if (use.kind === 'job') return graph.ofPromiseId(threadOfUse(trace, use), use.promise);
   const node = graph.ofTask(use.requester);
   const wait = node < 0 ? -1 : graph.waitOf(node);
   return wait >= 0 && Number.isNaN(trace.waits.readyNs.at(wait)) && wait === waitOfRequest(trace, use) ? node : -1;

@@ -5,9 +5,11 @@ import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { waitReasons } from '../../model/vocabulary.ts';
+import { observationsOf } from '../observations.ts';
 import { stopDelayOf } from '../stopDelay.ts';
 import { isStillRunning } from '../traceEnd.ts';
 import { awaitedEventOf, isLooping } from './describeWaits.ts';
+import type { LockUse } from './lock.ts';
 import { isOverdue } from './overdue.ts';
 import { NodeSet, reachable } from './reachable.ts';
 import { threadStatesOf } from './threadStates.ts';
@@ -21,17 +23,15 @@ export function addThreads(trace: Trace, graph: WaitGraph): void {
   const { threads } = trace;
   if (threads.length < 2) return;
   const delayNs = stopDelayOf(trace);
-  const endedWithRun = (at: ThreadIndex): boolean =>
-    !threads[at].isFinished && runOf(trace, at).durationNs - delayNs - threads[at].endNs < sameEndNs;
-  const alive = [...threads.keys()].filter((at) => (runOf(trace, at).isRunning ? isStillRunning(trace, at) : endedWithRun(at)));
+  const alive = [...threads.keys()].filter((at) => isAlive(trace, at, delayNs));
   if (alive.length < 2) return;
   const blocked = findBlocked(trace, graph, alive);
   const outside = graph.add(0);
   const nodeOf = (thread: ThreadIndex): WaitNode => blocked.get(thread) ?? outside;
   const children = Map.groupBy(alive, (thread) => threads[thread].creator);
-  const isAlive = new Set(alive);
+  const living = new Set(alive);
   const peersOf = (thread: ThreadIndex): readonly ThreadIndex[] =>
-    (children.get(thread) ?? []).concat(threads[thread].creator).filter((peer) => isAlive.has(peer));
+    (children.get(thread) ?? []).concat(threads[thread].creator).filter((peer) => living.has(peer));
   const links = Array.from(blocked, ([thread, node]) => {
     const peers = peersOf(thread).filter((peer) => !isAsleep(graph, node) || threads[peer].pid === threads[thread].pid);
     return { node, peers: peers.map(nodeOf) };
@@ -42,10 +42,25 @@ export function addThreads(trace: Trace, graph: WaitGraph): void {
   const mayGoOn = new NodeSet(graph);
   reachable(open, (node) => byNode.get(node) ?? [], mayGoOn);
   for (const { node, peers } of links) {
-    if (mayGoOn.has(node)) continue;
-    graph.needs.set(node, peers);
-    graph.needsAny.add(node);
+    const request = requestOf(graph, node);
+    if (mayGoOn.has(node) || request?.kind === 'job') continue;
+    // The lock stays the first need, because its holder says more than the peers.
+    const anyPeer = request === undefined ? node : graph.add(graph.threadOf(node));
+    graph.needs.set(node, [...graph.needs.of(node), anyPeer]);
+    graph.needs.set(anyPeer, peers);
+    graph.needsAny.add(anyPeer);
   }
+}
+
+function isAlive(trace: Trace, thread: ThreadIndex, delayNs: number): boolean {
+  const [run, { isFinished, endNs }] = [runOf(trace, thread), trace.threads[thread]];
+  return run.isRunning ? isStillRunning(trace, thread) : !isFinished && run.durationNs - delayNs - endNs < sameEndNs;
+}
+
+/** The request for a lock between threads in which a task waits. */
+function requestOf(graph: WaitGraph, node: WaitNode): LockUse | undefined {
+  const request = graph.requests.get(node) ?? graph.requests.get(graph.needs.at(node, 0));
+  return request?.lock.isMutex === undefined ? undefined : request;
 }
 
 export function isAsleep(graph: WaitGraph, node: WaitNode): boolean {
@@ -56,11 +71,15 @@ export function isAsleep(graph: WaitGraph, node: WaitNode): boolean {
 function findBlocked(trace: Trace, graph: WaitGraph, alive: readonly ThreadIndex[]): ReadonlyMap<ThreadIndex, WaitNode> {
   const byThread = groupRows(graph.tasks, (node) => graph.threadOf(node));
   const blocked = new Map<ThreadIndex, WaitNode>();
+  const onCells = new Set(
+    observationsOf(trace, 'cellAwaited').map(({ task, promise }) => graph.ofPromiseId(trace.tasks.thread[task], promise)),
+  );
+  onCells.delete(-1);
   for (const thread of alive) {
     const isLong = (wait: WaitIndex): boolean => wait >= 0 && isOverdue(trace, thread, trace.waits.startNs.at(wait));
     const own = [...filterRows(byThread.get(thread) ?? [], (each) => isLong(graph.waitOf(each)))];
     const sleeper = own.findLast((each) => isAsleep(graph, each));
-    const node = sleeper ?? own.findLast((each) => awaitsOtherThread(graph, each));
+    const node = sleeper ?? own.findLast((each) => onCells.has(graph.needs.at(each, 0)) || awaitsOtherThread(graph, each));
     if (node === undefined) continue;
     const { hasOwnWork, timedWait } = threadStatesOf(trace)[thread];
     if (node === sleeper ? graph.waitOf(node) !== timedWait : !hasOwnWork) blocked.set(thread, node);
@@ -69,6 +88,7 @@ function findBlocked(trace: Trace, graph: WaitGraph, alive: readonly ThreadIndex
 }
 
 function awaitsOtherThread(graph: WaitGraph, node: WaitNode): boolean {
+  if (requestOf(graph, node) !== undefined) return true;
   if (fromOtherThread.test(awaitedEventOf(graph, node))) return !isLooping(graph, node);
   return threadStatesOf(graph.trace)[graph.threadOf(node)].unreadSender === graph.taskOf(node);
 }

@@ -1,13 +1,17 @@
 // Facts about a lock that follow from its uses.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { WaitIndex } from '../../model/trace/indexes.ts';
+import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { hasWord } from '../../model/words.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
+
+export function threadOfUse({ tasks }: Trace, { requester }: LockUse): ThreadIndex {
+  return tasks.thread[requester];
+}
 
 export function holdersAt({ uses }: Lock, atNs: Nanoseconds): readonly LockUse[] {
   return uses.filter(({ grantedNs, releasedNs }) => grantedNs <= atNs && atNs < releasedNs);
@@ -27,6 +31,7 @@ export function peakHolders({ uses }: Lock): number {
 
 /** It never had two holders, and made a call wait or is named like a mutex. One that is named like a pool or a queue is none. */
 export function isMutex(trace: Trace, lock: Lock): boolean {
+  if (lock.isMutex !== undefined) return lock.isMutex;
   const calls = [...new Set(lock.uses.map(({ source }) => source))];
   if (calls.some((call) => hasWord(nameOfSource(trace, call), 'sharedLock')) || peakHolders(lock) > 1) return false;
   const hasWaited = ({ requestedNs, grantedNs }: LockUse, at: number): boolean =>

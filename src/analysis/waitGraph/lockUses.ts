@@ -12,17 +12,18 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyRunReachesEnd, reachesEnd } from '../traceEnd.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
+import { webLocksOf } from './webLockUses.ts';
 
 /** Empty for an earlier part of a run. Ignores threads in which a release may be missing. O(observations). */
 export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) => {
   if (!anyRunReachesEnd(trace)) return [];
   const direct = observationsOf(trace, 'lockRequested', 'lockGranted', 'lockGrantedToCallback', 'lockReleased', 'poolUsed');
   const jobs = observationsOf(trace, 'jobQueued', 'jobStarted', 'jobReturned');
-  if (direct.length + jobs.length === 0) return [];
+  if (direct.length + jobs.length === 0) return webLocksOf(trace);
 
   const incomplete = incompleteThreads(trace);
   const [directOf, jobsOf] = [byThread(trace, direct), byThread(trace, jobs)];
-  return trace.threads.flatMap((_, thread) => {
+  const local = trace.threads.flatMap((_, thread) => {
     if (incomplete.has(thread) || !reachesEnd(trace, thread)) return [];
     const acquired = replayAcquisitions(trace, thread, directOf.get(thread) ?? []);
     const withJobs = new Set(replayJobs(trace, thread, jobsOf.get(thread) ?? [], acquired));
@@ -30,6 +31,7 @@ export const locksOf: (trace: Trace) => readonly Lock[] = oncePerTrace((trace) =
     for (const lock of locks) withJobs.delete(lock);
     return locks.concat([...withJobs]);
   });
+  return local.concat(webLocksOf(trace));
 });
 
 /** Those in which uses of locks may be missing. */
@@ -136,7 +138,7 @@ function startJob({ tasks }: Trace, row: LockObservation, use: LockUse): void {
   use.releasedNs = use.holder < 0 ? use.grantedNs : tasks.settledNs.at(use.holder) || never;
 }
 
-export function addUse(row: LockObservation, lock: Lock, kind: LockUse['kind']): LockUse {
+export function addUse(row: Omit<LockObservation, 'kind' | 'lock'>, lock: Lock, kind: LockUse['kind']): LockUse {
   const use = {
     kind,
     lock,

@@ -5,8 +5,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { anyRunReachesEnd } from '../traceEnd.ts';
+import { addCellLocks } from './addCellLocks.ts';
 import { addDelegations, addPresumedWaiters } from './addGenerators.ts';
 import { addLocks } from './addLocks.ts';
+import { addRemoteCalls } from './addRemoteCalls.ts';
 import { addThreads } from './addThreads.ts';
 import { addUnreadPipes } from './addUnreadPipes.ts';
 import { unfinishedCalls } from './unfinishedCalls.ts';
@@ -22,10 +24,17 @@ export const waitGraphOf: (trace: Trace) => WaitGraph = oncePerTrace((trace) => 
   addPromises(trace, graph);
   addDelegations(trace, graph);
   addLocks(trace, graph);
+  addCellLocks(trace, graph);
   addThreads(trace, graph);
   addUnreadPipes(trace, graph);
+  const answers = addRemoteCalls(trace, graph);
   graph.neededBy = graph.needs.reversed();
   graph.stuck = findStuck(graph);
+  for (const answer of answers.filter((each) => !graph.stuck.has(each))) {
+    graph.needs.set(answer, []);
+    graph.needsAny.delete(answer);
+  }
+  if (answers.length > 0) graph.neededBy = graph.needs.reversed();
   if (addPresumedWaiters(graph)) graph.neededBy = graph.needs.reversed();
   return graph;
 });

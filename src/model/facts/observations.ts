@@ -419,6 +419,22 @@ const rows = {
   generatorDriver: { driver: drivers as typeof drivers },
   /** The running generator is about to end because of `return()`. */
   generatorClosed: {},
+  /** The site calls `navigator.locks.request`. `request` numbers these calls within the thread, and `key` is a hash of the name. */
+  webLockRequested: { request: 'number', key: 'text', steals: 'flag', mayGiveUp: 'flag' },
+  /** That call has returned this promise. */
+  webLockQueued: { request: 'number', promise: 'promise' },
+  /** Its callback starts with the lock. `promise`: that of the call, if it has returned. Replay fills in `event`. */
+  webLockGranted: { request: 'number', key: 'text', isShared: 'flag', promise: 'promise', event: 'number' },
+  /** That callback has returned this promise, if any. `wasQueued`: whether its start had the promise of the call. */
+  webLockReturned: { request: 'number', promise: 'promise', wasQueued: 'flag' },
+  /** That promise has settled, and Node.js is about to release the lock. */
+  webLockReleased: { request: 'number', promise: 'promise', event: 'number' },
+  /** The thread has changed a cell of shared memory from 0 by an exchange. `isLate`: at some earlier time, in an unknown task. */
+  cellTaken: { buffer: 'number', offset: 'number', isLate: 'flag' },
+  /** The thread has given that cell back. `isSignal`: another thread has done that, so the cell is no mutex. */
+  cellFreed: { buffer: 'number', offset: 'number', isSignal: 'flag' },
+  /** A wait without a timeout starts. `promise`: that of `Atomics.waitAsync`. `wasRefused`: the thread has just failed to take the cell. */
+  cellAwaited: { buffer: 'number', offset: 'number', promise: 'promise', wasRefused: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -45,6 +45,8 @@ const rows = {
   workerMessage: { label: 'postMessageToThread', matching: 'ports' },
   /** From the file of another tool. */
   imported: { label: 'imported', matching: 'imported' },
+  /** From the release of a lock of `navigator.locks` to a request of another thread that has waited for it. */
+  webLock: { label: 'Web Lock', matching: 'sharedMemory' },
 } as const;
 
 export const transportTraits: Readonly<Record<keyof typeof rows, TransportTraits>> = rows;

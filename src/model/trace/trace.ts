@@ -63,6 +63,10 @@ export interface Trace {
   readonly events: EventTable;
   /** The events whose time was not measured. Absent if there are none. */
   readonly timeBounds?: ReadonlyMap<EventIndex, TimeBound>;
+  /** By `acquire` event: the ends of the sections in other threads that precede it, whether or not it has waited for them. */
+  readonly lockOrder?: ReadonlyMap<EventIndex, readonly EventIndex[]>;
+  /** By thread, then by the id of a shared buffer − 1: a number that is equal for the same memory; 0 if unknown. Only if a thread has slept. */
+  readonly waitedBuffers?: readonly (readonly number[])[];
   readonly messages: MessageTable;
   readonly spans: SpanTable;
   /** Absent if there are none. */

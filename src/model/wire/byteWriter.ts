@@ -94,7 +94,7 @@ export class ByteWriter {
   }
 
   #publish(word: number, bytes: number): void {
-    Atomics.store(this.#words, word, bytes);
+    store(this.#words, word, bytes);
     this.#onCommit?.();
   }
 
@@ -114,7 +114,7 @@ export class ByteWriter {
     while (this.length % 4 !== 0) this.bytes[this.length++] = 0;
     this.#words[word] = this.length - this.frameAt - frameHeaderBytes;
     if (this.#isOrdered) this.#words[word + 1] = this.count;
-    else Atomics.store(this.#words, word + 1, this.count);
+    else store(this.#words, word + 1, this.count);
     return this.length;
   }
 
@@ -202,3 +202,6 @@ function putLong(bytes: Uint8Array, start: number, value: number): number {
   bytes[at] = rest;
   return at + 1;
 }
+
+/** Captured at startup, because the tracer observes the program's calls. */
+const { store } = Atomics;

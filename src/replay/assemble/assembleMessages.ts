@@ -4,7 +4,8 @@ import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { sortRows } from '../../model/columns/orderByTime.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { nameOrigins } from '../../model/kinds/nameOrigins.ts';
-import type { MessageTable } from '../../model/trace/trace.ts';
+import type { MessageTable, Trace } from '../../model/trace/trace.ts';
+import { groupWebLocks } from '../../model/trace/webLocks.ts';
 import { codeOf, transports, unmatchedReasons } from '../../model/vocabulary.ts';
 import { createSockets } from '../matching/messageList.ts';
 import type { MatchedMessage } from '../matching/messageOperations.ts';
@@ -12,6 +13,7 @@ import type { SendName } from '../matching/sendNames.ts';
 import type { TypedArray } from '../rows/growableColumns.ts';
 import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
+import { orderWebLocks } from '../synchronization/orderWebLocks.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 import { decideNames, isCode } from './finalNames.ts';
 import { keepRowIndexes } from './keepIndexes.ts';
@@ -102,11 +104,16 @@ type Description = Pick<MatchedMessage, 'transport' | 'bytes' | 'name' | 'own' |
 export function assembleMessages(
   metadata: RunMetadata,
   { events, texts }: RunRows,
+  tables: Pick<Trace, 'observations' | 'tasks'>,
   previous: MessageTable | undefined,
   isLast: boolean,
-): { readonly messages: MessageTable; readonly gaps: readonly string[] } {
+): Pick<Trace, 'messages' | 'lockOrder' | 'waitedBuffers'> & { readonly gaps: readonly string[] } {
   const rows = new MessageRows();
-  const { accepts, gaps } = addMessages(rows, metadata, texts);
+  const { accepts, gaps, waitedBuffers } = addMessages(rows, metadata, texts);
+  const locks = groupWebLocks(tables, (thread) => metadata.parts[thread].process);
+  const lockOrder = orderWebLocks(locks, metadata.threads, events, (release, acquire) =>
+    rows.add({ transport: 'webLock', bytes: null, name: 'Web Lock', peer: '', serverPort: 0, reason: 'none' }, release, acquire, texts),
+  );
   if (isLast) for (const { replay } of metadata.known) for (const part of [replay.messages, replay.sharing]) part.release();
   const { send, receive, name, transport } = rows;
   const byTime = orderOfTime(rows, events.timeNs);
@@ -138,7 +145,7 @@ export function assembleMessages(
     receiveSocket: inOrder(rows.receiveSocket, order),
     basis: inOrder(rows.basis, order),
   };
-  return { messages, gaps };
+  return { messages, gaps, ...(lockOrder.size > 0 && { lockOrder }), ...(waitedBuffers && { waitedBuffers }) };
 }
 
 function addMessages(rows: MessageRows, metadata: RunMetadata, texts: TraceTexts): PairedMessages {

@@ -24,7 +24,8 @@ export function assemblePendingPromises(
   for (let at = 0; at < waiting.length; at++) waitingByThread[tasks.thread[waiting[at]]].push(waiting[at]);
   const unawaited = parts.map(({ replay }) => [...replay.resultPromises]);
   for (const each of observations)
-    if (each.kind === 'jobReturned' || each.kind === 'leaseRequested') unawaited[tasks.thread[each.task]].push(each.promise);
+    if (each.kind === 'jobReturned' || each.kind === 'leaseRequested' || each.kind === 'webLockReturned')
+      unawaited[tasks.thread[each.task]].push(each.promise);
   const rows = new PendingPromiseRows();
   rows.reserve(waiting.length);
   parts.forEach(({ replay }, thread) => {

@@ -3,7 +3,7 @@
 import { transportTraits } from '../../model/kinds/transports.ts';
 import { visitMessages } from '../matching/matchMessages.ts';
 import type { MatchedAccept, MatchedMessage, ThreadMessages } from '../matching/messageOperations.ts';
-import { BufferIdentification } from '../synchronization/identifyBuffers.ts';
+import { BufferIdentification, type BufferIdentities } from '../synchronization/identifyBuffers.ts';
 import { visitWakes, type WakeVisitor, type WakingThread } from '../synchronization/wakeMessages.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
 
@@ -12,6 +12,7 @@ export interface PairedMessages {
   readonly accepts: readonly MatchedAccept[];
   /** Like `TraceHeader.gaps`: a sentence if the clocks contradict the messages. */
   readonly gaps: readonly string[];
+  readonly waitedBuffers: BufferIdentities | undefined;
 }
 
 /** Calls `visit` for each message other than a wake-up. For details and complexity, see {@link visitMessages} and {@link visitWakes}. */
@@ -47,8 +48,8 @@ export function pairMessages(
     buffers.addMessage(message);
   };
   visitMessages(threads, visitLoaded, (accept) => accepts.push(accept));
-  if (visitWake !== undefined) visitWakes(waking, buffers, visitWake);
-  return { accepts, gaps: describeBackwards(backwards) };
+  const waitedBuffers = visitWake && visitWakes(waking, buffers, visitWake);
+  return { accepts, waitedBuffers, gaps: describeBackwards(backwards) };
 }
 
 /** A write to a socket is recorded before it starts, so only a wrong clock or a wrong match puts it after its read. */

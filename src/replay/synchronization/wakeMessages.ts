@@ -2,7 +2,7 @@
 
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { codeOf, transports, type UnmatchedReason } from '../../model/vocabulary.ts';
-import type { BufferIdentification, SharingThread } from './identifyBuffers.ts';
+import type { BufferIdentification, BufferIdentities, SharingThread } from './identifyBuffers.ts';
 import { listCandidates, type NotifyWindows, type SleepWindows } from './wakeCandidates.ts';
 import { type LocatedRows, type WaitLocation, waitLocations } from './wakeLocations.ts';
 
@@ -17,15 +17,21 @@ export type WakeVisitor = (send: number, receive: number, reason: UnmatchedReaso
 export const atomicsTransport: number = codeOf(transports, 'atomics');
 
 /** O(sleeps + notifies), plus the cost of {@link matchWakes}. */
-export function visitWakes(threads: readonly WakingThread[], buffers: BufferIdentification, visit: WakeVisitor): void {
-  if (threads.every(({ sharing }) => sharing.notifies.length === 0 && sharing.sleeps.length === 0)) return;
+export function visitWakes(
+  threads: readonly WakingThread[],
+  buffers: BufferIdentification,
+  visit: WakeVisitor,
+): BufferIdentities | undefined {
+  if (threads.every(({ sharing }) => sharing.notifies.length === 0 && sharing.sleeps.length === 0)) return undefined;
+  const identities = buffers.finish();
   const unknownFromNs = new Map<number, number>();
   for (const thread of threads)
     unknownFromNs.set(thread.process, Math.min(unknownFromNs.get(thread.process) ?? Number.POSITIVE_INFINITY, thread.unknownFromNs));
-  for (const location of waitLocations(threads, buffers.finish())) {
+  for (const location of waitLocations(threads, identities)) {
     if (location.notifies.length === 0) visitUnnotified(location.sleeps, visit);
     else matchLocation(location, unknownFromNs.get(location.process)!, visit);
   }
+  return identities;
 }
 
 function visitUnnotified(sleeps: LocatedRows, visit: WakeVisitor): void {

@@ -3,6 +3,7 @@
 import { taskCode } from '../../model/codes.ts';
 import type { Ids, StoredValue } from '../../model/facts/fields.ts';
 import { type Observation, observationKinds, observationTypes } from '../../model/facts/observations.ts';
+import { replayWebLock } from '../synchronization/webLocks.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 /** Null if the kind, or a name in a field, is from a newer release. */
@@ -26,5 +27,5 @@ export function decodeObservation(
   // In `limit(() => load(page))`, the job is the call of `load`.
   const owner = observation.kind === 'jobReturned' ? thread.promises.owner[observation.promise] : -1;
   const isCall = observation.kind === 'jobReturned' && thread.tasks.kind[owner] === taskCode['async function'];
-  return isCall ? { ...observation, kind: 'jobStarted', task: owner, promise: 0 } : observation;
+  return isCall ? { ...observation, kind: 'jobStarted', task: owner, promise: 0 } : replayWebLock(thread, observation);
 }

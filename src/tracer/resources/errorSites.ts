@@ -18,12 +18,12 @@ export class ErrorSites {
     this.#recorder = recorder;
   }
 
-  siteOf({ file, line, column, name }: ErrorPlace): number {
-    const key = `${file}:${line}:${column}`;
+  siteOf({ file, line, column, name }: ErrorPlace, call = ''): number {
+    const key = `${file}:${line}:${column}${call}`;
     const known = this.#sites.get(key);
     if (known !== undefined) return known;
     if (!hasRoom(this.#sites, maxSites, 'lines')) return 0;
-    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name, line, column }]);
+    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name: call || name, line, column }]);
     this.#sites.set(key, site);
     return site;
   }

@@ -53,9 +53,9 @@ export class UserStacks {
     return this.siteOf(frames?.[frames.length - 1]);
   };
 
-  /** 0 if unknown. May read a source map. */
-  siteOf(frame: Frame | undefined): number {
+  /** 0 if unknown. May read a source map. The site is named after `call`, or else after its function. */
+  siteOf(frame: Frame | undefined, call?: string): number {
     const place = frame && this.#recorder.withoutRecording(() => this.places?.placeOfFrame(frame, false));
-    return place === undefined ? 0 : this.sites.siteOf(place);
+    return place === undefined ? 0 : this.sites.siteOf(place, call);
   }
 }

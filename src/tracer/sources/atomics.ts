@@ -1,13 +1,13 @@
 // Records Atomics.wait, waitAsync and notify: when a thread sleeps on shared memory, and what wakes it.
 //
-// Loads, stores and exchanges are not recorded. The engine compiles them to single instructions, and patching them would
-// make the program's locks slower by an order of magnitude.
+// The exchanges with which a thread takes a lock are followed by features/synchronization/lockCells.ts.
 
 import { codeOf, type WakeResult, wakeResults } from '../../model/vocabulary.ts';
 import { guarded } from '../base/guard.ts';
 import { util } from '../base/nodeUtil.ts';
 import { intercept } from '../base/patch.ts';
 import { getterOf } from '../base/properties.ts';
+import { Topic } from '../base/topic.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { SharedBuffers } from './sharedBuffers.ts';
 
@@ -17,6 +17,9 @@ const longTimeoutMs = 1000;
 
 /** Captured at startup, because the program may replace it. */
 const load = Atomics.load as (array: Int32Array | BigInt64Array, index: number) => number | bigint;
+
+/** A wait without a timeout starts. `promise`: that of `waitAsync`, or 0. */
+export const cellAwaited: Topic<[buffer: number, offset: number, promise: number]> = new Topic();
 
 export interface AtomicsDependencies {
   readonly recorder: Recorder;
@@ -40,6 +43,7 @@ function installWait({ recorder, buffers }: AtomicsDependencies): void {
     if (location === undefined || !willSleep(location, args[2], args[3])) return false;
     const timeoutMs = (args[3] as number | undefined) ?? maxTimeoutMs;
     if (timeoutMs >= longTimeoutMs && timeoutMs < maxTimeoutMs) recorder.observe('timedSleep', 0, {});
+    if (timeoutMs >= maxTimeoutMs) cellAwaited.publish(location.buffer, location.offset, 0);
     recorder.beginCreation().sleep(recorder.now(), location.buffer, location.offset);
     return true;
   };
@@ -102,6 +106,7 @@ function installWaitAsync({ recorder, buffers, idOf }: AtomicsDependencies): voi
     const timeout = args[3];
     const limit = typeof timeout === 'number' && timeout < maxTimeoutMs ? Math.round(timeout * 1e6) : -1;
     recorder.begin().waitAsync(time, idOf(promise), location.buffer, location.offset, limit);
+    if (limit < 0) cellAwaited.publish(location.buffer, location.offset, idOf(promise));
   };
   intercept(Atomics, 'waitAsync' as keyof typeof Atomics, (target, self, args) => {
     const time = recorder.now();
@@ -125,7 +130,7 @@ const bufferOf = getterOf<unknown>(prototype, 'buffer');
 const byteOffsetOf = getterOf<number>(prototype, 'byteOffset');
 const lengthOf = getterOf<number>(prototype, 'length');
 
-interface SharedLocation {
+export interface SharedLocation {
   readonly array: WaitableArray;
   readonly index: number;
   /** The buffer's id in this segment. */
@@ -139,7 +144,7 @@ interface SharedLocation {
  * The location that `Atomics.wait(array, index, …)` refers to. Undefined if the memory is not shared, or if `index` is not a
  * number or string.
  */
-function findSharedLocation(array: unknown, index: unknown, buffers: SharedBuffers): SharedLocation | undefined {
+export function findSharedLocation(array: unknown, index: unknown, buffers: SharedBuffers): SharedLocation | undefined {
   if (!types.isInt32Array(array) && !types.isBigInt64Array(array)) return undefined;
   const at = typeof index === 'string' ? Number(index) : (index ?? 0);
   if (typeof at !== 'number') return undefined;

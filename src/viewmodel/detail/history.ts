@@ -170,6 +170,10 @@ export function eventPhrases(index: TraceIndex, event: EventIndex, sent: number 
       return [{ text: t('the thread ended') }];
     case 'join':
       return translatePhrases('{0} received the exit event of {1}', subject, name || t('a thread'));
+    case 'acquire':
+      return translatePhrases('{0} got the lock', subject);
+    case 'release':
+      return translatePhrases('{0} released the lock', subject);
     case 'abort':
       return translatePhrases('{0} aborted', subject);
     case 'mark':

@@ -1,5 +1,6 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
+import { timeInLibuvQueue, timeInWorkerQueue } from '../../analysis/account/queuedTime.ts';
 import { readyFrom } from '../../analysis/account/readiness.ts';
 import { isForCalls } from '../../analysis/attribution/libraryWaits.ts';
 import { findWaitCauses, wakerOf } from '../../analysis/blocks/waitCauses.ts';
@@ -20,6 +21,7 @@ import { t, translatable, translateText } from '../../text/translate.ts';
 import { describeDelay } from '../busyText.ts';
 import { isInternalJob, sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
+import { lockPhrases } from './lockTarget.ts';
 import { messagePhrase, receivedMessage } from './messageLabel.ts';
 
 const abort = codeOf(eventKinds, 'abort');
@@ -58,6 +60,8 @@ export function waitSentence(index: TraceIndex, wait: WaitIndex): Phrase[] {
 export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   const { trace } = index;
   const { reason, awaited, task } = trace.waits;
+  const lock = aggregateOfWait(trace, wait) < 0 ? lockPhrases(index, wait) : null;
+  if (lock !== null) return lock;
   if (waitReasons[reason[wait]] === 'Atomics.wait') return atomicsWaitPhrases(index, wait);
   if (isDebuggerWait(index, wait)) return [{ text: t('in the debugger') }];
   const aggregate = aggregateOfWait(trace, wait);
@@ -75,6 +79,14 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
       text: translateText(describeCallWait(trace, call)),
       select: { kind: 'span', index: call.call },
     });
+  const queuedNs = message < 0 ? timeInLibuvQueue(trace, wait) : timeInWorkerQueue(trace, wait, message);
+  if (queuedNs > 0 && message < 0) return translatePhrases('for the libuv thread pool, {0} of that in its queue', formatDuration(queuedNs));
+  if (queuedNs > 0)
+    return translatePhrases(
+      'for {0}, probably {1} of that in the queue of a pool',
+      messagePhrase(index, message, 'receiver'),
+      formatDuration(queuedNs),
+    );
   if (message >= 0) return translatePhrases('for {0}', messagePhrase(index, message, 'receiver'));
   const backOff = reasonOfBackOff(trace, task[wait]) ?? reasonOfBackOff(trace, trace.events.task[wakerOf(trace, wait)]);
   if (backOff !== null) return translatePhrases('for the back-off after {0}', translateText(backOff));

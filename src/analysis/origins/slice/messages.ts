@@ -9,7 +9,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { exchangeOf } from '../../activities/httpExchanges.ts';
 import { ownerAt } from '../../attribution/owners.ts';
-import { actorOf } from '../../blocks/waitCauses.ts';
+import { actorOf } from '../../blocks/blocks.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { spansByThread } from '../../spansByThread.ts';
 import { activityOf } from '../../values/callTree.ts';

@@ -11,6 +11,7 @@ import { ownerOf } from '../../attribution/owners.ts';
 import type { LockCall, Party } from '../../findings/finding.ts';
 import { functionName } from '../../findings/rule.ts';
 import { threadName } from '../../threadNames.ts';
+import { holderOf } from '../../waitGraph/addLocks.ts';
 import { nameOfTask, sourceOfWait } from '../../waitGraph/describeWaits.ts';
 import type { Lock, LockUse } from '../../waitGraph/lock.ts';
 import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
@@ -57,7 +58,7 @@ function membersOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly Membe
   for (const [at, node] of nodes.entries()) {
     const [holds, request, task, last] = [graph.holds.get(node), graph.requests.get(node), graph.taskOf(node), members.at(-1)];
     if (holds !== undefined) {
-      const hold = holds.find((use) => leadsTo(graph, use, nodes[(at + 1) % nodes.length])) ?? holds[0];
+      const hold = holds.find((use) => holderOf(graph, use) === nodes[(at + 1) % nodes.length]) ?? holds[0];
       members.push({ task: hold.holder < 0 ? hold.requester : hold.holder, holds: hold, source: hold.source });
     } else if (task >= 0) {
       const isPart = last?.holds !== undefined && findAncestor(graph.trace, task, (each) => each === last.task) >= 0;
@@ -67,10 +68,6 @@ function membersOf(graph: WaitGraph, cycle: readonly WaitNode[]): readonly Membe
     if (request !== undefined && members.length > 0) Object.assign(members.at(-1)!, { wants: request, source: request.source });
   }
   return members;
-}
-
-function leadsTo(graph: WaitGraph, { holder, lock, result }: LockUse, node: WaitNode): boolean {
-  return node === (holder < 0 ? graph.ofPromiseId(lock.thread, result) : graph.ofTask(holder));
 }
 
 function rotated<Item>(items: readonly Item[], isFirst: (item: Item) => boolean): readonly Item[] {

@@ -39,7 +39,7 @@ export const deadlock: Rule = {
   name: 'deadlock',
   question: 'Who waits for whom in a cycle?',
   help: [
-    'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, `Atomics.wait` and messages. Reports and the timeline draw it: each party with its request or test, the lock that it holds, and the one that it wants. The locks are numbered, because the same call can lead to different ones.',
+    'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, [Web Locks, `Atomics` and messages](../reference/locks.md). Reports and the timeline draw it: each party with its request or test, the lock that it holds, and the one that it wants. The locks are numbered, because the same call can lead to different ones.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
     'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, which may return a chain of `then`, or an async function of the same file. A cycle of `then` without an async function or a limiter is not reported. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
     'With [Postgres and MySQL](../reference/services.md#findings), the rule also reports transactions that wait for a second connection while they hold all of the pool, even if a timeout has ended that. The same goes for a transaction that waits for a command on a second connection, to a table that it has written to. This works with any client, if an async function awaits the inner query. The transaction must be begun by an `await`, or run an async callback, as in `db.transaction(async (trx) => …)`. Transactions that use only `then` or plain callbacks are not followed.',
@@ -82,7 +82,7 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
           ),
     ),
   );
-  const sleepers = describeSleepers(graph, cycle.concat(behind));
+  const sleepers = locks.length > 0 ? null : describeSleepers(graph, cycle.concat(behind));
   const parties = sleepers === null ? partiesOf(graph, cycle, steps[0].source) : [];
   return {
     ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),

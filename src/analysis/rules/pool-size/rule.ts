@@ -8,12 +8,12 @@ import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { processorsOf } from '../../account/cpuShortage.ts';
+import { occupantsDuring, type PoolQueue, type PoolRequest, poolQueuesOf } from '../../account/poolQueue.ts';
 import { wasIdle } from '../../account/wasIdle.ts';
 import { nearestUserCode, type UserCode } from '../../blocks/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { findSeries, integralOf, sumSeries, timeGridFor } from '../../time/counterTimes.ts';
-import { occupantsDuring, type PoolQueue, type PoolRequest, poolQueuesOf } from './poolQueue.ts';
 import { thresholds } from './thresholds.ts';
 
 export const poolSize: Rule = {

@@ -23,6 +23,7 @@ import { isOverdue } from '../../waitGraph/overdue.ts';
 import { NodeSet, waitingBehind } from '../../waitGraph/reachable.ts';
 import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
+import { describeHeldCell } from './heldCells.ts';
 import { findHeldConnections } from './heldConnections.ts';
 import { findSkippedReleases } from './skippedReleases.ts';
 import { thresholds } from './thresholds.ts';
@@ -64,6 +65,7 @@ export const resourceExhausted: Rule = {
 function describeBlocking(graph: WaitGraph, node: WaitNode, listed: NodeSet): readonly Found[] {
   const { trace } = graph;
   const [holds, thread] = [graph.holds.get(node)!, graph.threadOf(node)];
+  if (holds[0].kind === 'cell') return describeHeldCell(graph, node, listed);
   const lost = holds.filter((hold) => hold.kind === 'callback' || isLeaked(trace, hold));
   const sinceNs = holds.reduce((last, { grantedNs }) => Math.max(last, grantedNs), 0);
   const isSlow = !graph.stuck.has(node) && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, thread, sinceNs);

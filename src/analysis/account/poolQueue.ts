@@ -1,12 +1,12 @@
 // Reconstructs the queue of the libuv thread pool from the starts and ends of its requests.
 
-import { isPoolWork } from '../../../model/kinds/resourceKinds.ts';
-import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { describeProcess, processLaneOf } from '../../../model/trace/runs.ts';
-import { resourceOf } from '../../../model/trace/taskHistory.ts';
-import type { Trace } from '../../../model/trace/trace.ts';
-import type { Nanoseconds } from '../../../model/units.ts';
-import { threadHas } from '../../coverage.ts';
+import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { describeProcess, processLaneOf } from '../../model/trace/runs.ts';
+import { resourceOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { threadHas } from '../coverage.ts';
 
 export interface PoolRequest {
   readonly task: TaskIndex;
