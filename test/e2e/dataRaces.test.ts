@@ -47,13 +47,19 @@ describe('the forms of accesses and of order', () => {
   });
 
   it('follows a value to the write of another thread', async () => {
-    expect((await runCliHere(['why', path, '--output', 'left'])).stdout).toMatch(/presumably comes from .*, which ran a\[5\] = 42/);
+    expect((await runCliHere(process.cwd(), 'why', path, '--output', 'left')).stdout).toMatch(/presumably comes from .*, which ran a\[5\] = 42/);
+  });
+
+  it('raises no alarm in a process with an addon', () => {
+    const doubt = { ...observationsOf(run.trace, 'memoryStep')[0], kind: 'memoryDoubt', reason: 'addon' };
+    const verdict = judge({ ...run.trace, observations: [...run.trace.observations, doubt] });
+    expect([verdict.found, verdict.unchecked]).toEqual([[], expect.stringContaining('native addon')]);
   });
 
   it('raises no alarm after a step that a terminated worker could not record', () => {
     const lost = observationsOf(run.trace, 'memoryStep').find(({ step }) => step === 'atomic write');
     const { found, unchecked } = judge({ ...run.trace, observations: run.trace.observations.filter((each) => each !== lost) });
-    expect([...new Set(found.map(({ location }) => location.line))]).toEqual(linesWith('race').slice(0, -1));
+    expect([...new Set(found.map(({ location }) => location.line))]).toEqual(linesWith('race').slice(0, -2));
     expect(unchecked).toContain('where records are missing');
   });
 });

@@ -6,7 +6,7 @@ import { isAccess, maxMemorySteps, type MemoryDoubt } from '../../model/kinds/me
 import { baseName, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
-import { recordedGaps } from '../coverage.ts';
+import { detailOf, recordedGaps } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Conflict, findConflicts } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
@@ -42,7 +42,9 @@ export function findDataRaces(trace: Trace): readonly Race[] {
       const { first, second } = conflict;
       const sources = [first.step.source, second.step.source].sort((a, b) => a - b).join();
       const isVague = [first, second].some(({ step }) => step.step.startsWith('possible'));
-      if (isVague || second.doubtNs >= first.step.timeNs) doubtful.add(sources);
+      // Level `watch` has no records of Web Locks.
+      const isWatched = memory.threads.some((thread) => detailOf(trace, thread, first.step.timeNs, second.step.timeNs) !== 'full');
+      if (isVague || isWatched || second.doubtNs >= first.step.timeNs) doubtful.add(sources);
       else entryOf(races, sources, () => ({ ...conflict, count: 0 })).count++;
     });
   for (const sources of [...doubtful].filter((each) => !races.has(each)).slice(0, maxNamedDoubts)) {

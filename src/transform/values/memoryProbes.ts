@@ -58,7 +58,8 @@ function depthOf(path: IndexedPath): number {
   let depth = 0;
   for (let at: IndexedPath | undefined = path; at !== undefined && at !== path.owner; at = at.parent) {
     const outer = at.parent?.node;
-    if (mayBeElement(at.node) || (is(outer, 'AssignmentExpression') && outer.right === at.node)) depth++;
+    if (mayBeElement(at.node)) depth++;
+    if (is(outer, 'AssignmentExpression') && outer.right === at.node) depth++;
   }
   return depth;
 }

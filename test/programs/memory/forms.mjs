@@ -36,7 +36,9 @@ const cases = [
   [(a) => { a[0] = 1; Atomics.store(a, 1, 1); Atomics.notify(a, 1); }, (a) => Atomics.wait(a, 1, 0) + a[0]],
   [async (a) => (await Atomics.waitAsync(a, 1, 0).value) + a[0], (a) => { a[0] = 1; Atomics.store(a, 1, 1); Atomics.notify(a, 1); }],
   [async (a) => (await once(channel, 'message')) && a[0], (a) => channel.postMessage((a[0] = 1))],
-  [async (a, port) => (await once(port.on('message', () => {}), 'close')) && a[0], (a, port) => { a[0] = 1; port.close(); }], // not checked
+  [async (a, port) => (await once(port.on('message', () => {}), 'close')) && Atomics.store(a, 1, a[0]), async (a, port) => { a[0] = 1; port.close(); while (!Atomics.load(a, 1)) await new Promise((wake) => setTimeout(wake, 20)); }], // not checked
+  both(async (a) => { for (let i = 0; i < 5; i++) await navigator.locks.request('a', () => a[0]++); }),
+  both((a) => navigator.locks.request('b', { mode: 'shared' }, () => a[0]++)), // race
 ];
 
 const channel = new BroadcastChannel('cases').unref();
