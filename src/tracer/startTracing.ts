@@ -1,6 +1,5 @@
 // Starts tracing a thread.
 
-import { memorySharing } from './features/memory/memorySharing.ts';
 import { syncBuiltinESMExports } from 'node:module';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
 import { fail, guarded } from './base/guard.ts';
@@ -25,6 +24,7 @@ import { instanceHandles } from './features/instances/installInstances.ts';
 import { losses } from './features/losses.ts';
 import { failures } from './features/marks/failureMarks.ts';
 import { output } from './features/marks/outputMarks.ts';
+import { memorySharing } from './features/memory/memorySharing.ts';
 import { connectAttempts } from './features/messages/connectAttempts.ts';
 import { datagramMessages } from './features/messages/datagramMessages.ts';
 import { http2Messages } from './features/messages/http2Messages.ts';

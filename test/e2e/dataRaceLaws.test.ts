@@ -76,7 +76,10 @@ const driver = `
   waitFor(steps.length);`;
 
 it('reports exactly the accesses that race with an earlier one', async () => {
-  const programs = fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), { numRuns: 80, seed: Number(process.env.TEST_SEED ?? 1) });
+  const programs = fc.sample(fc.array(operation, { minLength: 6, maxLength: 16 }), {
+    numRuns: 80,
+    seed: Number(process.env.TEST_SEED ?? 1),
+  });
   const lines = programs.flatMap((program, at) => program.map(({ thread, code }) => `[${thread}, ${at}, (a) => ${code}],`));
   const { trace } = loadTrace((await recordSource('laws.mjs', `const steps = [${lines.join('\n')}];${driver}`, ['--variables'])).trace);
   const all = programs.flat();

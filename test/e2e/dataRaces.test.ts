@@ -41,13 +41,18 @@ describe('the forms of accesses and of order', () => {
   });
 
   it('flags both accesses, each on its thread', () => {
-    const [{ flag, otherFlags }] = numberFindings(run.trace, [{ ...run.found[0], rule: 'data-race' }], { fromNs: 0, toNs: Infinity }).findings;
+    const [{ flag, otherFlags }] = numberFindings(run.trace, [{ ...run.found[0], rule: 'data-race' }], {
+      fromNs: 0,
+      toNs: Infinity,
+    }).findings;
     expect(otherFlags).toHaveLength(1);
     expect(otherFlags[0].rowKeys).not.toEqual(flag.rowKeys);
   });
 
   it('follows a value to the write of another thread', async () => {
-    expect((await runCliHere(process.cwd(), 'why', path, '--output', 'left')).stdout).toMatch(/presumably comes from .*, which ran a\[5\] = 42/);
+    expect((await runCliHere(process.cwd(), 'why', path, '--output', 'left')).stdout).toMatch(
+      /presumably comes from .*, which ran a\[5\] = 42/,
+    );
   });
 
   it('raises no alarm in a process with an addon', () => {

@@ -1,12 +1,12 @@
 // Decides which conflicts on shared memory are data races, and says what could not be checked.
 
-import { noteUnchecked } from '../cutSearches.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { isAccess, maxMemorySteps, type MemoryDoubt } from '../../model/kinds/memorySteps.ts';
+import { isAccess, type MemoryDoubt, maxMemorySteps } from '../../model/kinds/memorySteps.ts';
 import { baseName, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
+import { noteUnchecked } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Conflict, findConflicts } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
@@ -69,7 +69,11 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   const isOpen = ({ hasRanges, ticket }: Step): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
   if (known.length < steps.length || (!doubts.has('budget') && steps.some(isOpen))) skip(reasons.records);
   // Atomic operations alone have no races.
-  if (!steps.some((each) => isAccess(each) && !each.step.includes('atomic')) || !steps.some(({ step }) => step === 'found' || step === 'given')) return;
+  if (
+    !steps.some((each) => isAccess(each) && !each.step.includes('atomic')) ||
+    !steps.some(({ step }) => step === 'found' || step === 'given')
+  )
+    return;
   const ids = new Set(threads.map((thread) => trace.threads[thread].threadId));
   for (const doubt of ['addon', 'context'] as const) if (doubts.has(doubt)) return skip(reasons[doubt]);
   if (steps.some(({ step, subject }) => step === 'given' && !ids.has(subject))) return skip(reasons.thread);

@@ -44,7 +44,10 @@ export function findConflicts(
   const compared = new Int32Array(accesses.length).fill(-1);
   for (const [index, second] of accesses.entries()) {
     if (shadows.size * bounds.length > maxShadowCells || work.visits > maxVisits) return false;
-    const own = entryOf(shadows, `${second.thread} ${second.step.step}`, () => ({ example: second, last: new Int32Array(bounds.length).fill(-1) }));
+    const own = entryOf(shadows, `${second.thread} ${second.step.step}`, () => ({
+      example: second,
+      last: new Int32Array(bounds.length).fill(-1),
+    }));
     const rivals = [...shadows.values()].filter(({ example }) => canConflict(example, second));
     visitRuns(second.step, ranges, (start, end) => {
       const [from, to] = [cellAt(start), cellAt(end)];

@@ -43,7 +43,8 @@ const endOf = ({ step }: Ordered): number => step.ticket + step.overlap;
 function follow(later: Ordered, earlier: Ordered | undefined): void {
   if (earlier === undefined || earlier.thread === later.thread) return;
   const entryAt = (thread: number): number => (thread === earlier.thread ? earlier.step.ticket : earlier.clock[thread]);
-  if (later.clock.some((own, thread) => own < entryAt(thread))) later.clock = later.clock.map((own, thread) => Math.max(own, entryAt(thread)));
+  if (later.clock.some((own, thread) => own < entryAt(thread)))
+    later.clock = later.clock.map((own, thread) => Math.max(own, entryAt(thread)));
   later.doubtNs = Math.max(later.doubtNs, earlier.doubtNs);
 }
 
@@ -56,7 +57,10 @@ export function orderSteps(clocks: ClockIndex, { threads, originOf }: ProcessMem
   for (const step of steps) {
     const own = start(step);
     if (step.step.includes('atomic')) {
-      const location = entryOf(locations, `${originOf(step)?.ticket} ${step.offset} ${step.bytes}`, () => ({ writes: new Map(), replaced: 0 }));
+      const location = entryOf(locations, `${originOf(step)?.ticket} ${step.offset} ${step.bytes}`, () => ({
+        writes: new Map(),
+        replaced: 0,
+      }));
       const replaced = step.step === 'earlier atomic read' ? 0 : location.replaced;
       const isWrite = !step.step.endsWith('read');
       if (isWrite) location.writes.set(own.thread, own);
@@ -79,7 +83,8 @@ function createStarts(clocks: ClockIndex, threads: readonly ThreadIndex[]): (ste
   const states = threads.map((thread) => {
     const unmatched: number[] = [];
     visitEvents(trace.threads[thread], (event) => {
-      if (events.cause[event] < 0 && (events.kind[event] === eventCode.receive || events.kind[event] === eventCode.join)) unmatched.push(event);
+      if (events.cause[event] < 0 && (events.kind[event] === eventCode.receive || events.kind[event] === eventCode.join))
+        unmatched.push(event);
     });
     return { steps: [] as Ordered[], edges: -1, unmatched };
   });

@@ -1,6 +1,5 @@
 // The list of all rules. A new rule is a folder beside this file, and a line here.
 
-import { dataRace } from './data-race/rule.ts';
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
 import { behindBlockingCommand } from './behind-blocking-command/rule.ts';
@@ -9,6 +8,7 @@ import { closeWaits } from './close-waits/rule.ts';
 import { closedByPeer } from './closed-by-peer/rule.ts';
 import { contextLost } from './context-lost/rule.ts';
 import { continuesAfterTimeout } from './continues-after-timeout/rule.ts';
+import { dataRace } from './data-race/rule.ts';
 import { deadlock } from './deadlock/rule.ts';
 import { eventLoopBlocked } from './event-loop-blocked/rule.ts';
 import { exitedEarly } from './exited-early/rule.ts';

@@ -2,7 +2,6 @@
 // The writer and the reader derive from these rows.
 // The position of a row is its code in files. Appending a row or a field is no change of the layout: see fields.ts.
 
-import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';
 import { drivers } from '../kinds/drivers.ts';
@@ -10,6 +9,7 @@ import { exitKinds } from '../kinds/exitKinds.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
 import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
+import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { recordedOrigins } from '../kinds/nameOrigins.ts';
 import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import { fileModes, holderKinds, snapshotOutcomes, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
@@ -437,7 +437,17 @@ const rows = {
   /** A wait without a timeout starts. `promise`: that of `Atomics.waitAsync`. `wasRefused`: the thread has just failed to take the cell. */
   cellAwaited: { buffer: 'number', offset: 'number', promise: 'promise', wasRefused: 'flag' },
   /** The step number `ticket` of its process, during which `overlap` others started. `event` is not stored: replay adds a mark. */
-  memoryStep: { step: memorySteps as typeof memorySteps, ticket: 'number', buffer: 'number', offset: 'number', bytes: 'number', overlap: 'number', hasRanges: 'flag', subject: 'number', event: 'number' },
+  memoryStep: {
+    step: memorySteps as typeof memorySteps,
+    ticket: 'number',
+    buffer: 'number',
+    offset: 'number',
+    bytes: 'number',
+    overlap: 'number',
+    hasRanges: 'flag',
+    subject: 'number',
+    event: 'number',
+  },
   /** The site of a step with `hasRanges` has also used `count` times `bytes` bytes, `stride` apart, with the same clock. */
   memoryRange: { ticket: 'number', offset: 'number', bytes: 'number', stride: 'number', count: 'number', isLast: 'flag' },
   /** The process can have accesses of shared memory, or order between them, that have no steps. */

@@ -72,7 +72,7 @@ const ofTypedArrays: Readonly<Record<string, Use | null>> = {
 const ofBuffers: Readonly<Record<string, Use>> = {
   fill: (on, site, view, _result, _value, start, end) => useRange(on, site, true, view, withoutEncoding(start), withoutEncoding(end)),
   write: (on, site, view, bytes, _text, offset) => on.used(site, true, view, toInteger(withoutEncoding(offset)), toInteger(bytes)),
-  toString: (on, site, view, _result, _encoding, start, end) =>
+  toString: (on: MethodListener, site: number, view: unknown, _result: unknown, _encoding: unknown, start: unknown, end: unknown) =>
     useRange(on, site, false, view, max(0, toInteger(start)), max(0, toInteger(end, Infinity))),
   copy(on, site, view, bytes, target, to, from) {
     on.used(site, false, view, toInteger(from), toInteger(bytes));
@@ -87,7 +87,8 @@ function useOfNumber(name: string): Use | undefined {
   const [isWrite, startsWithValue] = [verb === 'set' || verb === 'write', verb === 'write'];
   return (on, site, view, _result, a, b, c) => {
     const offset = toInteger(startsWithValue ? b : a);
-    if (bytes === 0 || !on.usedAgain(site, view, offset, bytes)) on.used(site, isWrite, view, offset, bytes || toInteger(startsWithValue ? c : b));
+    if (bytes === 0 || !on.usedAgain(site, view, offset, bytes))
+      on.used(site, isWrite, view, offset, bytes || toInteger(startsWithValue ? c : b));
   };
 }
 

@@ -1,7 +1,7 @@
 // Patches what orders the accesses of shared memory: all of `Atomics`, and the ways to code that can do so without records.
 
-import { workerThreads } from '../base/nodeModules.ts';
 import type { MemoryDoubt } from '../../model/kinds/memorySteps.ts';
+import { workerThreads } from '../base/nodeModules.ts';
 import { type Method, observe, observeNew, substitute } from '../base/patch.ts';
 
 export type AtomicCall = (name: string, original: Method, view: unknown, index: unknown, a: unknown, b: unknown) => unknown;

@@ -32,7 +32,8 @@ export const portSource: Feature = {
     const before = (): boolean => topicOf('copying').publish();
     observe(name, workerThreads, 'receiveMessageOnPort', {
       before,
-      after: (_self, args, taken) => taken !== undefined && topicOf('messageTaken').publish(args[0] as object, (taken as { readonly message: unknown }).message),
+      after: (_self, args, taken) =>
+        taken !== undefined && topicOf('messageTaken').publish(args[0] as object, (taken as { readonly message: unknown }).message),
     });
     observe(name, globalThis, 'structuredClone', { before, after: (_self, args) => topicOf('cloned').publish(args[1]) });
     observe(name, workerThreads, 'moveMessagePortToContext', {

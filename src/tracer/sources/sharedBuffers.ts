@@ -3,7 +3,6 @@
 // A buffer that this thread created has a unique key. A buffer received from another thread has none, because the tracer
 // doesn't write to the program's memory to mark it. Replay identifies it by its size and the messages that transferred it.
 
-import { topicOf } from './topics.ts';
 import type * as workerThreads from 'node:worker_threads';
 import { guarded } from '../base/guard.ts';
 import { apply } from '../base/intrinsics.ts';
@@ -12,6 +11,7 @@ import { observeNew } from '../base/patch.ts';
 import { getterOf } from '../base/properties.ts';
 import { hasRoom } from '../base/refusals.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { topicOf } from './topics.ts';
 
 // Captured at startup. SharedArrayBuffer can be missing (`--enable-sharedarraybuffer-per-context`): the rest of the tracer must still work.
 export const maxByteLength = Object.getOwnPropertyDescriptor(globalThis.SharedArrayBuffer?.prototype ?? {}, 'maxByteLength')?.get as (

@@ -3,7 +3,6 @@
 // V8 quotes what is called, iterated or taken apart in its errors. Such an expression stays as it is, and a probe before it reads an
 // operand instead: `a.f(x)` → `(id&&p(site,2,id,[a]), a.f(R(x)))`.
 
-import { planElement, planQuotedElement } from './memoryProbes.ts';
 import type { SpotRole } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { replacesExports } from '../exportForms.ts';
@@ -13,6 +12,7 @@ import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
 import { packageAt } from './imports.ts';
+import { planElement, planQuotedElement } from './memoryProbes.ts';
 import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';

@@ -1,6 +1,5 @@
 // Plans the probes of the receiver and the arguments of a call, and marks the calls that can change a collection.
 
-import { planMemoryCall } from './memoryProbes.ts';
 import { changingMethods } from '../../model/facts/spots.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { originsOf } from '../bindings.ts';
@@ -11,6 +10,7 @@ import { type CallNode, is, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { missed } from './blindWrites.ts';
 import { nameOfExpression } from './describe.ts';
+import { planMemoryCall } from './memoryProbes.ts';
 import { type Anchor, conditional, type Found, type Planner } from './planner.ts';
 import type { Context, Draft, Facts } from './region.ts';
 

@@ -1,6 +1,5 @@
 // Plans the probes of assignments: `a.b = X` → `R(a).b = R(X)`, and `n += X` → `(p(site,2,id,[n]), R(n += X))`. See expressions.ts.
 
-import { planElement, planQuotedElement } from './memoryProbes.ts';
 import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { isExports } from '../exportForms.ts';
 import { operandOf } from '../operands.ts';
@@ -9,6 +8,7 @@ import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, type IndexedPath, innermost, inSubtree } from '../treeIndex.ts';
 import { missed, planBlindWrite } from './blindWrites.ts';
 import { isDerived, nameOfExpression } from './describe.ts';
+import { planElement, planQuotedElement } from './memoryProbes.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { type Context, type Draft, joined, peek, probe } from './region.ts';
 import { bindingProbes, classOfPrivate, targetsIn, variableAt } from './variables.ts';

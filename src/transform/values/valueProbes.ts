@@ -35,7 +35,11 @@ export function planValueProbes(walk: Walk): void {
   const enter = `${probe('o')}(\0,0)`;
   walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${id}=${enter}`};`));
   planStatement(root, { walk, region, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });
-  walk.statements.add('after', statements.at(-1)!, region.code(`var ${isWrapper ? '' : `${region.variables},`}${emptyDeclarator(exitProbe(id))};`));
+  walk.statements.add(
+    'after',
+    statements.at(-1)!,
+    region.code(`var ${isWrapper ? '' : `${region.variables},`}${emptyDeclarator(exitProbe(id))};`),
+  );
   region.finish();
 }
 

@@ -1,6 +1,5 @@
 // Follows a read of a variable, a field or an entry to its write, and an object to its changes.
 
-import { followSharedCell } from './sharedCells.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { anyKey, type Change, isFirstValue, type Place } from '../../values/places.ts';
@@ -8,6 +7,7 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { isInstance, isSpread } from './operands.ts';
 import { followEffects, followRewrite } from './outside.ts';
+import { followSharedCell } from './sharedCells.ts';
 import type { Criterion, Read, Slicer } from './slicer.ts';
 
 const maxChanges = 8;

@@ -2,10 +2,10 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
+import { isAccess } from '../../../model/kinds/memorySteps.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { isWrite } from '../../memory/findConflicts.ts';
 import { type ProcessMemory, type Step, sharedMemoryOf } from '../../memory/sharedMemory.ts';
-import { isAccess } from '../../../model/kinds/memorySteps.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { Change, Place } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -39,7 +39,17 @@ const viewsOf = oncePerTrace((trace) => {
 
 function findCell(log: ValueLog, { view, steps, ranges }: View, index: number): Cell {
   const start = view.offset + index * view.bytes;
-  const overlaps = ({ offset, bytes, stride = 0, count = 1 }: { offset: number; bytes: number; stride?: number; count?: number }): boolean => {
+  const overlaps = ({
+    offset,
+    bytes,
+    stride = 0,
+    count = 1,
+  }: {
+    offset: number;
+    bytes: number;
+    stride?: number;
+    count?: number;
+  }): boolean => {
     const nearest = Math.min(count - 1, Math.floor((start + view.bytes - 1 - offset) / (stride || 1)));
     return nearest >= 0 && offset + nearest * stride + bytes > start;
   };
@@ -47,7 +57,10 @@ function findCell(log: ValueLog, { view, steps, ranges }: View, index: number): 
     .filter(({ step, bytes }) => step === 'view' && bytes === view.bytes)
     .map(({ subject, offset }) => ({ owner: subject, key: `.${(start - offset) / view.bytes}` }));
   const writes = steps.filter((each) => isAccess(each) && isWrite(each) && (overlaps(each) || ranges.get(each.ticket)?.some(overlaps)));
-  return { assigned: places.map((place) => ({ place, changes: writersOf(log).changesAt(place) })), writes: writes.sort((a, b) => a.timeNs - b.timeNs) };
+  return {
+    assigned: places.map((place) => ({ place, changes: writersOf(log).changesAt(place) })),
+    writes: writes.sort((a, b) => a.timeNs - b.timeNs),
+  };
 }
 
 /** Threads write at the same time, so the writer is only presumed. @returns false if the place's own view has the answer */

@@ -1,11 +1,11 @@
 // The sentence for each type of step of a slice.
 
-import { placeOfSource } from '../../memory/dataRaces.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { exactNameOf } from '../../activities/exactName.ts';
 import { nameOf } from '../../attribution/commandFacts.ts';
+import { placeOfSource } from '../../memory/dataRaces.ts';
 import { threadName } from '../../threadNames.ts';
 import { activityOf } from '../../values/callTree.ts';
 import type { Change } from '../../values/places.ts';
@@ -106,9 +106,20 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         place,
       );
     case 'sharedWrite':
-      return translatableText('{0} It is in shared memory, and presumably comes from {1}, which ran {2} at {3}.', start, threadName(log.trace, log.threadOf(from)), changeText(log, step.change), place);
+      return translatableText(
+        '{0} It is in shared memory, and presumably comes from {1}, which ran {2} at {3}.',
+        start,
+        threadName(log.trace, log.threadOf(from)),
+        changeText(log, step.change),
+        place,
+      );
     case 'sharedBytes':
-      return translatableText('{0} It is in shared memory, and no recorded write has this value. One of its writers is {1}, at {2}.', start, threadName(log.trace, log.trace.tasks.thread[step.write.task]), placeOfSource(log.trace, step.write.source) ?? translatableText('an unknown line'));
+      return translatableText(
+        '{0} It is in shared memory, and no recorded write has this value. One of its writers is {1}, at {2}.',
+        start,
+        threadName(log.trace, log.trace.tasks.thread[step.write.task]),
+        placeOfSource(log.trace, step.write.source) ?? translatableText('an unknown line'),
+      );
     case 'outsideWrite':
       return translatableText(
         '{0} It was changed outside your code, or by code without records, after {1}.',

@@ -69,6 +69,7 @@ function describe(trace: Trace, { first, second, offset, count }: Race): Found {
 
 function accessText(trace: Trace, step: Step): TranslatableText {
   const [thread, code] = [threadName(trace, trace.tasks.thread[step.task]), nameOfSource(trace, step.source) || 'Atomics'];
-  if (code.endsWith(']')) return isWrite(step) ? translatableText('{0} wrote {1}', thread, code) : translatableText('{0} read {1}', thread, code);
+  if (code.endsWith(']'))
+    return isWrite(step) ? translatableText('{0} wrote {1}', thread, code) : translatableText('{0} read {1}', thread, code);
   return isWrite(step) ? translatableText('{0} wrote with {1}', thread, code) : translatableText('{0} read with {1}', thread, code);
 }

@@ -2,7 +2,7 @@
 
 import { isMainThread } from 'node:worker_threads';
 import { blockFor } from '../src/faults.ts';
-import { type Run, createRun, sharedCells } from '../src/history.ts';
+import { createRun, type Run, sharedCells } from '../src/history.ts';
 import { mutex } from '../src/locks/mutex.ts';
 import { forkJoin } from '../src/threads.ts';
 

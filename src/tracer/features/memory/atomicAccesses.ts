@@ -45,7 +45,12 @@ function differ(value: unknown, other: unknown, bytes: number): boolean {
 }
 
 /** `otherRecords`: see `PlainAccesses`. */
-export function recordAtomics(log: MemoryLog, plain: PlainAccesses, otherRecords: () => number, takeSite: (last: unknown) => number): AtomicCall {
+export function recordAtomics(
+  log: MemoryLog,
+  plain: PlainAccesses,
+  otherRecords: () => number,
+  takeSite: (last: unknown) => number,
+): AtomicCall {
   const lastUses: LastUse[] = [];
   let writes = 0;
   const cellOf = (view: unknown, key: unknown, last: unknown): Cell | undefined => {
@@ -53,7 +58,14 @@ export function recordAtomics(log: MemoryLog, plain: PlainAccesses, otherRecords
     const shared = log.recorder.isBusy ? null : log.viewOf(view);
     const index = toInteger(key);
     if (shared === null || shared.isDataView || !(index >= 0 && index < lengthOf(view, false))) return undefined;
-    return { site, view: view as Int32Array, index, buffer: shared.buffer, offset: shared.offset + index * shared.width, bytes: shared.width };
+    return {
+      site,
+      view: view as Int32Array,
+      index,
+      buffer: shared.buffer,
+      offset: shared.offset + index * shared.width,
+      bytes: shared.width,
+    };
   };
   const start = (cell: Cell, step: MemoryStep): number => {
     plain.endEpoch();
@@ -70,7 +82,15 @@ export function recordAtomics(log: MemoryLog, plain: PlainAccesses, otherRecords
     const last = lastUseOf(cell);
     const sites = { ...(last?.version === version && last.sites), [site]: true } as const;
     if (cell.bytes > 0 && (step === 'atomic read' || step === 'atomic update'))
-      lastUses[slotOf(cell)] = { buffer, offset, bytes, version, sites, epoch: otherRecords() + writes, records: step === 'atomic read' ? -1 : log.records };
+      lastUses[slotOf(cell)] = {
+        buffer,
+        offset,
+        bytes,
+        version,
+        sites,
+        epoch: otherRecords() + writes,
+        records: step === 'atomic read' ? -1 : log.records,
+      };
   };
   /** With `expected`, the operation has only read if it returns something else. */
   const run = (cell: Cell, step: MemoryStep, operation: Method, a?: unknown, b?: unknown, expected?: unknown): unknown => {

@@ -3,7 +3,7 @@
 // Each step takes a ticket from a counter that the threads of the process share. No thread ever waits for another one. If a worker is
 // terminated between a ticket and its record, a reader sees that the number is missing.
 
-import { maxMemorySteps, type MemoryDoubt, type MemoryStep } from '../../../model/kinds/memorySteps.ts';
+import { type MemoryDoubt, type MemoryStep, maxMemorySteps } from '../../../model/kinds/memorySteps.ts';
 import { apply, createObject, getPrototypeOf, SafeWeakMap } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { getterOf } from '../../base/properties.ts';
@@ -23,7 +23,7 @@ export interface SharedView {
 // Captured at startup, because they are patched, and the program may replace them.
 const { add, load } = Atomics;
 const { isView } = ArrayBuffer;
-const { isPrototypeOf } = Object.prototype;
+const { isPrototypeOf: isAncestor } = Object.prototype;
 const [objects, arrays, dataViews] = [Object.prototype, getPrototypeOf(Int8Array.prototype), DataView.prototype];
 const gettersOf = (prototype: object, length: string) => ({
   buffer: getterOf<object>(prototype, 'buffer'),
@@ -124,7 +124,7 @@ export class MemoryLog {
     const length = lengthOf(view, isDataView);
     if (length === 0 || (mayBeOwn && !this.#buffers.has(memory))) return null;
     // Another context has its own `Atomics`.
-    if (!apply(isPrototypeOf, objects, [view])) this.doubt('context');
+    if (!apply(isAncestor, objects, [view])) this.doubt('context');
     const width = apply(getters.bytes, view, []) / length;
     const shared = { buffer: this.idOf(memory), offset: apply(getters.offset, view, []), width, isDataView, isNamed: false };
     this.#views.set(view, shared);

@@ -1,9 +1,10 @@
 // The probes and patches with which `--variables` sees the accesses of shared memory. See transform/values/memoryProbes.ts.
 
-import { util } from '../../base/nodeUtil.ts';
 import { guarded } from '../../base/guard.ts';
+import { util } from '../../base/nodeUtil.ts';
 import { prepareMemoryMethods } from '../../sources/memoryMethods.ts';
 import { interceptAtomics } from '../../sources/memoryOrder.ts';
+import { processCells } from '../../sources/sharedBuffers.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { evaluate, type Operand } from '../sharedState/operands.ts';
 import { recordAtomics } from './atomicAccesses.ts';
@@ -38,7 +39,10 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
       call.last = undefined;
       plain.endEpoch();
     });
+  // The probes are kept small, so that V8 inlines them.
+  const hasMemory = log.cells.subarray(processCells.hasMemory);
   const element = (site: number, isWrite: boolean, view: unknown, key: unknown): void => {
+    if (!isView(view) || !log.hasBudget) return;
     if (typeof key !== 'number' || !plain.tryAdd(site, view, key, 1)) plain.element(site, isWrite, view, key);
   };
   const quoted = (site: number, isWrite: boolean, object: Operand, key: Operand | undefined, addend: number): void => {
@@ -51,15 +55,15 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
   return {
     /** An element is read, updated or written. */
     R(site: number, key: unknown, view: unknown): unknown {
-      if (isView(view) && log.isOn) element(site, false, view, key);
+      if (hasMemory[0]) element(site, false, view, key);
       return key;
     },
     U(site: number, key: unknown, view: unknown): unknown {
-      if (isView(view) && log.isOn) element(site, true, view, key);
+      if (hasMemory[0]) element(site, true, view, key);
       return key;
     },
     W(site: number, value: unknown, view: unknown, key: unknown): unknown {
-      if (isView(view) && log.isOn) element(site, true, view, key);
+      if (hasMemory[0]) element(site, true, view, key);
       return value;
     },
     /** Whether `Q` is needed, which takes an element as operands. */

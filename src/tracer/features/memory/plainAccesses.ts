@@ -4,7 +4,7 @@
 // their bytes matter. In `for (let i = 0; i < 1000; i++) a[i] = 0`, the writes of a[0] and a[1] are steps. The others are collected, and
 // follow as one range of the second step when the epoch ends.
 
-import { maxMemorySteps, type MemoryStep } from '../../../model/kinds/memorySteps.ts';
+import { type MemoryStep, maxMemorySteps } from '../../../model/kinds/memorySteps.ts';
 import { guarded } from '../../base/guard.ts';
 import { ByteSet } from './byteSet.ts';
 import { lengthOf, type MemoryLog } from './memoryLog.ts';
@@ -63,7 +63,12 @@ export class PlainAccesses {
     if (recent === undefined || recent.view !== view || recent.records !== this.#log.recorder.records) return false;
     if (index === recent.index || !recent.isShared) return true;
     const { further, width } = recent;
-    return further !== undefined && index >>> 0 === index && index < recent.length && further.tryAdd(recent.offset + index * width, count * width);
+    return (
+      further !== undefined &&
+      index >>> 0 === index &&
+      index < recent.length &&
+      further.tryAdd(recent.offset + index * width, count * width)
+    );
   }
 
   /** For `view[key]`. */

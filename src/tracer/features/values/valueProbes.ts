@@ -1,13 +1,13 @@
 // The probes of `--variables`. See transform/values/ and docs/decisions/0042-recording-values.md.
 
-import type { MemoryLog } from '../memory/memoryLog.ts';
-import { createMemoryProbes } from '../memory/memoryProbes.ts';
-import { memoryLogOf } from '../memory/memorySharing.ts';
 import { enterSpot, exitSpot } from '../../../model/facts/spots.ts';
 import { guarded } from '../../base/guard.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
+import type { MemoryLog } from '../memory/memoryLog.ts';
+import { createMemoryProbes } from '../memory/memoryProbes.ts';
+import { memoryLogOf } from '../memory/memorySharing.ts';
 import type { Probes } from '../probes/probes.ts';
 import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { Account } from './account.ts';

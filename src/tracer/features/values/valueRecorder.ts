@@ -1,12 +1,12 @@
 // Writes the records of `--variables`: the spots of each function that runs, and their values.
 
-import type { MemoryLog } from '../memory/memoryLog.ts';
 import { codeIn, type StoredValue } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
 import { isBrief, type PlannedSpot, type SpotFacts, type ValueShape, valueShapes } from '../../../model/facts/spots.ts';
 import { isObject } from '../../base/properties.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { MemoryLog } from '../memory/memoryLog.ts';
 import { cheapValues, ValueBudget } from './account.ts';
 import { type KnownObject, KnownObjects } from './objectKinds.ts';
 import { Previews, previewLength } from './previews.ts';
