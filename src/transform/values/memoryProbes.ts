@@ -12,7 +12,7 @@ import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { nameOfExpression } from './describe.ts';
 import type { Anchor } from './planner.ts';
-import { type Context, lastId, probe } from './region.ts';
+import { type Context, lastId, probe, temporary } from './region.ts';
 
 type Member = NodeOf<'MemberExpression' | 'OptionalMemberExpression'>;
 
@@ -44,12 +44,14 @@ export function planElement(path: IndexedPath, { region }: Context, isWrite: boo
   const site = region.site(nameOfExpression(node), node);
   const object = region.declare(`${G}o${depthOf(path)}`);
   surround(node.object, `(${object}=`, ')');
-  if (value === undefined) surround(node.property, `${probe(isWrite ? 'U' : 'R')}(${site},`, `,${object},${object}=0)`);
-  else {
-    const key = region.declare(`${object}k`);
-    surround(node.property, `${key}=`, '');
-    surround(value, `${probe('W')}(${site},`, `,${object},${key},${object}=${key}=0)`);
-  }
+  const key = value && region.declare(`${object}k`);
+  if (key) surround(node.property, `${key}=`, '');
+  const [last, call] = [value ?? node.property, `${probe(value ? 'W' : isWrite ? 'U' : 'R')}(${site},`];
+  const [operands, clear] = key ? [`${object},${key}`, `${object}=${key}=0`] : [object, `${object}=0`];
+  // Without shared memory, the second form costs only a branch. V8 would name a function after its variable.
+  const hasMemory = `(${region.declare(`${G}h`)}??=${probe('H')}(\0))[0]`;
+  if (region.hasFunction(last)) surround(last, call, `,${operands},${clear})`);
+  else surround(last, `(${temporary}=`, `,${hasMemory}&&${call}${temporary},${operands}),${clear},${temporary})`);
   return true;
 }
 

@@ -33,7 +33,7 @@ export type LateText = () => string;
 /** The id of the last start of a region that can't declare variables. */
 export const lastId: string = `${probe('t')}(\0)`;
 /** Every other region declares this variable. It has the value of the last expression, until the next one replaces it. */
-const temporary: string = `${G}x`;
+export const temporary: string = `${G}x`;
 
 const placeholders = /\0(?:<(\d+)>)?/g;
 
@@ -98,7 +98,7 @@ export class Region {
   /** Plans `X` → `(t=X, id&&r(site,spot,id,t,scope), t)`, which costs only a branch in hot code. */
   record(node: Node, spot: Draft, id: string, scope = ''): void {
     // V8 would name an anonymous function after `t`.
-    if (this.id === lastId || this.#hasFunction(node)) return this.recordByCall(node, spot, id, scope);
+    if (this.id === lastId || this.hasFunction(node)) return this.recordByCall(node, spot, id, scope);
     const [open, close] = node.type === 'SequenceExpression' ? '()' : ['', ''];
     this.surround(
       node,
@@ -117,7 +117,7 @@ export class Region {
     );
   }
 
-  #hasFunction(node: Node): boolean {
+  hasFunction(node: Node): boolean {
     const functions = this.#walk.tree.all('Function');
     const next = functions[countBefore(functions.length, (at) => functions[at]!.node.start < node.start)];
     return takesName(node) || (next !== undefined && next.node.start < node.end);

@@ -39,7 +39,6 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
       call.last = undefined;
       plain.endEpoch();
     });
-  // The probes are kept small, so that V8 inlines them.
   const hasMemory = log.cells.subarray(processCells.hasMemory);
   const element = (site: number, isWrite: boolean, view: unknown, key: unknown): void => {
     if (!isView(view) || !log.hasBudget) return;
@@ -53,6 +52,8 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     else if (index === undefined) plain.add(site, isWrite, view, NaN, NaN);
   };
   return {
+    /** Its first element is 0 until the process has shared memory. */
+    H: (): Int32Array => hasMemory,
     /** An element is read, updated or written. */
     R(site: number, key: unknown, view: unknown): unknown {
       if (hasMemory[0]) element(site, false, view, key);
