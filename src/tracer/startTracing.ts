@@ -24,6 +24,7 @@ import { instanceHandles } from './features/instances/installInstances.ts';
 import { losses } from './features/losses.ts';
 import { failures } from './features/marks/failureMarks.ts';
 import { output } from './features/marks/outputMarks.ts';
+import { memorySharing } from './features/memory/memorySharing.ts';
 import { connectAttempts } from './features/messages/connectAttempts.ts';
 import { datagramMessages } from './features/messages/datagramMessages.ts';
 import { http2Messages } from './features/messages/http2Messages.ts';
@@ -116,6 +117,8 @@ const features: readonly Feature[] = [
   workerSource,
   outgoingCalls,
   portMessages,
+  // The buffers of a message follow the record of its receive.
+  memorySharing,
   socketMessages,
   connectAttempts,
   ipcChannels,

@@ -7,6 +7,7 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { isInstance, isSpread } from './operands.ts';
 import { followEffects, followRewrite } from './outside.ts';
+import { followSharedCell } from './sharedCells.ts';
 import type { Criterion, Read, Slicer } from './slicer.ts';
 
 const maxChanges = 8;
@@ -23,6 +24,7 @@ function readOfObject(log: ValueLog, row: ValueIndex, owner: number, source: Cha
 
 /** @returns false if no write has a record, so that the value has come with its object */
 export function followPlace(log: ValueLog, { row, subject }: Criterion, place: Place, slicer: Slicer): boolean {
+  if (followSharedCell(log, row, place, slicer)) return true;
   const writer = writersOf(log).writerOf(place, row);
   if (writer.kind !== 'unknown') slicer.read(readOfPlace(log, row, place, writer.kind === 'recorded' ? writer.change : undefined));
   if (writer.kind === 'none') return false;

@@ -5,6 +5,7 @@ import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { exactNameOf } from '../../activities/exactName.ts';
 import { nameOf } from '../../attribution/commandFacts.ts';
+import { placeOfSource } from '../../memory/dataRaces.ts';
 import { threadName } from '../../threadNames.ts';
 import { activityOf } from '../../values/callTree.ts';
 import type { Change } from '../../values/places.ts';
@@ -103,6 +104,21 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         was(log, node.row),
         changeText(log, step.changes.at(-1)!),
         place,
+      );
+    case 'sharedWrite':
+      return translatableText(
+        '{0} It is in shared memory, and presumably comes from {1}, which ran {2} at {3}.',
+        start,
+        threadName(log.trace, log.threadOf(from)),
+        changeText(log, step.change),
+        place,
+      );
+    case 'sharedBytes':
+      return translatableText(
+        '{0} It is in shared memory, and no recorded write has this value. One of its writers is {1}, at {2}.',
+        start,
+        threadName(log.trace, log.trace.tasks.thread[step.write.task]),
+        placeOfSource(log.trace, step.write.source) ?? translatableText('an unknown line'),
       );
     case 'outsideWrite':
       return translatableText(
