@@ -90,7 +90,8 @@ export function describeNoFindings(trace: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
-  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0 || header.isUninstrumented) return t('No problems found in what was recorded');
+  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0 || header.isUninstrumented || describeCutSearches(trace).length > 0)
+    return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }
