@@ -111,12 +111,15 @@ function* dropped() { yield 'fail'; }
 first(function* plain() { yield 1; });
 fork(function* idle() { yield 'never'; });
 run(function* main() { yield* [dropped]; yield* [stuck]; }).then(console.log);
-run(function* failed() { yield 'fail'; });`,
+run(function* failed() { yield 'fail'; });
+const lock = { acquire: () => 'never', release() {} };
+function* orphan() { for (const answer of [[].values.bind([]), 'never']) { lock.acquire = () => answer; yield lock.acquire(); } lock.release(); }
+fork(function* parent() { fork(orphan); });`,
   );
   const { trace, generators, nameOf, findings } = await open('app.cjs', { cwd });
-  expect(generators.map(nameOf)).toEqual(['idle', 'main', 'dropped', 'stuck', 'failed']);
+  expect(generators.map(nameOf)).toEqual(['idle', 'main', 'dropped', 'stuck', 'failed', 'parent', 'orphan']);
   expect(findings).toEqual(['never-settled 2']);
-  expect(generators.map((task) => outcomes[trace.tasks.outcome[task]]).slice(2)).toEqual(['unknown', 'pending', 'unknown']);
+  expect(generators.map((task) => outcomes[trace.tasks.outcome[task]]).slice(2, 5)).toEqual(['unknown', 'pending', 'unknown']);
 });
 
 it('why follows the result of a yield into the generator that has returned it', async () => {

@@ -28,9 +28,7 @@ export function withCause(trace: Trace, unsettled: Unsettled, found: Found): Fou
     describeClosingPool(trace, waitGraphOf(trace).waitOf(unsettled.waiting[0]), found);
   if (cause !== null) return { ...found, ...cause };
   if (found.severity === 'information' && unsettled.event !== 'drain') return found;
-  const forDriver = translatableText(
-    'Check what must happen before it is resumed. If this yield has failed instead, its caller is the one that is stuck.',
-  );
+  const forDriver = translatableText('Check what must happen before it is resumed, such as a signal, a message or a release.');
   return { ...found, suggestion: waitsForDriver(trace, unsettled) ? forDriver : adviceFor(unsettled) };
 }
 

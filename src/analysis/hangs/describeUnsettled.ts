@@ -1,10 +1,12 @@
 // The parts of a finding that the rules `never-settled` and `exited-early` share.
 
+import { isLibraryDriver } from '../../model/kinds/drivers.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { driverOf } from '../drivers.ts';
 import { relatedAt } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
@@ -45,7 +47,10 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
     return trace.threads[waitGraphOf(trace).threadOf(waiting[0])].isFinished
       ? translatableText('an unreferenced timer')
       : translatableText('a timer');
-  if (waitsForDriver(trace, unsettled)) return translatableText('an answer to this yield');
+  if (waitsForDriver(trace, unsettled))
+    return isLibraryDriver(driverOf(trace, waitGraphOf(trace).taskOf(waiting[0])))
+      ? translatableText('an answer to this yield, unless it had failed or was interrupted there')
+      : translatableText('an answer to this yield');
   const source = creationElsewhere(trace, unsettled);
   if (source !== 0) return translatableText('the promise created at {0}', placeOf(trace, source));
   const call = returningCall(trace, unsettled);

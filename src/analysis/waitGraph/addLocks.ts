@@ -3,6 +3,7 @@
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
+import { hasOutlivedParent } from '../drivers.ts';
 import { observationsOf } from '../observations.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
@@ -76,7 +77,7 @@ export function holderOf(graph: WaitGraph, use: LockUse): WaitNode {
 
 function waiterOf(trace: Trace, graph: WaitGraph, use: LockUse): WaitNode {
   if (use.kind === 'job') return graph.ofPromiseId(threadOfUse(trace, use), use.promise);
-  const node = graph.ofTask(use.requester);
+  const node = hasOutlivedParent(trace, use.requester) ? -1 : graph.ofTask(use.requester);
   const wait = node < 0 ? -1 : graph.waitOf(node);
   return wait >= 0 && Number.isNaN(trace.waits.readyNs.at(wait)) && wait === waitOfRequest(trace, use) ? node : -1;
 }
