@@ -10,6 +10,7 @@ import { isInPackage } from '../model/userCode.ts';
 import { type Condition, findPackageTargets, nearestPackage } from './packages.ts';
 import { configOf } from './project.ts';
 
+export { dependsOn } from './packages.ts';
 export { findOwnCommand, projectOf } from './project.ts';
 
 /** Extensions that an import may omit. As in TypeScript, `.mts`, `.cts`, `.mjs` and `.cjs` are always required. */

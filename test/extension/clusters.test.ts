@@ -28,6 +28,13 @@ describe('Run Cluster', () => {
     expect(items).toMatchObject([{ label: 'peer.js', description: 'saved' }, { label: 'New Cluster…' }]);
   });
 
+  it('offers the cluster that a project in a subfolder has saved', async () => {
+    const settings = JSON.stringify({ 'traceConcurrency.clusters': [{ name: 'two', start: ['node a.js', 'node b.js'] }] });
+    const w = openWindow({ settings: quiet, files: { 'raft/package.json': '{}', 'raft/.vscode/settings.json': settings } });
+    await Promise.all([w.execute('runCluster'), w.answer('Select the cluster', 'two')]);
+    expect((await w.nextRun()).terminal.creationOptions.cwd).toBe(w.path('raft'));
+  });
+
   it('offers a compound of launch.json', async () => {
     const w = openWindow({ settings: quiet });
     const configurations = ['1', '2'].map((name) => ({ name, type: 'node', request: 'launch', program: 'a.js', args: [name] }));

@@ -68,24 +68,34 @@ describe('New from Template', () => {
       expect.stringContaining('already exists'),
     ]);
     await w.answer('my-shop was created.', 'Run with Timeline');
-    expect(readFileSync(w.path('my-shop/called'), 'utf8')).toMatch(/^install /);
+    await expect.poll(() => readFileSync(w.path('my-shop/called'), 'utf8')).toMatch(/^install /);
     expect([w.tabs(), w.calls('markdown.showPreview'), w.contexts['created.actors']]).toEqual([
-      [['actor.ts']],
+      [['main.ts']],
       [[w.uri('my-shop/README.md')]],
       true,
     ]);
     const { args, file } = await w.nextRun();
-    expect([args, dirname(file)]).toEqual([['example/main.ts'], w.path('my-shop/.trace-concurrency')]);
+    expect([args, dirname(file)]).toEqual([['app/main.ts'], w.path('my-shop/.trace-concurrency')]);
   });
 
-  it('skips the gallery for a lab of the walkthrough, and offers no run if the installation has failed', async () => {
+  it('does not run a template whose packages are missing', async () => {
+    useNpm('exit 1');
+    const w = openWindow();
+    void w.execute('newFromTemplate', 'rpc');
+    await w.answer('new project: RPC', w.folder);
+    await w.answer('Name of the new project', 'calls');
+    await w.answer('calls was created.', 'Run with Timeline');
+    expect((await w.prompt('calls needs its packages')).text).toContain('npm install');
+  });
+
+  it('skips the gallery for a lab of the walkthrough, and still offers a run if the installation has failed', async () => {
     useNpm('echo "npm error disk full"; exit 1');
     const w = openWindow();
     void w.execute('newFromTemplate', 'threads');
     await w.answer('new project: Lab: Threads', w.folder);
     await w.answer('Name of the new project', 'lab');
     await w.prompt('disk full Run npm install in the project');
-    expect((await w.answer('lab was created.', 'Open Folder')).buttons).toEqual(['Open Folder']);
+    expect((await w.answer('lab was created.', 'Open Folder')).buttons).toEqual(['Run with Timeline', 'Open Folder']);
     await expect.poll(() => w.calls('vscode.openFolder')).toEqual([[w.uri('lab')]]);
   });
 });

@@ -42,7 +42,7 @@ function pathColor(fraction: number): Promise<Color> {
 it('a finding leads to its evidence and back by keyboard, and keeps its line and advice in sight', async () => {
   const item = page.getByRole('button', { name: '1. Warning: watchForChanges never settled' });
   await item.press('Enter');
-  await waitForCard(/never settled.*crawler\.ts:84 Call resolve or reject/);
+  await waitForCard(/never settled.*crawler\.ts:84 Check the code that must call resolve or reject/);
   expect((await page.locator('.panel').innerText()).match(/never settled: it was/g)).toHaveLength(1);
   await page.keyboard.press('Escape');
   await item.and(page.locator(':focus')).waitFor();

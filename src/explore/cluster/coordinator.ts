@@ -59,7 +59,10 @@ export class Coordinator implements LifeListener {
     this.lives = new Lives(this.stage, this.addresses, this.connections, this);
     this.injector = new Injector(this.stage, this.lives);
     this.judge = new Judge(this.stage, invariants, rules.failOn);
-    this.stage.onOccurrence = (occurrence) => this.injector.onOccurrence(occurrence);
+    this.stage.onOccurrence = (occurrence) => {
+      this.judge.causes.onOccurrence(occurrence);
+      this.injector.onOccurrence(occurrence);
+    };
     for (const fault of plan.faults) this.injector.add(fault);
     if (setup.isInteractive || plan.faults.some(({ kind }) => kind === 'power')) machine.disk.expectPowerCut();
   }
@@ -94,6 +97,7 @@ export class Coordinator implements LifeListener {
     // A fault that follows a receipt must begin at its time, and so must the output that a parent reads.
     const isTimed = inputs.length > 0 || node.printsToParent;
     const turn: Turn = { nowMs: stage.nowMs, traceMs: stage.nextTraceMs, horizonMs: isTimed ? 0 : horizonMs, inputs };
+    this.judge.causes.startTurn();
     await this.#serve(node, turn);
     stage.noteReceived(inputs);
   }

@@ -27,6 +27,7 @@ export interface AppliedFault {
 /** Of an event: how often it has occurred, and on which transports. */
 export interface EventCount {
   count: number;
+  isBetweenPeers?: boolean | undefined;
   readonly transports: Set<Message['transport']>;
 }
 
@@ -111,9 +112,10 @@ export class Injector {
     return true;
   }
 
-  #count(event: string, { message }: Occurrence): number {
-    const entry = entryOf(this.events, event, () => ({ count: 0, transports: new Set<Message['transport']>() }));
+  #count(event: string, { message, sender, receiver }: Occurrence): number {
+    const entry = entryOf(this.events, event, (): EventCount => ({ count: 0, transports: new Set<Message['transport']>() }));
     if (message !== undefined) entry.transports.add(message.transport);
+    if (sender.isPeer && receiver.isPeer) entry.isBetweenPeers = true;
     return ++entry.count;
   }
 

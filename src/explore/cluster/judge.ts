@@ -8,6 +8,7 @@ import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 import { UnknownReads } from '../../model/trace/unknownStates.ts';
 import type { FailedTest } from '../failedTest.ts';
+import { type ChangeCause, ChangeCauses } from './changeCauses.ts';
 import type { Expectation } from './expectations.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
@@ -21,6 +22,7 @@ export interface ClusterFailure {
   /** Of an invariant: the states that violate it, and whether it only had to hold in the end. */
   readonly states?: readonly NamedState[];
   readonly isFinal?: boolean;
+  readonly causes?: readonly ChangeCause[];
   /** Of an exit: the first failed test in the output of the command. */
   readonly test?: FailedTest;
 }
@@ -50,6 +52,7 @@ export class Judge {
   readonly violatedWithEnded: Set<string> = new Set();
   /** By the name of an invariant: the fields of which it has read an unknown value. */
   readonly unknownReads: Map<string, Set<string>> = new Map();
+  readonly causes: ChangeCauses = new ChangeCauses();
   readonly #stage: Stage;
   readonly #invariants: readonly CheckedInvariant[];
   readonly #wanted: ReadonlySet<string>;
@@ -125,7 +128,12 @@ export class Judge {
     this.#lastChange = undefined;
     if (change === undefined) return;
     const violated = this.#findViolated(false);
-    if (violated) this.fail('invariant', violated.name, change.node, { place: change.place, states: violated.states });
+    if (violated)
+      this.fail('invariant', violated.name, change.node, {
+        place: change.place,
+        states: violated.states,
+        causes: this.causes.ofRivals(change.node),
+      });
     for (const invariant of this.#invariants)
       if (invariant.concernsEnded && !this.#holds(invariant, [...this.#lastStates.values()])) this.violatedWithEnded.add(invariant.name);
   }

@@ -54,9 +54,9 @@ export class Knowledge {
 
   /** Some messages occur only after a fault. */
   learn({ events }: ClusterRun): void {
-    for (const [event, { count, transports }] of events) {
+    for (const [event, { transports, ...rest }] of events) {
       const known = this.events.get(event);
-      if (known === undefined && this.events.size < maxEvents) this.events.set(event, { count, transports: new Set(transports) });
+      if (known === undefined && this.events.size < maxEvents) this.events.set(event, { ...rest, transports: new Set(transports) });
       else for (const transport of transports) known?.transports.add(transport);
     }
   }

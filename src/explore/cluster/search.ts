@@ -7,6 +7,7 @@ import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import type { ExplorationProgress } from '../../model/schedule/report.ts';
 import { removeUnneeded } from '../removeUnneeded.ts';
 import { checksumsOf, describeEntry, findDifference, signatureOf } from './compareRuns.ts';
+import { planContest, planLead } from './contest.ts';
 import { addNodes, type NodeEvidence } from './nodeEvidence.ts';
 import { Knowledge, planFaults } from './planFaults.ts';
 import type { ClusterRun } from './simulation.ts';
@@ -79,8 +80,10 @@ export class FaultSearch {
       throw new NotSimulatedError(`none of these faults can hit the program: ${explainRefusal(kinds, baseline)}`);
     for (let next = 1; this.failing === undefined && next < (maxRuns ?? Number.POSITIVE_INFINITY) && !isTimeUp(); next += roundSize) {
       const count = Math.min(roundSize, (maxRuns ?? Number.POSITIVE_INFINITY) - next);
-      const plans = Array.from({ length: count }, (_, at) => planFaults(seed + next + at, this.kinds, knowledge));
-      for (const run of await this.#runRound(plans)) knowledge.learn(run);
+      const canContest = this.kinds.includes('pause') && this.kinds.includes('partition');
+      const leads = Array.from({ length: count }, (_, at) => (canContest ? planLead(seed + next + at, knowledge) : undefined));
+      const plans = leads.map((lead, at) => lead ?? planFaults(seed + next + at, this.kinds, knowledge));
+      for (const run of await this.#runRound(plans, leads)) knowledge.learn(run);
     }
     if (this.failing !== undefined && !this.isShrunk) await this.#shrink();
   }
@@ -107,15 +110,18 @@ export class FaultSearch {
     return first;
   }
 
-  /** Returns the runs in the order of their plans. Of several that fail, the first counts. */
-  async #runRound(plans: readonly FaultPlan[]): Promise<readonly ClusterRun[]> {
+  /** Returns the runs in the order of their plans. Of several that fail, the first counts. A contest replaces the plan after its lead. */
+  async #runRound(plans: readonly FaultPlan[], leads: readonly (FaultPlan | undefined)[]): Promise<readonly ClusterRun[]> {
     const { run, jobs, isTimeUp } = this.#options;
     const runs: ClusterRun[] = [];
+    const started: Promise<ClusterRun>[] = [];
     let [next, failingAt] = [0, Number.POSITIVE_INFINITY];
     const work = async (): Promise<void> => {
       while (next < Math.min(plans.length, failingAt) && !isTimeUp()) {
         const at = next++;
-        const result = await run(plans[at]!, this.rules);
+        const contest = leads[at - 1] && planContest(await started[at - 1]!);
+        started[at] = run(contest ?? plans[at]!, this.rules);
+        const result = await started[at];
         runs[at] = result;
         this.#count(result);
         if (result.failure === null || at > failingAt) continue;

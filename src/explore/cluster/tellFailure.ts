@@ -84,7 +84,7 @@ export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: N
   const sentence = (text: TranslatableText): StorySentence => ({ text, atMs, places: place === null ? [] : [place] });
   const time = duration(atMs);
   const areFaultsOver = applied.length > 0 && applied.every((each) => each.atMs + each.fault.ms <= atMs);
-  if (kind === 'invariant') return sentence(describeViolation(failure!, areFaultsOver, nameOf));
+  if (kind === 'invariant') return sentence(withCauses(describeViolation(failure!, areFaultsOver, nameOf), failure!, nameOf));
   if (kind === 'error')
     return sentence(translatableText('At {0}, {1} ends with an uncaught error: {2}', time, at(name, place), clean(detail)));
   if (test !== undefined)
@@ -113,6 +113,16 @@ export function headlineOf({ kind, detail }: ClusterFailure): string {
   if (kind === 'invariant') return `The invariant "${clean(detail)}" is violated`;
   if (kind === 'error') return `Uncaught ${clean(detail)}`;
   return kind === 'exit' ? `${/^\d/.test(detail) ? 'Exit code' : 'Killed by'} ${detail}` : 'It does not finish';
+}
+
+function withCauses(violation: TranslatableText, { causes = [] }: ClusterFailure, nameOf: NameOf): TranslatableText {
+  return causes
+    .slice(0, maxStates)
+    .reduce(
+      (text, { change, receipt }) =>
+        translatableText('{0} Just before {1}, {2}.', text, cleanText(change), describeEvent(receipt, [], nameOf)),
+      violation,
+    );
 }
 
 function describeViolation(

@@ -1,7 +1,9 @@
 // Lets the user pick a saved cluster, or one that was found or entered, which is then saved.
 
-import { relative, resolve } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join, posix, relative, resolve } from 'node:path';
 import * as vscode from 'vscode';
+import { attempt } from '../../model/attempt.ts';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { pathOf } from '../pathOf.ts';
@@ -44,7 +46,16 @@ export async function pickCluster(file?: Program, shown?: Program): Promise<Prog
 
 /** Whether a saved cluster runs in the folder of this program. */
 export function hasSavedCluster({ folder, cwd }: Program): boolean {
+  if (clustersOfProject(cwd, '').length > 0) return true;
   return folder !== undefined && savedClusters(folder).some((cluster) => resolve(pathOf(folder.uri), cluster.cwd ?? '') === cwd);
+}
+
+/** VS Code ignores the settings of a project in a subfolder, as a template is. `cwd`: its path within the workspace folder. */
+function clustersOfProject(project: string, cwd: string): readonly ClusterConfiguration[] {
+  const saved: unknown = attempt(
+    () => JSON.parse(readFileSync(join(project, '.vscode/settings.json'), 'utf8'))[`${settingsSection}.clusters`],
+  );
+  return parseClusters(saved).map((cluster) => ({ ...cluster, cwd: posix.join(cwd, cluster.cwd ?? '') }));
 }
 
 function savedClusters(folder: vscode.WorkspaceFolder): readonly ClusterConfiguration[] {
@@ -52,10 +63,11 @@ function savedClusters(folder: vscode.WorkspaceFolder): readonly ClusterConfigur
 }
 
 async function itemsOf(folder: vscode.WorkspaceFolder, packages: readonly vscode.Uri[]): Promise<readonly ClusterItem[]> {
-  const saved = savedClusters(folder);
   const launch = vscode.workspace.getConfiguration('launch', folder);
   const own = packages.filter((file) => vscode.workspace.getWorkspaceFolder(file)?.index === folder.index);
   const cwdOf = (file: vscode.Uri): string => relative(pathOf(folder.uri), pathOf(vscode.Uri.joinPath(file, '..'))).replaceAll('\\', '/');
+  const inSubfolders = own.map(cwdOf).flatMap((cwd) => (cwd === '' ? [] : clustersOfProject(resolve(pathOf(folder.uri), cwd), cwd)));
+  const saved = [...savedClusters(folder), ...inSubfolders];
   const ofScripts = await Promise.all(own.map(async (file) => clustersOfScripts(await readScripts(file), cwdOf(file))));
   const keyOf = ({ start, cwd = '' }: ClusterConfiguration): string => JSON.stringify([start, cwd]);
   const list = (clusters: readonly ClusterConfiguration[], description: string): readonly ClusterItem[] =>

@@ -44,7 +44,15 @@ export function faultCommands(
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
     if (opensTrace && result.run?.trace) await revealRun(vscode.Uri.file(result.run.trace), panel, timelines, false);
   };
-  const search = async (wanted: Search | undefined): Promise<void> => wanted && show(await searchFaults(wanted, context));
+  const search = async (wanted: Search | undefined): Promise<void> => {
+    const result = wanted === undefined ? null : await searchFaults(wanted, context);
+    await show(result);
+    const report = result?.search?.report;
+    if (report?.kind !== 'noFailure' || report.isCanceled || report.file === null) return;
+    // The run without faults shows what was searched.
+    const trace = (await replaySchedule(report.file, null, context))?.run?.trace;
+    if (trace) await revealRun(vscode.Uri.file(trace), panel, timelines, false);
+  };
   const forRun =
     (act: (run: ToldRun, ...args: unknown[]) => Promise<unknown>): CommandHandler =>
     async (...args) =>

@@ -1,4 +1,4 @@
-// The command New from Template: creates a project, installs its dependencies, opens its README and offers to run it.
+// The command New from Template: creates a project, opens it and offers to run it, while its dependencies are installed.
 
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -32,9 +32,9 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   includeFolder(project);
   // Completes the step of this template in the walkthrough of the labs.
   await vscode.commands.executeCommand('setContext', `traceConcurrency.created.${template.id}`, true);
-  const isInstalled = await installWithProgress(project, name);
+  const installed = installWithProgress(project, name);
   await openProject(project, template);
-  return offerToRun(project, template, name, isInstalled);
+  return offerToRun(project, template, name, installed);
 }
 
 async function pickParent({ title }: Template): Promise<vscode.Uri | undefined> {
@@ -83,18 +83,31 @@ async function installWithProgress(project: string, name: string): Promise<boole
   }
 }
 
-/** Opens the README, with the first file in a tab behind it: the timeline takes the other half of the window. */
-async function openProject(project: string, { firstFile, files }: Template): Promise<void> {
+/** A lab is read first, so its README is in front. Any other template shows the program that the user edits. */
+async function openProject(project: string, { firstFile, start, files }: Template): Promise<void> {
   const readme = files.find(({ path }) => path === `README.${vscode.env.language}.md`)?.path ?? 'README.md';
-  await vscode.window.showTextDocument(vscode.Uri.file(join(project, firstFile)), { preview: false });
+  const showFile = (): Thenable<unknown> => vscode.window.showTextDocument(vscode.Uri.file(join(project, firstFile)), { preview: false });
+  await showFile();
   await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.file(join(project, readme)));
+  if (firstFile === start) await showFile();
 }
 
-async function offerToRun(project: string, { start }: Template, name: string, isInstalled: boolean): Promise<Program | undefined> {
+/** A run waits for the installation only if the program needs a package. */
+async function offerToRun(project: string, template: Template, name: string, installed: Promise<boolean>): Promise<Program | undefined> {
   const run = vscode.l10n.t('Run with Timeline');
   const openFolder = vscode.l10n.t('Open Folder');
-  const actions = isInstalled ? [run, openFolder] : [openFolder];
-  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('{0} was created.', name), ...actions);
-  if (answer === openFolder) await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(project));
-  return answer === run ? { name, kind: 'program', args: [start], cwd: project, folder: undefined } : undefined;
+  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('{0} was created.', name), run, openFolder);
+  if (answer === openFolder) {
+    // A new folder restarts the extension, which would cut the installation off.
+    await installed;
+    await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(project));
+  }
+  if (answer !== run) return undefined;
+  if (needsPackages(template) && !(await installed))
+    return void vscode.window.showWarningMessage(vscode.l10n.t('{0} needs its packages. Run npm install in its folder.', name));
+  return { name, kind: 'program', args: [template.start], cwd: project, folder: undefined };
+}
+
+function needsPackages({ files }: Template): boolean {
+  return 'dependencies' in (JSON.parse(files.find(({ path }) => path === 'package.json')!.content) as object);
 }

@@ -1,6 +1,6 @@
 // The steps from a source to the code that runs, with their bundles and caches. None of them is recorded, and none throws into the program.
 
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
@@ -146,6 +146,9 @@ export class SourcePipeline implements PrepareDependencies {
   explainFailure(error: unknown): void {
     const { replacesTool, note, withoutRecording } = this.#dependencies;
     if (replacesTool !== true || !isLoadError(error)) return;
+    const name = missingPackageOf(error as Error);
+    if (name !== undefined && withoutRecording(() => this.#resolver.dependsOn(name, dirname(process.argv[1] ?? ''))))
+      return note(`The package ${name} is not installed. Run npm install.`);
     const command = withoutRecording(() => this.#resolver.findOwnCommand(process.argv[1] ?? '', process.cwd()));
     if (command !== null) note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
   }
@@ -184,6 +187,11 @@ export class SourcePipeline implements PrepareDependencies {
       return undefined;
     }
   }
+}
+
+function missingPackageOf(error: Error): string | undefined {
+  const message: unknown = Object.getOwnPropertyDescriptor(error, 'message')?.value;
+  return typeof message === 'string' ? /^Cannot find (?:package|module) '([^']+)'/.exec(message)?.[1] : undefined;
 }
 
 /** Reads only data properties, because no getter of the program may run. */

@@ -38,6 +38,11 @@ const cases: Readonly<Record<string, readonly [Files, readonly string[], ...RegE
     ['app.ts'],
     /^The program may need a compiler or loader to start\. .*trace-concurrency run -- npx vite-node app\.ts$/,
   ],
+  'a package that is not installed': [
+    { 'package.json': { type: 'module', dependencies: { absent: '*' }, scripts: { start: 'node app.ts' } }, 'app.ts': "import 'absent';" },
+    ['app.ts'],
+    /^The package absent is not installed\. Run npm install\.$/,
+  ],
   'a tsconfig.json that extends a missing file': [
     { 'tsconfig.json': { extends: '@tsconfig/missing' }, 'app.ts': 'console.log(1);' },
     ['app.ts'],

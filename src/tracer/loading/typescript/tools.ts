@@ -13,6 +13,7 @@ export interface Resolver {
   describeImport(specifier: string, folder: string): ImportTarget;
   packageTypeOf(folder: string): ModuleFormat | null;
   projectOf(folder: string): Project;
+  dependsOn(name: string, folder: string): boolean;
   findOwnCommand(file: string, cwd: string): string | null;
 }
 
