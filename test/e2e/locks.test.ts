@@ -132,3 +132,9 @@ it('the time in the queue of a pool is called that', async () => {
   expect(target('first job')).toMatch(/^for .*message.* from pools 1$/);
   expect(target('second job')).toMatch(/from pools 1, probably .* in the queue of a pool$/);
 });
+
+it('a terminated holder of a Web Lock has exited, and no finally block would have helped', async () => {
+  const { errors } = await open('terminatedHolder.mjs');
+  expect(errors.map(({ at, text }) => [at, text])).toEqual([['holder', expect.stringContaining('has exited without releasing')]]);
+  expect(translateText(errors[0].suggestion)).toContain('terminate()');
+});

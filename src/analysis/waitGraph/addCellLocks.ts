@@ -74,7 +74,7 @@ function addCellLock(graph: WaitGraph, take: Observation<'cellTaken'>, waits: re
 }
 
 /** False if both have only ended with their process. */
-function hasExitedBefore(trace: Trace, holder: ThreadIndex, waiter: ThreadIndex): boolean {
+export function hasExitedBefore(trace: Trace, holder: ThreadIndex, waiter: ThreadIndex): boolean {
   const { exitCode, isFinished, endNs, threadId } = trace.threads[holder];
   if (threadId === 0 || (exitCode === null && !endingCallsOf(trace).has(holder))) return false;
   return seenUntil(trace, waiter) - endNs > (isFinished || trace.threads[waiter].isFinished ? 0 : longWaitNs);

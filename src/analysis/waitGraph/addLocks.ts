@@ -5,6 +5,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { taskKinds } from '../../model/vocabulary.ts';
 import { hasOutlivedParent } from '../drivers.ts';
 import { observationsOf } from '../observations.ts';
+import { hasExitedBefore } from './addCellLocks.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, threadOfUse, waitOfRequest } from './lockFacts.ts';
@@ -38,7 +39,11 @@ function addWebLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], r
   const lasting = requests.filter((use) =>
     isOverdue(trace, threadOfUse(trace, use), use.requestedNs, use.mayGiveUp ? never : longMutexWaitNs),
   );
-  if (holds.length > 0 && lasting.length > 0) graph.needsAny.delete(addLock(trace, graph, holds, lasting));
+  if (holds.length === 0 || lasting.length === 0) return;
+  const living = holds.filter((hold) => !hasExitedBefore(trace, threadOfUse(trace, hold), threadOfUse(trace, lasting[0])));
+  if (living.length > 0) graph.needsAny.delete(addLock(trace, graph, living, lasting));
+  // Node.js does not always wake the requests that wait when a holder exits.
+  else graph.needs.set(addLock(trace, graph, holds.slice(-1), lasting), []);
 }
 
 function addLock(trace: Trace, graph: WaitGraph, holds: readonly LockUse[], requests: readonly LockUse[]): WaitNode {

@@ -1,6 +1,7 @@
-// Names the thread that holds a lock on `Atomics` for which others still wait.
+// Names the thread that holds a lock on `Atomics` for which others still wait, or that has exited with such a Web Lock.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import { endingCallsOf } from '../../endedByParents.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
 import { threadName } from '../../threadNames.ts';
@@ -14,20 +15,24 @@ export function describeHeldCell(graph: WaitGraph, node: WaitNode, listed: NodeS
   const { trace } = graph;
   const hasExited = graph.stuck.has(node);
   if (hasExited && graph.needs.count(node) > 0) return [];
-  const [hold, ...requests] = graph.holds.get(node)![0].lock.uses;
+  const [hold] = graph.holds.get(node)!;
+  const requests = [...graph.requests.values()].filter(({ lock }) => lock === hold.lock);
+  if (requests.length === 0) return [];
+  const holder = hold.holder < 0 ? hold.requester : hold.holder;
   const values = [threadName(trace, graph.threadOf(node)), placeOf(trace, requests[0].source)];
   const found: Found = {
-    ...foundAt(trace, 'exhausted', hold.holder, hold.source || requests[0].source),
+    ...foundAt(trace, 'exhausted', holder, hold.source || requests[0].source),
     severity: hasExited ? 'error' : 'information',
     count: 1,
     message: hasExited
       ? translatableText('The thread {0} has exited without releasing its lock, so calls are blocked at {1}.', ...values)
       : translatableText('The thread {0} still holds its lock, so calls are blocked at {1}.', ...values),
-    evidence: [{ kind: 'task', index: hold.holder }],
+    evidence: [{ kind: 'task', index: holder }],
     explains: hasExited ? tasksAmong(graph, waitingBehind(graph, [node], listed)) : [],
     related: requests.flatMap((use) =>
       relatedAt(trace, use.source, translatableText('{0} is waiting for it here', threadName(trace, threadOfUse(trace, use)))),
     ),
   };
-  return [found];
+  const suggestion = translatableText('Ask the worker to stop with a message, because terminate() gives it no chance to release a lock.');
+  return [hasExited && endingCallsOf(trace).has(graph.threadOf(node)) ? { ...found, suggestion } : found];
 }

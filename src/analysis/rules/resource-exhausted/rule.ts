@@ -65,7 +65,8 @@ export const resourceExhausted: Rule = {
 function describeBlocking(graph: WaitGraph, node: WaitNode, listed: NodeSet): readonly Found[] {
   const { trace } = graph;
   const [holds, thread] = [graph.holds.get(node)!, graph.threadOf(node)];
-  if (holds[0].kind === 'cell') return describeHeldCell(graph, node, listed);
+  const hasExited = holds[0].lock.isMutex !== undefined && graph.needsAny.has(node);
+  if (holds[0].kind === 'cell' || hasExited) return describeHeldCell(graph, node, listed);
   const lost = holds.filter((hold) => hold.kind === 'callback' || isLeaked(trace, hold));
   const sinceNs = holds.reduce((last, { grantedNs }) => Math.max(last, grantedNs), 0);
   const isSlow = !graph.stuck.has(node) && holds.every(({ kind }) => kind === 'direct') && isOverdue(trace, thread, sinceNs);
