@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeCutSearches } from '../../src/analysis/cutSearches.ts';
+import { findDataRaces } from '../../src/analysis/memory/dataRaces.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { dataRace } from '../../src/analysis/rules/data-race/rule.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
@@ -66,6 +67,37 @@ describe('the forms of accesses and of order', () => {
     const { found, unchecked } = judge({ ...run.trace, observations: run.trace.observations.filter((each) => each !== lost) });
     expect([...new Set(found.map(({ location }) => location.line))]).toEqual(linesWith('race').slice(0, -2));
     expect(unchecked).toContain('where records are missing');
+  });
+});
+
+describe('workers that have exited', () => {
+  const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
+    const { a, at } = workerData ?? { a: new Int32Array(new SharedArrayBuffer(16)) };
+    if (isMainThread) {
+      const workers = [0, 1, 2].map((at) => new Worker(import.meta.filename, { workerData: { a, at } }));
+      new Worker("process.getBuiltinModule('worker_threads').workerData[3]++", { eval: true, workerData: a });
+      workers[1].on('exit', () => a[1]);
+      while (workers.some(({ threadId }) => threadId > 0)) await new Promise((wake) => setTimeout(wake, 20));
+      await workers[2].terminate();
+      a[2];
+      a[0];
+      a.includes(7); a.indexOf(7); ${'a.forEach(() => Atomics.load(a, 3));'.repeat(4)}
+      try { Atomics.add(a, 9, 1); } catch ({ stack }) { console.log(stack); }
+    } else a[at] = 1;`;
+  let run: Awaited<ReturnType<typeof recordSource>>;
+  let verdict: ReturnType<typeof judge>;
+  beforeAll(async () => {
+    run = await recordSource('exits.mjs', source, ['--variables']);
+    verdict = judge(loadTrace(run.trace).trace);
+  });
+
+  it('give order only if the program has joined them', () => {
+    expect(findDataRaces(verdict.trace).map(({ second }) => verdict.trace.sources.line[second.step.source])).toEqual([10]);
+  });
+  it('are not checked without probes', () => expect(verdict.unchecked).toMatch(/^[^\n]* in the thread eval(?!.*in the thread)/s));
+  it('leave the receiver in a stack frame', () => expect(run.stdout).toContain('at Atomics.add'));
+  it('have a count of the doubts that are left out, and a command that shows it', async () => {
+    expect((await runCliHere(process.cwd(), 'check', run.trace)).stdout).toContain('for 2 more of these pairs');
   });
 });
 

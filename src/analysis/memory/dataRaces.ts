@@ -2,12 +2,14 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { isAccess, type MemoryDoubt, maxMemorySteps } from '../../model/kinds/memorySteps.ts';
+import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { baseName, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
 import { noteUnchecked } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { threadName } from '../threadNames.ts';
 import { type Conflict, findConflicts } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
 import { type ProcessMemory, type Step, sharedMemoryOf } from './sharedMemory.ts';
@@ -30,7 +32,15 @@ const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' |
 const maxClockEntries = 16e6;
 const maxNamedDoubts = 3;
 
-export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
+/** An exit that the program has not observed orders nothing. */
+export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace((trace) => {
+  const unjoined = sharedMemoryOf(trace).flatMap(({ steps, threads }) => {
+    const idsOf = (kind: Step['step']): Set<number> => new Set(steps.filter(({ step }) => step === kind).map(({ subject }) => subject));
+    const [unheard, joined] = [idsOf('unheard exit'), idsOf('late join')];
+    return threads.filter((thread) => unheard.has(trace.threads[thread].threadId) && !joined.has(trace.threads[thread].threadId));
+  });
+  return indexClocks(trace, new Set(unjoined));
+});
 
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {
@@ -47,10 +57,12 @@ export function findDataRaces(trace: Trace): readonly Race[] {
       if (isVague || isWatched || second.doubtNs >= first.step.timeNs) doubtful.add(sources);
       else entryOf(races, sources, () => ({ ...conflict, count: 0 })).count++;
     });
-  for (const sources of [...doubtful].filter((each) => !races.has(each)).slice(0, maxNamedDoubts)) {
+  const undecided = [...doubtful].filter((each) => !races.has(each));
+  for (const sources of undecided.slice(0, maxNamedDoubts)) {
     const places = sources.split(',').map((source) => placeOfSource(trace, Number(source)) ?? 'a call without a known line');
     skip(`between ${places.join(' and ')}, because their order or their exact bytes are unknown`);
   }
+  if (undecided.length > maxNamedDoubts) skip(`for ${undecided.length - maxNamedDoubts} more of these pairs`);
   return [...races.values()];
 }
 
@@ -68,6 +80,11 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   const known = withoutGaps(trace, memory);
   const isOpen = ({ hasRanges, ticket }: Step): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
   if (known.length < steps.length || (!doubts.has('budget') && steps.some(isOpen))) skip(reasons.records);
+  const [unprobed, ...others] = findUnprobed(trace, steps);
+  if (unprobed !== undefined) {
+    const names = threadName(trace, unprobed) + (others.length > 0 ? ` and ${others.length} more` : '');
+    skip(`in the thread ${names}, whose variables were not recorded, as with eval: true, a package or --variables-in`);
+  }
   // Atomic operations alone have no races.
   if (
     !steps.some((each) => isAccess(each) && !each.step.includes('atomic')) ||
@@ -88,6 +105,15 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
     const isShared = origin !== undefined && own.some(({ thread }) => thread !== own[0].thread);
     if (isShared && !findConflicts(own, ranges, work, report)) skip(reasons.size);
   }
+}
+
+/** The threads that share memory, but have run no code with probes. An export can have steps and no values. */
+function findUnprobed({ tasks, values }: Trace, steps: readonly Step[]): ReadonlySet<ThreadIndex> {
+  const sharing = steps.filter(({ step }) => step === 'found' || step === 'given' || step === 'sent');
+  const threads = new Set(sharing.map(({ task }) => tasks.thread[task]));
+  for (const { step, task } of steps) if (step === 'read' || step === 'write') threads.delete(tasks.thread[task]);
+  for (let row = 0; values && row < values.rows.count && threads.size > 0; row++) threads.delete(tasks.thread[values.rows.task[row]]);
+  return threads;
 }
 
 /** The steps before the first missing record, which may have been an edge. */

@@ -150,7 +150,7 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {
   const lines = texts.slice(0, maxMissing).flatMap((text) => indented(`missing: ${text}`, style));
-  return [...lines, ...moreLines(texts.length - maxMissing, style, `: trace-concurrency info ${trace}`)];
+  return [...lines, ...moreLines(texts.length - maxMissing, style, `: trace-concurrency check ${trace}`)];
 }
 
 function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colors }: TextStyle): readonly string[] {

@@ -18,6 +18,8 @@ export const memorySteps = [
   'given', // in the `workerData` of the thread `subject`
   'inherited', // in its own `workerData`
   'view', // the object `subject` of the values starts at `offset`, and has elements of `bytes`
+  'unheard exit', // the thread `subject` has exited, and the program has no listener for that
+  'late join', // it has called `terminate` for that thread afterwards
 ] as const;
 export type MemoryStep = (typeof memorySteps)[number];
 
@@ -32,6 +34,9 @@ export const maxMemorySteps = 200_000;
 export function isAccess({ step, bytes }: { readonly step: MemoryStep; readonly bytes: number }): boolean {
   return bytes > 0 && memorySteps.indexOf(step) < memorySteps.indexOf('failed');
 }
+
+/** The methods of typed arrays that read every element. */
+export const wholeReads: readonly string[] = ['join', 'reduce', 'reduceRight', 'forEach', 'map', 'filter', 'toSorted', 'toReversed'];
 
 /** The methods of `DataView` and `Buffer` for one number. The groups are the verb, the type and the bits. */
 export const numberMethod: RegExp = /^(get|set|read|write)(?:Big)?(U?[Ii]nt|Float|Double)(\d*)(?:[LB]E)?$/;

@@ -1,6 +1,6 @@
 // Patches the methods of typed arrays, `DataView` and `Buffer`, and says which of their elements a call has used.
 
-import { numberMethod } from '../../model/kinds/memorySteps.ts';
+import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
 import { fail } from '../base/guard.ts';
 import { apply, getOwnPropertyDescriptor, getPrototypeOf } from '../base/intrinsics.ts';
 import { type Method, substitute } from '../base/patch.ts';
@@ -9,6 +9,8 @@ import { dataProperty } from '../base/properties.ts';
 export interface MethodListener {
   /** Returns the site of the call that has this last argument, or 0. */
   takeSite(last: unknown): number;
+  /** It grows whenever the thread may have been ordered with another one. */
+  orderings(): number;
   /** NaN for anything but a typed array. */
   lengthOf(view: unknown): number;
   /** `from` and `count` are in elements. If one is NaN, any element may have been used. */
@@ -40,6 +42,7 @@ function useRange(on: MethodListener, site: number, isWrite: boolean, view: unkn
 }
 
 const readsSome: Use = (on, site, view) => on.used(site, false, view, NaN, NaN);
+const readsAll: Use = (on, site, view) => useRange(on, site, false, view);
 const writesAll: Use = (on, site, view) => useRange(on, site, true, view);
 /** A text in the place of a position is an encoding. */
 const withoutEncoding = (value: unknown): unknown => (typeof value === 'string' ? undefined : value);
@@ -50,7 +53,7 @@ const ofTypedArrays: Readonly<Record<string, Use | null>> = {
   toString: null,
   sort: writesAll,
   reverse: writesAll,
-  join: (on, site, view) => useRange(on, site, false, view),
+  ...Object.fromEntries(wholeReads.map((name) => [name, readsAll])),
   fill: (on, site, view, _result, _value, start, end) => useRange(on, site, true, view, start, end),
   slice: (on, site, view, _result, start, end) => useRange(on, site, false, view, start, end),
   at: (on, site, view, result, index) => on.used(site, false, view, positionOf(index, on.lengthOf(view)), result === undefined ? 0 : 1),
@@ -116,9 +119,13 @@ export function prepareMemoryMethods(on: MethodListener): () => void {
 function createWrapper(original: Method, use: Use, on: MethodListener): Method {
   return {
     method(this: unknown, ...args: unknown[]): unknown {
+      const site = on.takeSite(args.length === 0 ? undefined : args[args.length - 1]);
+      const orderings = use === readsAll ? on.orderings() : 0;
       const result = apply(original, this, args);
       try {
-        use(on, on.takeSite(args.length === 0 ? undefined : args[args.length - 1]), this, result, args[0], args[1], args[2]);
+        // A callback can take a lock or send a message between two reads.
+        const known = use === readsAll && on.orderings() !== orderings ? readsSome : use;
+        known(on, site, this, result, args[0], args[1], args[2]);
       } catch (error) {
         fail('shared memory', error);
       }

@@ -5,7 +5,7 @@
 //   a.fill(X)     a.fill(call(site,X))                       the patched method takes the site
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
-import { numberMethod } from '../../model/kinds/memorySteps.ts';
+import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
 import { operandOf } from '../operands.ts';
 import { takesName } from '../probePlaces.ts';
 import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
@@ -17,7 +17,7 @@ import { type Context, lastId, probe, temporary } from './region.ts';
 type Member = NodeOf<'MemberExpression' | 'OptionalMemberExpression'>;
 
 /** The methods of typed arrays and buffers whose arguments say which bytes they use. */
-const rangeMethod = /^(?:set|fill|copyWithin|slice|at|sort|reverse|join|write|copy|toString)$/;
+const rangeMethod = /^(?:set|fill|copyWithin|slice|at|sort|reverse|write|copy|toString)$/;
 
 function mayBeElement(node: Node): node is Member {
   if (!is(node, 'MemberExpression', 'OptionalMemberExpression') || !node.computed || node.object.type === 'Super') return false;
@@ -89,8 +89,9 @@ function keyOperand(key: Node, path: IndexedPath): string | undefined {
 
 export function planMemoryCall(callee: Node, method: string, last: Node | undefined, { region }: Context, anchor: Anchor): void {
   const name = nameOfExpression(callee);
-  if (!rangeMethod.test(method) && !numberMethod.test(method) && !name.startsWith('Atomics.')) return;
-  if (last !== undefined && (last.type === 'SpreadElement' || takesName(last))) return;
+  const readsAll = wholeReads.includes(method);
+  if (!readsAll && !rangeMethod.test(method) && !numberMethod.test(method) && !name.startsWith('Atomics.')) return;
+  if (last !== undefined && (last.type === 'SpreadElement' || (takesName(last) && !readsAll))) return;
   const start = `${probe('C')}(${region.site(`${name}()`, callee)}`;
   if (last === undefined) anchor.probes.push(() => `${start})`);
   else

@@ -22,6 +22,7 @@ const cases = [
   [(a) => (a[3] = 1), (a) => a.slice(-99_997, 4)], // race
   [(a) => (a[3] = 1), (a) => a.slice(4)],
   [(a) => (a[3] = 1), (a) => new Int32Array(4).set(a.subarray(0, 4))], // race
+  [(a) => (a[3] = 1), (a) => a.subarray(0, 4).reduce((sum, each) => sum + each)], // race
   [(a) => (a[3] = 1), (a) => a.includes(0)], // not checked
   [(a) => bytes(a).write('abc', 2), (a) => bytes(a).readUint16LE(4)], // race
   [(a) => bytes(a).write('abc', 2), (a) => bytes(a).toString('utf8', 5, 9)],

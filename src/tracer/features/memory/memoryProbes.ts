@@ -25,9 +25,15 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     call.site = 0;
     return site;
   };
-  interceptAtomics(log, recordAtomics(log, plain, otherRecords, takeSite));
+  let atomicCalls = 0;
+  const takeAtomicSite = (last: unknown): number => {
+    atomicCalls++;
+    return takeSite(last);
+  };
+  interceptAtomics(log, recordAtomics(log, plain, otherRecords, takeAtomicSite));
   log.onFirstBuffer = prepareMemoryMethods({
     takeSite,
+    orderings: () => otherRecords() + atomicCalls,
     lengthOf: (view) => (util.types.isTypedArray(view) ? lengthOf(view, false) : NaN),
     used: (site, isWrite, view, from, count) => log.hasBudget && plain.add(site, isWrite, view, from, count),
     usedAgain: (site, view, offset, bytes) => !log.hasBudget || (site !== 0 && plain.tryAdd(site, view, offset, bytes)),
