@@ -42,6 +42,7 @@ export function check(lines: readonly object[]): void {
   checkElections(run);
   checkPowerCut(run);
   checkLostWrite(run);
+  checkNames(run);
   for (const variant of isThorough ? variants : variants.slice(0, 1)) checkVariant(variant);
 }
 
@@ -69,6 +70,12 @@ function readRun(lines: readonly Line[]) {
         lostTo: reason === 'closed' ? nameOf(to) : undefined,
       })),
   };
+}
+
+/** No message is named after a line of the transport, and each vote says yes or no. */
+function checkNames({ messages }: Run): void {
+  const unclear = messages.map(({ name }) => name).filter((name) => /^peers\.ts:|^requestVoteReply$/.test(name));
+  assert.deepEqual(unclear, []);
 }
 
 function checkInvariants({ states }: Run): void {

@@ -2,7 +2,7 @@
 
 import { readSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { nameOf, nodeOf, publishDropped, trace } from '../src/annotations.ts';
+import { nodeOf, publishDropped, trace } from '../src/annotations.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import { serveHttp } from '../src/network/http.ts';
 import { connectPeers } from '../src/network/peers.ts';
@@ -87,10 +87,8 @@ function timing() {
 function send(message: PeerMessage, address: string | undefined): void {
   const { lossRate, delayMs } = faults.links[message.to]!;
   if (Math.random() < lossRate) return publishDropped([message]);
-  // The tracer names a message after its `type`, if it has one. Servers ignore this field.
-  const named = { type: nameOf(message), ...message };
-  if (delayMs === 0) peers.send(named, address);
-  else setTimeout(peers.send, 2 * delayMs * Math.random(), named, address);
+  if (delayMs === 0) peers.send(message, address);
+  else setTimeout(peers.send, 2 * delayMs * Math.random(), message, address);
 }
 
 function receive(message: PeerMessage): void {

@@ -35,6 +35,12 @@ export function nameOf(message: PeerMessage): string {
   return message.kind === 'appendEntriesReply' && !message.success ? 'mismatchReply' : message.kind;
 }
 
+/** The tracer names a message after its `type`, or else its `kind`. Servers ignore the type. */
+export function withName(message: PeerMessage): object {
+  const type = nameOf(message);
+  return type === message.kind ? message : { type, ...message };
+}
+
 export function publishState(node: RaftState): void {
   if (trace.hasSubscribers) trace.publish({ node: nodeOf(node.options.id), state: stateOf(node), depth: 1 });
 }

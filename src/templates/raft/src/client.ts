@@ -1,9 +1,10 @@
-// A client of the key-value store. It repeats what was not answered, at another server if need be, and still nothing is executed twice.
+// A client of the cluster. It repeats what was not answered, at another server if need be, and still nothing is executed twice.
 
 import { once } from 'node:events';
 import { Agent, type IncomingMessage, request } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { StateMachine } from './stateMachine.ts';
 
 export interface ClientOptions {
   /** Such as "127.0.0.1:2379". Any of them will do: they pass requests on to their leader. */
@@ -30,6 +31,7 @@ export class ClientError extends Error {
 
 interface Answer {
   readonly kvs?: readonly [{ readonly value?: string }];
+  readonly result?: unknown;
   readonly succeeded?: boolean;
   readonly session?: string;
 }
@@ -53,7 +55,8 @@ interface Call {
 
 const encode = (text: string): string => Buffer.from(text).toString('base64');
 
-export class Client {
+/** `apply` and `read` are for servers with your own `Machine`. `get`, `put` and `replace` are for the key-value store. */
+export class Client<Machine extends StateMachine = StateMachine> {
   readonly #options: ClientOptions;
   readonly #agent = new Agent({ keepAlive: true });
   #server = 0;
@@ -63,6 +66,19 @@ export class Client {
 
   constructor(options: ClientOptions) {
     this.#options = options;
+  }
+
+  /** Returns the result of the machine, when a majority has saved the command. Its `kind` names the request. */
+  async apply(command: Parameters<Machine['apply']>[0]): Promise<ReturnType<Machine['apply']>> {
+    const { kind = '' } = Object(command);
+    const { result } = await this.#write(/^[\w-]{1,50}$/.test(kind) ? `apply/${kind}` : 'apply', { command });
+    return result as ReturnType<Machine['apply']>;
+  }
+
+  /** Sees every command that was answered before. */
+  async read(...[query]: Parameters<NonNullable<Machine['read']>>): Promise<ReturnType<NonNullable<Machine['read']>>> {
+    const { result } = await this.#call({ method: 'read', body: JSON.stringify({ query }), canRepeat: true });
+    return result as ReturnType<NonNullable<Machine['read']>>;
   }
 
   /** Returns null if the key does not exist. */

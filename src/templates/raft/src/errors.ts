@@ -24,6 +24,7 @@ export const failures = {
   lastMember: { executed: 'never', httpStatus: 400, grpcCode: 9, message: "The last server of a cluster can't be removed" },
   unsupported: { executed: 'never', httpStatus: 501, grpcCode: 12, message: 'The request is not supported' },
   tooLarge: { executed: 'maybe', httpStatus: 413, grpcCode: 8, message: 'The answer is too large: set a limit' },
+  machineThrew: { executed: 'maybe', httpStatus: 422, grpcCode: 2, message: 'The state machine has thrown an error' },
   timeout: { executed: 'maybe', httpStatus: 504, grpcCode: 4, message: 'There was no answer in time' },
   unknownSession: { executed: 'maybe', httpStatus: 410, grpcCode: 9, message: 'The session has ended' },
   alreadyAnswered: { executed: 'maybe', httpStatus: 409, grpcCode: 9, message: 'The client has confirmed the answer before' },

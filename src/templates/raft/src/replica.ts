@@ -5,6 +5,7 @@ import type { Entry, Message } from './core/messages.ts';
 import type { Output, RaftOptions, RaftState, SavedState } from './core/state.ts';
 import { createNode, type Input, step } from './core/step.ts';
 import { type Answer, Store } from './kv/store.ts';
+import type { StateMachine } from './stateMachine.ts';
 import type { Storage } from './storage/storage.ts';
 
 export interface ReplicaEvents {
@@ -18,7 +19,7 @@ export interface ReplicaEvents {
 }
 
 export class Replica {
-  readonly store = new Store();
+  readonly store: Store;
   readonly node: RaftState;
   readonly #storage: Pick<Storage, 'write' | 'needsSnapshot'>;
   readonly #clock: Clock;
@@ -29,13 +30,14 @@ export class Replica {
   #timerMs = Number.POSITIVE_INFINITY;
 
   constructor(
-    options: RaftOptions,
+    options: RaftOptions & { readonly machine?: StateMachine },
     saved: SavedState,
     storage: Pick<Storage, 'write' | 'needsSnapshot'>,
     clock: Clock,
     events: ReplicaEvents,
   ) {
     this.node = createNode(options, saved, clock.nowMs());
+    this.store = new Store(options.machine);
     this.store.restore(saved.snapshot.state);
     this.#storage = storage;
     this.#clock = clock;

@@ -6,14 +6,13 @@ import type { Entry, Message, ServerId } from './core/messages.ts';
 import type { Output } from './core/state.ts';
 import { acceptsRequests } from './core/step.ts';
 import type { FailureCode } from './errors.ts';
-import type { Answer as StoreAnswer } from './kv/store.ts';
-import type { Range } from './kv/transaction.ts';
+import type { Query, Answer as StoreAnswer } from './kv/store.ts';
 import type { Replica } from './replica.ts';
 
 /** A command is a `Command` in JSON. */
 export type Request =
   | { readonly kind: 'execute'; readonly command: string }
-  | { readonly kind: 'read'; readonly range: Range }
+  | { readonly kind: 'read'; readonly range: Query }
   | { readonly kind: 'change'; readonly change: ClusterChange };
 
 export type Answer = StoreAnswer | { readonly kind: 'changed' };
@@ -99,6 +98,7 @@ export class LeaderRequests {
 
 /** The answer must also fit into a message to another server. */
 function limitLength(answer: StoreAnswer): Reply {
+  if (answer.kind === 'returned' && answer.json.length > maxAnswerLength) return { kind: 'failed', code: 'tooLarge' };
   if (answer.kind !== 'transaction') return answer;
   const keyValues = answer.results.flatMap((result) => (result.kind === 'range' ? result.keyValues : []));
   const length = keyValues.reduce((sum, { key, value }) => sum + key.length + value.length, 0);

@@ -15,6 +15,7 @@ import type { Observe } from './observation.ts';
 import { Observer } from './observer.ts';
 import { Replica } from './replica.ts';
 import { type Answer, LeaderRequests, type PeerMessage, type Reply, type Request } from './requests.ts';
+import type { MachineOutput, StateMachine } from './stateMachine.ts';
 import { type Disk, realDisk } from './storage/disk.ts';
 import { Storage } from './storage/storage.ts';
 
@@ -42,6 +43,8 @@ const defaults = {
     process.exit(1);
   },
   observe: null as Observe | null,
+  /** Takes the place of the key-value store. Each server needs an instance of its own. */
+  machine: undefined as StateMachine | undefined,
 };
 
 type Options = RequiredOptions & RaftOptions & typeof defaults;
@@ -91,6 +94,19 @@ export class Server {
   async execute(transaction: Transaction, once?: SessionCommand): Promise<TransactionResult> {
     const command: Command = { ...transaction, ...(once && { once }) };
     return (await this.#request({ kind: 'execute', command: JSON.stringify(command) })) as TransactionResult;
+  }
+
+  get hasOwnMachine(): boolean {
+    return this.#options.machine !== undefined;
+  }
+
+  /** Like `execute` and `read`, for the machine of the options. */
+  async callMachine(method: 'apply' | 'read', input: unknown, once?: SessionCommand): Promise<unknown> {
+    const request: Request =
+      method === 'read' ? { kind: 'read', range: { input } } : { kind: 'execute', command: JSON.stringify({ input, once }) };
+    const output = (await this.#request(request)) as MachineOutput;
+    if (output.kind === 'threw') throw new RequestError('machineThrew', output.message);
+    return JSON.parse(output.json).result;
   }
 
   /** Returns the number of a new session. */

@@ -9,7 +9,7 @@ import type { Operation, TransactionResult } from '../src/kv/transaction.ts';
 const apply = (store: Store, command: Command): Answer => store.apply(JSON.stringify(command));
 const put = (key: string, value: string): Operation => ({ kind: 'put', key, value });
 const keysIn = (store: Store, key: string, rangeEnd?: string): string[] => {
-  const [range] = store.read({ key, ...(rangeEnd !== undefined && { rangeEnd }) }).results;
+  const [range] = (store.read({ key, ...(rangeEnd !== undefined && { rangeEnd }) }) as TransactionResult).results;
   return range?.kind === 'range' ? range.keyValues.map((each) => each.key) : [];
 };
 const openSession = (store: Store): number => (apply(store, { openSession: true }) as { session: number }).session;
@@ -38,7 +38,7 @@ test('a key that was deleted and written again starts with version 1', () => {
   apply(store, { success: [put('a', '2')] });
   apply(store, { success: [{ kind: 'delete', key: 'b' }] });
   apply(store, { success: [put('b', '2')] });
-  assert.deepEqual(store.read({ key: 'a', rangeEnd: '\0' }).results, [
+  assert.deepEqual((store.read({ key: 'a', rangeEnd: '\0' }) as TransactionResult).results, [
     {
       kind: 'range',
       count: 2,

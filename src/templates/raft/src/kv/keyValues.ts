@@ -1,24 +1,34 @@
-// The keys in order, with their values and revisions.
+// The state machine of the key-value store: the keys in order, with their values and revisions.
 
-import type { Comparison, KeyRange, KeyValue, Operation, OperationResult, Transaction, TransactionResult } from './transaction.ts';
+import type { StateMachine } from '../stateMachine.ts';
+import type { Comparison, KeyRange, KeyValue, Operation, OperationResult, Range, Transaction, TransactionResult } from './transaction.ts';
 
-export class KeyValues {
-  revision: number;
-  readonly #byKey: Map<string, KeyValue>;
-  readonly #sortedKeys: string[];
+interface Snapshot {
+  readonly revision: number;
+  readonly keyValues: readonly KeyValue[];
+}
 
+export class KeyValues implements StateMachine<Transaction, TransactionResult, Snapshot> {
   /** As in etcd, an empty store has the revision 1. */
-  constructor(revision = 1, sorted: readonly KeyValue[] = []) {
+  revision = 1;
+  #byKey = new Map<string, KeyValue>();
+  #sortedKeys: string[] = [];
+
+  snapshot(): Snapshot {
+    return { revision: this.revision, keyValues: this.#sortedKeys.map((key) => this.#byKey.get(key)!) };
+  }
+
+  restore({ revision, keyValues }: Snapshot): void {
     this.revision = revision;
-    this.#byKey = new Map(sorted.map((keyValue) => [keyValue.key, keyValue]));
-    this.#sortedKeys = sorted.map(({ key }) => key);
+    this.#byKey = new Map(keyValues.map((keyValue) => [keyValue.key, keyValue]));
+    this.#sortedKeys = keyValues.map(({ key }) => key);
   }
 
-  get all(): readonly KeyValue[] {
-    return this.#sortedKeys.map((key) => this.#byKey.get(key)!);
+  read(range: Range): TransactionResult {
+    return this.apply({ success: [{ kind: 'range', ...range }] });
   }
 
-  execute({ compare = [], success = [], failure = [] }: Transaction): TransactionResult {
+  apply({ compare = [], success = [], failure = [] }: Transaction): TransactionResult {
     const succeeded = compare.every((comparison) => this.#isTrue(comparison));
     const revision = this.revision + 1;
     const results = (succeeded ? success : failure).map((operation) => this.#do(operation, revision));

@@ -1,24 +1,32 @@
-// The state machine: what the servers do with committed commands. The same commands lead to the same state and answers on all of them.
+// A state machine together with the sessions of its clients, as the log and the snapshots contain them.
 
+import { type MachineInput, type MachineOutput, type StateMachine, wrapMachine } from '../stateMachine.ts';
 import { KeyValues } from './keyValues.ts';
 import { type Refusal, type Session, type SessionCommand, Sessions } from './sessions.ts';
-import type { KeyValue, Range, Transaction, TransactionResult } from './transaction.ts';
+import type { Range, Transaction, TransactionResult } from './transaction.ts';
 
-export type Command = { readonly openSession: true } | (Transaction & { readonly once?: SessionCommand });
+export type Command = { readonly openSession: true } | ((Transaction | MachineInput) & { readonly once?: SessionCommand });
 
-export type Answer = TransactionResult | { readonly kind: 'session'; readonly session: number } | Refusal;
+export type Query = Range | MachineInput;
 
-interface SavedStore {
-  readonly revision: number;
-  readonly keyValues: readonly KeyValue[];
+type Result = TransactionResult | MachineOutput;
+
+export type Answer = Result | { readonly kind: 'session'; readonly session: number } | Refusal;
+
+/** A snapshot has these fields besides those of the machine. */
+interface SavedSessions {
   readonly lastSession: number;
-  readonly sessions: readonly Session<TransactionResult>[];
+  readonly sessions: readonly Session<Result>[];
 }
 
 export class Store {
-  #keyValues = new KeyValues();
-  #sessions = new Sessions<TransactionResult>();
+  readonly #machine: { read(query: Query): Result } & StateMachine<object, Result, object>;
+  #sessions = new Sessions<Result>();
   #lastSession = 0;
+
+  constructor(machine?: StateMachine) {
+    this.#machine = machine === undefined ? new KeyValues() : wrapMachine(machine);
+  }
 
   /** Executes a `Command` in JSON. */
   apply(json: string): Answer {
@@ -28,24 +36,24 @@ export class Store {
       this.#sessions.open(this.#lastSession);
       return { kind: 'session', session: this.#lastSession };
     }
-    if (command.once === undefined) return this.#keyValues.execute(command);
-    return this.#sessions.executeOnce(command.once, () => this.#keyValues.execute(command));
+    if (command.once === undefined) return this.#machine.apply(command);
+    return this.#sessions.executeOnce(command.once, () => this.#machine.apply(command));
   }
 
-  read(range: Range): TransactionResult {
-    return this.#keyValues.execute({ success: [{ kind: 'range', ...range }] });
+  read(query: Query): Result {
+    return this.#machine.read(query);
   }
 
   save(): string {
-    const { revision, all: keyValues } = this.#keyValues;
-    const saved: SavedStore = { revision, keyValues, lastSession: this.#lastSession, sessions: this.#sessions.all };
+    const saved: SavedSessions = { ...this.#machine.snapshot(), lastSession: this.#lastSession, sessions: this.#sessions.all };
     return JSON.stringify(saved);
   }
 
-  /** Replaces everything by what `save` has returned. An empty string is the state before the first command. */
+  /** Replaces everything by what `save` has returned. A server without a snapshot starts with an empty string. */
   restore(state: string): void {
-    const { revision, keyValues, lastSession = 0, sessions } = (state === '' ? {} : JSON.parse(state)) as Partial<SavedStore>;
-    this.#keyValues = new KeyValues(revision, keyValues);
+    if (state === '') return;
+    const { lastSession, sessions, ...snapshot } = JSON.parse(state) as SavedSessions;
+    this.#machine.restore(snapshot);
     this.#sessions = new Sessions(sessions);
     this.#lastSession = lastSession;
   }

@@ -16,7 +16,7 @@ const responseNames = { put: 'response_put', range: 'response_range', delete: 'r
 /** Returns the body of the response. Its revision belongs into the header. */
 type Handler = (server: Server, fields: Fields, command?: SessionCommand) => Promise<Fields & { readonly revision?: number }>;
 
-const handlers: Readonly<Record<string, Handler>> = {
+const keyValueHandlers: Readonly<Record<string, Handler>> = {
   '/v3/kv/put': (server, fields, command) => execute(server, decodeOperation('put', fields), command),
   '/v3/kv/deleterange': (server, fields, command) => execute(server, decodeOperation('delete', fields), command),
   async '/v3/kv/range'(server, fields) {
@@ -31,6 +31,14 @@ const handlers: Readonly<Record<string, Handler>> = {
     const responses = results.map((each, index) => ({ [responseNames[each.kind]]: { header: headerAt(index), ...encodeResult(each) } }));
     return { revision, ...(succeeded && { succeeded }), ...(responses.length > 0 && { responses }) };
   },
+};
+
+const machineHandlers: Readonly<Record<string, Handler>> = {
+  '/v3/apply': async (server, { command }, once) => ({ result: await server.callMachine('apply', command, once) }),
+  '/v3/read': async (server, { query }) => ({ result: await server.callMachine('read', query) }),
+};
+
+const clusterHandlers: Readonly<Record<string, Handler>> = {
   /** Not in etcd. A command with a header such as `session: 3 17 15` is executed once, even if it arrives twice: see kv/sessions.ts. */
   '/v3/session/open': async (server) => ({ session: `${await server.openSession()}` }),
   '/v3/cluster/member/list': async (server) => listMembers(server),
@@ -85,7 +93,10 @@ export async function serveHttp(server: Server, address: string): Promise<() => 
 
 async function answer(server: Server, request: IncomingMessage, response: ServerResponse): Promise<void> {
   try {
-    const handle = Object.hasOwn(handlers, request.url!) ? handlers[request.url!] : undefined;
+    // The last word of /v3/apply/acquire only names the request in traces and logs.
+    const path = request.url!.startsWith('/v3/apply/') ? '/v3/apply' : request.url!;
+    const tables = [server.hasOwnMachine ? machineHandlers : keyValueHandlers, clusterHandlers];
+    const handle = tables.find((table) => Object.hasOwn(table, path))?.[path];
     if (handle === undefined) return respond(response, 404, { error: 'Not Found' });
     if (request.method !== 'POST') return respond(response, 405, { error: 'Method Not Allowed' });
     const { revision, ...body } = await handle(server, JSON.parse((await readBody(request)) || '{}'), readSession(request));

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
-import { publishDropped } from '../annotations.ts';
+import { publishDropped, withName } from '../annotations.ts';
 import type { ServerId } from '../core/messages.ts';
 import type { PeerMessage } from '../requests.ts';
 import { readMessages } from './lines.ts';
@@ -14,8 +14,9 @@ const reconnectMs = 100;
 const heartbeatMs = 500;
 const maxSilenceMs = 2000;
 
-/** The first message on a connection. A server that is not a member yet needs the address to reply. Without a kind, the diagram hides it. */
+/** The first message on a connection. A server that is not a member yet needs the address to reply. The type names it in the diagram. */
 interface Hello {
+  readonly type: 'connect';
   readonly kind?: undefined;
   readonly from: ServerId;
   readonly address: string;
@@ -28,7 +29,7 @@ export interface Peers {
 
 /** Listens at `address`, such as "127.0.0.1:7001". */
 export async function connectPeers(id: ServerId, address: string, receive: (message: PeerMessage) => void): Promise<Peers> {
-  const hello: Hello = { from: id, address };
+  const hello: Hello = { type: 'connect', from: id, address };
   const addresses = new Map<ServerId, string>();
   const connections = new Map<string, Connection>();
   const incoming = new Set<Socket>();
@@ -89,7 +90,7 @@ class Connection {
     this.#socket ??= this.#connect();
     if (performance.now() - this.#heardMs > maxSilenceMs) this.#socket.destroy();
     if (!this.#socket.writable || this.#socket.writableLength >= maxWaitingBytes) return publishDropped(messages);
-    const lines = messages.map((message) => `${JSON.stringify(message)}\n`).join('');
+    const lines = messages.map((message) => `${JSON.stringify(withName(message))}\n`).join('');
     // If the connection is refused, they never leave.
     this.#socket.write(lines, this.#socket.connecting ? (error) => error && publishDropped(messages) : undefined);
   }

@@ -1,0 +1,59 @@
+// Makes this process one server of a cluster, as its command line says.
+
+import { parseArgs } from 'node:util';
+import { nodeOf, trace } from './annotations.ts';
+import { serveHttp } from './network/http.ts';
+import { connectPeers } from './network/peers.ts';
+import type { Observe } from './observation.ts';
+import { type Server, startServer } from './server.ts';
+import type { StateMachine } from './stateMachine.ts';
+
+const options = {
+  id: { type: 'string', default: 'a' },
+  /** All members of a new cluster. A server that is added to an existing one needs `--listen` instead. */
+  members: { type: 'string', default: '' },
+  listen: { type: 'string' },
+  http: { type: 'string', default: '127.0.0.1:2379' },
+  folder: { type: 'string' },
+} as const;
+
+/** A server of dev/cluster.ts reports to its parent process, and ends with it. */
+const isDev = process.env['RAFT_DEV_CLUSTER'] === '1';
+export type Report = { readonly kind: 'elected'; readonly term: number };
+
+/** Shows on the timeline who leads. */
+const observe: Observe = (_, { kind, term }) => {
+  if (kind !== 'leader') return;
+  performance.mark(`leader of term ${term}`);
+  if (isDev) process.send?.({ kind: 'elected', term } satisfies Report);
+};
+
+/** Without a machine, the server is the key-value store with the interface of etcd. */
+export async function runServer(machine?: StateMachine): Promise<void> {
+  if (isDev && !process.connected) process.exit();
+  if (isDev) process.once('disconnect', () => process.exit());
+  const { values } = parseArgs({ options });
+  const { id, http, folder = `data/${id}` } = values;
+  const members = Object.fromEntries(values.members.split(',').flatMap((member) => (member === '' ? [] : [member.split('=')])));
+  const address = values.listen ?? members[id];
+  if (address === undefined) {
+    console.error(`Server ${id} has no address. Name it in --members, or use --listen to join an existing cluster.`);
+    process.exit(2);
+  }
+  trace.publish({ node: nodeOf(id) });
+  let server: Server | undefined;
+  const peers = await connectPeers(id, address, (message) => server?.receive(message));
+  server = await startServer({ id, folder, members, send: peers.send, observe, machine });
+  const stopHttp = await serveHttp(server, http);
+  if (!isDev) console.log(`Server ${id} answers clients at http://${http}`);
+
+  async function handOverAndEnd(): Promise<void> {
+    await server!.stop();
+    stopHttp();
+    process.exit();
+  }
+
+  // Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".
+  process.once('SIGTERM', handOverAndEnd).once('SIGINT', handOverAndEnd);
+  process.on('message', (message) => message === 'shutdown' && handOverAndEnd());
+}
