@@ -59,14 +59,14 @@ export async function loseAnswer(stock: Stock, observer: Stock, line: Line): Pro
   await stock.status({});
   const before = await observer.status({});
   line.cut();
-  const order = stock.reserve(bolt).then(
-    () => undefined,
-    (error: unknown) => error,
-  );
-  while ((await observer.status({})).reserved === before.reserved) await sleep(20);
+  let error: unknown;
+  const order = stock.reserve(bolt).catch((thrown: unknown) => {
+    error = thrown;
+  });
+  while (error === undefined && (await observer.status({})).reserved === before.reserved) await sleep(20);
   mark('connection broken');
   line.break();
-  const error = await order;
+  await order;
   if (error !== undefined) await stock.reserve(bolt);
   return { error, reserved: (await observer.status({})).reserved - before.reserved };
 }

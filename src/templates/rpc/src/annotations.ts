@@ -2,15 +2,21 @@
 
 import { randomUUID } from 'node:crypto';
 import { channel } from 'node:diagnostics_channel';
+import { parse } from 'node:path';
 import type { ClientMessage, ServerMessage } from './protocol.ts';
 
 const trace = channel('trace-concurrency');
 let ownName: string | undefined;
 
-/** Names this process in the diagram. Call it before `connect` or `serve`: only connections between named processes are annotated. */
+/** Names this process in the diagram. Call it before `connect` or `serve`. */
 export function nameNode(name: string): void {
   ownName = name;
   trace.publish({ node: name });
+}
+
+/** Unless it has a name, a process goes by its program, and by the port that it has chosen or else its id. */
+export function nameByDefault(port = 0): void {
+  if (ownName === undefined) nameNode(`${parse(process.argv[1] ?? 'node').name} ${port === 0 ? process.pid : `:${port}`}`);
 }
 
 export function mark(text: string): void {

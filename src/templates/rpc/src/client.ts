@@ -1,6 +1,7 @@
 // Calls the methods of a contract on a server as if they were local functions.
 
 import type { ZodType } from 'zod';
+import { nameByDefault } from './annotations.ts';
 import { type CallMethod, type CallOptions, type Client, type Contract, RpcError, type StreamMethod } from './contract.ts';
 import type { Request } from './pendingCall.ts';
 import { PendingCalls } from './pendingCalls.ts';
@@ -17,6 +18,7 @@ export interface ClientOptions {
 /** Connects at the first call, and again when a call needs it, until `close`. */
 export function connect<C extends Contract>(contract: C, options: ClientOptions): Client<C> & { readonly close: () => void } {
   const { port, host = '127.0.0.1', timeoutMs = 5000, heartbeatMs = 1000 } = options;
+  nameByDefault();
   const calls = new PendingCalls({ port, host }, heartbeatMs);
   const methods = Object.entries(contract).map(([name, method]) => {
     const invoke = (input: unknown, { timeoutMs: ownTimeoutMs, signal }: CallOptions = {}): unknown =>

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Admission } from './admission.ts';
+import { nameByDefault } from './annotations.ts';
 import { type Channel, openChannel } from './channel.ts';
 import type { Contract, Handlers } from './contract.ts';
 import type { Service } from './dispatch.ts';
@@ -32,6 +33,7 @@ export interface Server {
 
 export async function serve<C extends Contract>(contract: C, handlers: Handlers<C>, options: ServerOptions = {}): Promise<Server> {
   const { port = 0, host = '127.0.0.1', maxCalls = 10_000, heartbeatMs = 1000, keepSessionMs = 60_000 } = options;
+  nameByDefault(port);
   const report = options.report ?? ((error, method) => console.error(`${method} failed:`, error));
   const service = { contract, handlers, report, repeated: options.repeated ?? (() => {}) } as Service;
   const admission = new Admission(maxCalls);

@@ -7,6 +7,7 @@ import { AnsweredCalls } from '../src/onceOnly.ts';
 import { PendingCall } from '../src/pendingCall.ts';
 import { encode } from '../src/protocol.ts';
 import { useFakeClock } from './support/fakeClock.ts';
+import { connectRaw, frame } from './support/rawClient.ts';
 import { startClient, startNetwork, startServer, startServerProcess, startWrongServer } from './support/service.ts';
 
 test('a call that was lost on its way to the server is sent again', async (t) => {
@@ -179,4 +180,14 @@ test('a server that runs out of memory for answers refuses a repeated call inste
   );
   answered.confirm([5]);
   assert.equal(answered.get(5), undefined);
+});
+
+test('a call whose answer the server has forgotten does not run again', async (t) => {
+  const write = t.mock.fn(async () => ({ text: 'x'.repeat(900_000) }));
+  const client = await connectRaw(t, (await startServer(t, { write })).port);
+  for (const id of [1, 2, 3, 4, 5, 1]) {
+    client.write(frame({ kind: 'call', id, method: 'write', input: '' }));
+    await client.nextMessage();
+  }
+  assert.equal(write.mock.callCount(), 5);
 });

@@ -30,7 +30,9 @@ export async function connectRaw(t: TestContext, port: number): Promise<RawClien
   socket.on(
     'data',
     readFrames((text) => {
-      messages.push(JSON.parse(text));
+      const message = JSON.parse(text);
+      // Only a traced server sends it.
+      if (message.kind !== 'introduction') messages.push(message);
       wake();
     }),
   );
