@@ -6,6 +6,7 @@ import { isSimulated } from '../../model/stored/machine.ts';
 import { ordinalOf } from '../../model/texts/copyNames.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage } from '../../model/trace/messageLabels.ts';
+import type { Annotation } from '../../model/trace/nodes.ts';
 import { hasNodeFacts } from '../../model/trace/nodes.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -85,9 +86,23 @@ function addThreads(trace: Trace, draft: GraphDraft, hasDeclared: boolean): Int3
       node = draft.nodeNamed(`${name} ${ordinalOf(position)}`);
     draft.nodes[node].threads.push(thread);
     nodeOf[thread] = node;
-    if (restarts > 0) draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);
+    if (restarts > 0 && !isRestartDeclared(trace, thread))
+      draft.addPoint(node, pointCode.up, eventAt(trace.threads[thread], 1), trace.threads[thread].startNs);
   }
   return nodeOf;
+}
+
+const declaredRestartsOf: (trace: Trace) => readonly Annotation[] = oncePerTrace(({ threads }) =>
+  threads.flatMap(({ node }) => node?.annotations.filter(({ step }) => step === 'up') ?? []),
+);
+
+/** Whether another thread, such as a supervisor, has said that the node is back between the end of its last thread and this one. */
+function isRestartDeclared(trace: Trace, thread: ThreadIndex): boolean {
+  const { node: own, startNs } = trace.threads[thread];
+  return declaredRestartsOf(trace).some(({ node, event }) => {
+    const timeNs = trace.events.timeNs.at(event);
+    return node !== '' && node === own?.name && trace.threads[own.predecessor]?.endNs <= timeNs && timeNs <= startNs;
+  });
 }
 
 interface Traffic extends Pick<LastActs, 'missedNs'> {

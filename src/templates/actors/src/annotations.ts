@@ -2,7 +2,7 @@
 
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { channel } from 'node:diagnostics_channel';
-import type { ActorError } from './errors.ts';
+import { type ActorError, isDeathOfWorker } from './errors.ts';
 import type { Actor, Environment, ExitReason, Life } from './life.ts';
 import { Mailbox, type MailboxOptions } from './mailbox.ts';
 import { type Outcome, type Reply, type ReplyAddress, replyOf } from './reply.ts';
@@ -16,7 +16,10 @@ const crashed = new Set<string>();
 const currentNode = (): string => runningActor.getStore() ?? 'outside';
 
 export function beginAs(actor: Actor<unknown>, environment: Environment): Promise<Life> {
-  return trace.hasSubscribers ? runningActor.run(environment.self.name, () => actor.begin(environment)) : actor.begin(environment);
+  if (!trace.hasSubscribers) return actor.begin(environment);
+  // From its own thread, so that the end of a worker also ends an actor that has had no message.
+  trace.publish({ node: environment.self.name, state: { status: 'running' } });
+  return runningActor.run(environment.self.name, () => actor.begin(environment));
 }
 
 /** Puts a text on the line of the running actor. */
@@ -109,8 +112,10 @@ export function starting(supervisor: string, node: string): void {
 
 export function exited(supervisor: string, node: string, reason: ExitReason): void {
   if (!trace.hasSubscribers) return;
+  if (reason.kind === 'crashed') crashed.add(node);
+  // The tracer draws the end of a worker by itself, and a dead actor sends nothing.
+  if (reason.kind === 'crashed' && isDeathOfWorker(reason.error)) return mark(`worker of ${node} is gone`, supervisor);
   signal(node, supervisor, reason.kind === 'crashed' ? 'crashed' : 'stopped');
   if (reason.kind !== 'crashed') return trace.publish({ node, state: { status: 'stopped' } });
-  crashed.add(node);
   trace.publish({ node, down: reason.error.message.slice(0, 100) || true });
 }

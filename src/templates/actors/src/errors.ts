@@ -29,6 +29,10 @@ export class ActorError extends Error {
   }
 }
 
+export function isDeathOfWorker(error: Error): boolean {
+  return error instanceof ActorError && error.code === 'workerDied';
+}
+
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,7 +1,7 @@
 // Counts restarts, so that a supervisor doesn't try forever what can't succeed.
 
 import type { Clock } from './clock.ts';
-import { ActorError } from './errors.ts';
+import { isDeathOfWorker } from './errors.ts';
 import type { ExitReason } from './life.ts';
 import type { RestartLimit } from './options.ts';
 
@@ -36,6 +36,5 @@ export class RestartCounter {
 
 /** All actors of a worker die together, which counts only once. */
 function causeOf(reason: ExitReason): unknown {
-  const isDeathOfWorker = reason.kind === 'crashed' && reason.error instanceof ActorError && reason.error.code === 'workerDied';
-  return isDeathOfWorker ? reason.error.cause : reason;
+  return reason.kind === 'crashed' && isDeathOfWorker(reason.error) ? reason.error.cause : reason;
 }

@@ -4,11 +4,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { actor } from '../src/actor.ts';
+import { systemClock } from '../src/clock.ts';
+import { RestartCounter } from '../src/restartCounter.ts';
 import { idle } from './support/idle.ts';
 import { ManualClock } from './support/manualClock.ts';
 import { notebook } from './support/notebook.ts';
 import { runScenario } from './support/scenario.ts';
 import { testSystem } from './support/testSystem.ts';
+
+test('a supervisor allows exactly as many restarts as its limit says', () => {
+  const counter = new RestartCounter({ times: 2, withinMs: Infinity }, systemClock);
+  const crash = () => counter.next('child', { kind: 'crashed', error: new Error('crash') });
+  assert.deepEqual([crash(), crash(), crash()], [0, 0, undefined]);
+});
 
 test('actors are stopped and started in the order of Erlang/OTP', async () => {
   const lines = readFileSync(new URL('./otp/restarts.txt', import.meta.url), 'utf8')
