@@ -26,6 +26,8 @@ export interface Fetcher {
 export interface FetcherStatus {
   /** Sent in this run, including retries and redirects. */
   readonly requests: number;
+  /** The answers of this run with the outcome `rateLimited`, even if a retry has succeeded. */
+  readonly rateLimited: number;
   readonly inFlight: number;
   /** Why there may be no progress, such as "https://example.com is paused for 30 s". */
   readonly notice: string | undefined;

@@ -3,6 +3,7 @@
 import { pipeline } from 'node:stream/promises';
 import { fetchCommand } from './cli/fetchCommand.ts';
 import { type Flags, help, parseCommandLine, readRedisUrl, readSettings } from './cli/options.ts';
+import { pickFields } from './export/fields.ts';
 import { isFailure } from './outcomes.ts';
 import { withDefaults } from './settings.ts';
 
@@ -18,14 +19,15 @@ async function main(): Promise<number> {
   return 0;
 }
 
-async function exportCommand(database: string, path: string | undefined, { failed }: Flags): Promise<void> {
+async function exportCommand(database: string, path: string | undefined, { failed, field, each }: Flags): Promise<void> {
   const { exportFile, toNdjson } = await import('./export/export.ts');
   const { Store } = await import('./storage/store.ts');
   function* select() {
     for (const batch of Store.readBatches(database)) yield batch.filter(({ outcome }) => !failed || isFailure(outcome));
   }
-  if (path !== undefined) return exportFile({ [Symbol.iterator]: select }, path);
-  await pipeline(toNdjson(select()), process.stdout).catch((error) => {
+  const rows = (field ?? each) === undefined ? select : () => pickFields(select(), { fields: field ?? ['.'], each });
+  if (path !== undefined) return exportFile({ [Symbol.iterator]: rows }, path);
+  await pipeline(toNdjson(rows()), process.stdout).catch((error) => {
     // A reader such as `head` has seen enough.
     if (error.code !== 'EPIPE') throw error;
   });

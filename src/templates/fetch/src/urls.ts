@@ -30,7 +30,7 @@ export interface Identity {
   readonly url: string;
   /** Undefined for GET. */
   readonly method?: string | undefined;
-  /** Of the body of the request. */
+  /** Of the body of the request, and of its key if only its headers tell it from others. */
   readonly bodyHash?: string | undefined;
   readonly page?: Page | undefined;
   readonly columns?: Request['columns'];
@@ -59,7 +59,7 @@ export const isUrl = (text: string): boolean => (text[0] === 'h' || text[0] === 
 export const isIdempotent = ({ method }: Identity): boolean => method === undefined || /^(HEAD|PUT|DELETE|OPTIONS|QUERY)$/.test(method);
 
 /** Throws if no server could accept the request. */
-export function toEntry(line: number, request: string | Request): Entry {
+export function toEntry(line: number, request: string | Request, key?: string): Entry {
   if (typeof request === 'string') return { line, url: request.trim() };
   if (request instanceof URL) return { line, url: request.href };
   if (typeof request?.url !== 'string') throw new Error('expected a URL, or an object with a url.');
@@ -70,7 +70,8 @@ export function toEntry(line: number, request: string | Request): Entry {
   const isText = typeof content === 'string' || content instanceof URLSearchParams;
   const body = isText ? String(content) : content == null ? undefined : JSON.stringify(content);
   if (body !== undefined && (method === 'GET' || method === 'HEAD')) throw new Error('a body needs a method such as POST.');
-  const [bodyHash, headers] = [body && hash('sha256', body, 'base64url').slice(0, 22), given && checkHeaders(given)];
+  const hashed = key === undefined ? body : `${key} ${body}`;
+  const [bodyHash, headers] = [hashed && hash('sha256', hashed, 'base64url').slice(0, 22), given && checkHeaders(given)];
   return { line, url: url.trim(), method: method === 'GET' ? undefined : method, bodyHash, body, headers, columns };
 }
 

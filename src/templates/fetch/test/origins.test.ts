@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { Concurrency } from '../src/engine/concurrency.ts';
 import { Connections, handshakesPerTick } from '../src/engine/connections.ts';
 import { Pace } from '../src/engine/pace.ts';
-import { retryAfterMs } from '../src/engine/retry.ts';
+import { backoffMs, retryAfterMs } from '../src/engine/retry.ts';
 import { Ceiling } from '../src/features/ceiling.ts';
 import { withDefaults } from '../src/settings.ts';
 import { useFakeClock } from './support/fakeClock.ts';
@@ -140,6 +140,11 @@ test('handshakes start a few at a time', () => {
   const granted = Array.from({ length: 100 }, (_, index) => connections.acquire(`https://host${index}.invalid`, () => {}));
   connections.close();
   assert.equal(granted.filter(Boolean).length, handshakesPerTick);
+});
+
+test('requests that have failed together do not return together', () => {
+  const delays = Array.from({ length: 100 }, () => backoffMs(100, 3));
+  assert.deepEqual(new Set(delays.map((delayMs) => Math.floor(delayMs / 200))), new Set([0, 1]));
 });
 
 test('a storm of 5xx causes few retries', async (context) => {

@@ -2,6 +2,7 @@
 
 import { fetchAll, type Options, type Status } from '../fetchAll.ts';
 import { counted, openInput } from '../input/open.ts';
+import { columnsIn } from '../input/pattern.ts';
 import { isFailure, ranked, sum } from '../outcomes.ts';
 import { isPaginated } from '../settings.ts';
 import { readMachine, sizePools } from '../sizing.ts';
@@ -13,7 +14,9 @@ import { formatCount, formatCounts, formatDuration, showProgress } from './progr
 /** Returns the exit code. */
 export async function fetchCommand(sources: readonly string[], flags: Flags, drainOnSignal: () => AbortController): Promise<number> {
   const settings = await readSettings(flags);
-  const input = await openInput(sources, readInputOptions(flags)).catch((error) => {
+  // The other headers are the same for all rows, and stay out of the temporary file.
+  const headers = Object.fromEntries(Object.entries(settings.headers ?? {}).filter(([, text]) => columnsIn(text).length > 0));
+  const input = await openInput(sources, { ...readInputOptions(flags), headers }).catch((error) => {
     throw error.errstr ? new Error(`Can't write a temporary file (${error.errstr}). Set TMPDIR (Windows: TMP) to a larger disk.`) : error;
   });
   const { signal } = drainOnSignal();
@@ -64,10 +67,16 @@ async function fetchWithWorkers(input: Input, options: Options & { signal: Abort
   }
 }
 
-function summarize({ counts, requests }: Status, out: string, isStopped: boolean): string {
+export function formatRequests({ requests, rateLimited }: Status): string {
+  const sent = `This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`;
+  return rateLimited === 0 ? sent : `${sent} A rate limit refused ${formatCount(rateLimited)} of them (status 429 or 403).`;
+}
+
+function summarize(status: Status, out: string, isStopped: boolean): string {
+  const { counts } = status;
   const hasFailures = ranked(counts).some(([outcome]) => isFailure(outcome));
   const lines = [
-    `\n${out} has ${counted(sum(counts), 'result')}. This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`,
+    `\n${out} has ${counted(sum(counts), 'result')}. ${formatRequests(status)}`,
     formatCounts(counts),
     isStopped ? 'Stopped. Run the same command to continue.' : `Read them: node src/main.ts export ${out}`,
     hasFailures && !isStopped ? 'Export with --failed to see only the failures. Fetch with --retry-failed to try them again.' : '',

@@ -31,7 +31,7 @@ Lists:
   --keep-columns           store the other columns with the results
 
 Requests:
-  --header 'Name: value'   send this header to every URL of the input; can be repeated
+  --header 'Name: value'   send this header to every URL of the input; can contain columns, and be repeated
   --method NAME            instead of GET
   --body TEXT              JSON, XML or form data; can contain columns such as {id}
   --requests               take each request from the columns method, body and headers
@@ -40,6 +40,10 @@ Requests:
   --follow-next            fetch the pages that Link headers name
   --hooks FILE             a module that exports refresh (new credentials), nextPage, or both
   --keep-header NAME       store this header of each response; can be repeated
+
+Export:
+  --field PATH             keep this field of each JSON body instead of the body, such as total.cents; can be repeated
+  --each PATH              write a row for each item of this array; . is the whole body
 
 Options:
   --out DB                 SQLite file for the results (results.db)
@@ -68,11 +72,12 @@ export function parseCommandLine() {
   const options = {
     ...Object.fromEntries(Object.keys(limits).map((name) => [flagOf(name), text])),
     ...each(text, ['column', 'separator', 'encoding', 'method', 'body', 'idempotency-header', 'hooks']),
-    ...each(text, ['ca', 'cache', 'metrics', 'redis', 'workers']),
+    ...each(text, ['ca', 'cache', 'metrics', 'redis', 'workers', 'each']),
     ...each(flag, ['retry-failed', 'failed', 'quiet', 'as-is', 'unique', 'keep-columns', 'requests', 'resend', 'follow-next']),
     out: { type: 'string', default: 'results.db' },
     header: { type: 'string', short: 'H', multiple: true },
     'keep-header': { type: 'string', multiple: true },
+    field: { type: 'string', multiple: true },
     help: { ...flag, short: 'h' },
   } as const;
   try {

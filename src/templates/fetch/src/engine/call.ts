@@ -74,7 +74,7 @@ export class Call {
     const redirectedTo = this.redirects > 0 ? this.target : null;
     const durationMs = Math.round(this.spentMs);
     const result = { line, url, outcome, status, error, redirectedTo, attempts: this.attempts, durationMs, contentType, body };
-    if ((method ?? page ?? columns ?? next ?? keepHeaders[0]) === undefined) return result;
+    if ((method ?? bodyHash ?? page ?? columns ?? next ?? keepHeaders[0]) === undefined) return result;
     const kept = keepHeaders.flatMap((name) =>
       answer.headers[name] === undefined ? [] : [[name, [answer.headers[name]].flat().join(', ')]],
     );

@@ -39,6 +39,7 @@ export class Engine implements Fetcher {
   #error: Error | undefined;
   #load = performance.eventLoopUtilization();
   #isBusy = false;
+  #rateLimited = 0;
   unanswered = 0;
 
   constructor(settings: Settings, results: Batcher, createPace: CreatePace = () => new Pace(settings.rate)) {
@@ -91,7 +92,7 @@ export class Engine implements Fetcher {
   }
 
   status(): FetcherStatus {
-    return this.#scheduler.status();
+    return { ...this.#scheduler.status(), rateLimited: this.#rateLimited };
   }
 
   async close(): Promise<void> {
@@ -138,6 +139,7 @@ export class Engine implements Fetcher {
     call.attempts++;
     const end = (why: string) => this.#finish(call, { ...last, error: `${last.error ?? `status ${last.status}`}; ${why}` });
     const isRefused = last.outcome === 'rateLimited';
+    if (isRefused) this.#rateLimited++;
     const isHarmless = isRefused || !isSent || isIdempotent(call.entry) || this.#settings.idempotencyHeader !== undefined;
     if (origin.isDown(startMs) || !this.#mayRetry(call, last)) this.#finish(call, last);
     else if (!isHarmless) end('not repeated, because it may have been executed');

@@ -3,15 +3,17 @@
 import { bodyText } from '../features/charsets.ts';
 import type { Result } from '../outcomes.ts';
 
+export type Row = Result & { readonly fields?: Readonly<Record<string, unknown>> };
+
 /** Tables read it twice, because their columns come first. */
-export type Batches = Iterable<readonly Result[]>;
+export type Batches = Iterable<readonly Row[]>;
 
 type Exported = ReturnType<typeof toRecord>;
-type Flat = Omit<Exported, 'columns' | 'headers'> & Record<string, unknown>;
+type Flat = Omit<Exported, 'columns' | 'headers' | 'fields'> & Record<string, unknown>;
 
 export const fixedColumns = ['line', 'url', 'outcome', 'status', 'error', 'redirectedTo', 'attempts', 'durationMs', 'contentType'];
 
-export function toRecord({ page, next, bodyHash: _, ...result }: Result) {
+export function toRecord({ page, next, bodyHash: _, ...result }: Row) {
   return (page ?? next) ? { ...result, page: page?.number ?? 1, pageUrl: page?.url ?? result.url } : result;
 }
 
@@ -21,10 +23,11 @@ export function withText<Fields extends Pick<Result, 'body' | 'contentType'>>(re
   return text === undefined ? { ...rest, bodyBase64: body.toString('base64') } : { ...rest, body: text };
 }
 
-/** Kept columns and headers get names such as `columns.id` and `headers.etag`. */
-export function flatten({ columns = {}, headers = {}, ...record }: Exported): Flat {
-  const prefix = (start: string, fields: object) => Object.entries(fields).map(([name, value]) => [`${start}.${name}`, String(value)]);
-  return { ...record, ...Object.fromEntries([...prefix('columns', columns), ...prefix('headers', headers)]) };
+/** Kept columns, headers and fields get names such as `columns.id` and `headers.etag`. */
+export function flatten({ columns = {}, headers = {}, fields = {}, ...record }: Exported): Flat {
+  const toCell = (value: unknown) => (value === null || typeof value === 'string' ? value : JSON.stringify(value));
+  const prefix = (start: string, values: object) => Object.entries(values).map(([name, value]) => [`${start}.${name}`, toCell(value)]);
+  return { ...record, ...Object.fromEntries([...prefix('columns', columns), ...prefix('headers', headers), ...prefix('fields', fields)]) };
 }
 
 /** Returns the names of all columns but the body. */

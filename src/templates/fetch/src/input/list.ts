@@ -1,7 +1,7 @@
 // Reads a list from bytes: text → rows → requests.
 
 import { type Entry, type Ranges, rangeSize } from '../urls.ts';
-import type { Pattern } from './pattern.ts';
+import { keyColumns, type Pattern } from './pattern.ts';
 import { planRequests, type RequestOptions } from './requests.ts';
 import { peek } from './rows.ts';
 import { readTable } from './table.ts';
@@ -63,5 +63,9 @@ async function readRows(name: string, texts: AsyncIterable<string>, pattern: Pat
   const isArray = /^\[\s*(["{[\]]|-?\d+\s*(,|\]\s*$))/.test(content);
   if (isArray || /^\{\s*"/.test(content)) return (await import('./json.ts')).readJson(isArray, all);
   const wholeLines = isEnough(start) ? start.slice(0, start.lastIndexOf('\n') + 1) || start : start;
-  return readTable(wholeLines, all, { ...options, wanted: pattern?.columns ?? [], isNamedCsv: /\.csv(\.gz)?$/i.test(name) });
+  return readTable(wholeLines, all, {
+    ...options,
+    wanted: pattern ? keyColumns(pattern, options) : [],
+    isNamedCsv: /\.csv(\.gz)?$/i.test(name),
+  });
 }

@@ -9,7 +9,7 @@ import { createSpool } from '../features/spool.ts';
 import { fromIterable, type Input, isUrl, type Range, type Ranges } from '../urls.ts';
 import { findDuplicates, isAscending } from './duplicates.ts';
 import type { ListOptions } from './list.ts';
-import { columnsIn, fromPattern, type Pattern, parsePattern } from './pattern.ts';
+import { columnsIn, fromPattern, keyColumns, type Pattern, parsePattern } from './pattern.ts';
 import { Notes } from './rows.ts';
 
 export interface InputOptions extends ListOptions {
@@ -35,7 +35,8 @@ export async function openInput(sources: string | readonly string[], options: In
   const [[text], [path]] = [patterns, files];
   if (path === undefined) return openPattern(text, options);
   const pattern = text === undefined ? undefined : parsePattern(text);
-  if (pattern?.columns.length === 0) throw new Error(`The pattern uses nothing of ${path}. Add a column to it, such as {id}.`);
+  if (pattern && keyColumns(pattern, options).length === 0)
+    throw new Error(`The pattern uses nothing of ${path}. Add a column such as {id} to it, to the body or to a header.`);
   if (!/\.m?[jt]s$/.test(path)) return openList(path, pattern, options);
   if (pattern || options.method || options.body) throw new Error(`${path} makes its own requests. Let it yield { url, method, body }.`);
   const { default: generate } = await import(pathToFileURL(path).href);

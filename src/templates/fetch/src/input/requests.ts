@@ -2,7 +2,7 @@
 
 import { type Entry, isUrl, type Request, toEntry } from '../urls.ts';
 import { checkValue } from './doubts.ts';
-import { columnsIn, type Pattern, placeholder } from './pattern.ts';
+import { columnsIn, keyColumns, type Pattern, placeholder } from './pattern.ts';
 import { findColumn, isJson, ListError, type Row, type Rows } from './rows.ts';
 
 export interface RequestOptions {
@@ -11,6 +11,8 @@ export interface RequestOptions {
   readonly method?: string | undefined;
   /** Can contain columns such as {id}. */
   readonly body?: string | undefined;
+  /** Their values can contain columns. Other text in braces stays as it is. */
+  readonly headers?: Request['headers'];
   /** Whether the columns method, body and headers describe each request. */
   readonly requests?: boolean | undefined;
   readonly keepColumns?: boolean | undefined;
@@ -23,7 +25,11 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
   const { names } = rows;
   const index = pattern === undefined ? findUrlColumn(rows, options.column) : -1;
   const isGuessed = pattern === undefined && options.column === undefined;
-  const fill = createFiller(rows, [...(pattern?.columns ?? []), ...columnsIn(options.body ?? '')], pattern?.columns.length === 1);
+  const keys = pattern ? keyColumns(pattern, options) : [];
+  const inBody = columnsIn(options.body ?? '');
+  const inHeaders = columnsIn(Object.values(options.headers ?? {}).join()).filter((name) => findColumn(names, name) !== -1);
+  const fill = createFiller(rows, [...keys, ...inBody, ...inHeaders], keys.length === 1);
+  const isKeyInHeaders = pattern?.columns.length === 0 && inBody.length === 0;
   const describe = planDetails(rows, index, options, fill);
   // Beside 1.1, the value 1.0 is a version.
   const valuesOf = (name: string) => rows.sample.map(({ cells }) => cells[Math.max(0, findColumn(names, name))] ?? '');
@@ -36,10 +42,11 @@ export function planRequests(rows: Rows, pattern: Pattern | undefined, options: 
       const other = isGuessed ? row.cells.findIndex((cell, at) => at !== index && isUrl(cell)) : -1;
       if (other !== -1) throw new Error(severalColumns(names, [index, other]));
       const details = describe(row);
+      const key = isKeyInHeaders ? fill(keys.map((name) => `{${name}}`).join(), row, encodeURIComponent) : undefined;
       for (let variant = 0, count = pattern?.count ?? 1; variant < count; variant++) {
         const url = pattern ? fill(pattern.at(variant), row, encode) : cleanUrl(row.cells[index] ?? '');
         if (!pattern && !options.asIs && isUrl(url)) checkValue(url, true);
-        entries.push(toEntry((row.line - 1) * count + variant + 1, details === undefined ? url : { url, ...details }));
+        entries.push(toEntry((row.line - 1) * count + variant + 1, details === undefined ? url : { url, ...details }, key));
       }
     } catch (error) {
       throw new ListError(row.line, (error as Error).message);
@@ -92,7 +99,8 @@ function createFiller(rows: Rows, columns: readonly string[], needsOneColumn: bo
   const indexes = new Map(
     columns.map((name) => [name, isBareList && name === columns[0] && !Number(name) ? 0 : requireColumn(rows, name)]),
   );
-  return (text, { cells }, encode) => text.replace(placeholder, (_, name, offset) => encode(cells[indexes.get(name)!] ?? '', name, offset));
+  return (text, { cells }, encode) =>
+    text.replace(placeholder, (all, name, offset) => (indexes.has(name) ? encode(cells[indexes.get(name)!] ?? '', name, offset) : all));
 }
 
 function encodeForUrl(value: string, name: string, { asIs }: RequestOptions): string {
@@ -118,7 +126,9 @@ function encoderFor(body: string): Parameters<Fill>[2] {
 function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions, fill: Fill) {
   const { method, body, requests, keepColumns } = options;
   const encode = encoderFor(body ?? '');
-  const isPlain = !requests && !keepColumns && method === undefined && body === undefined;
+  const headers = Object.entries(options.headers ?? {});
+  const fillHeaders = (row: Row) => Object.fromEntries(headers.map(([name, text]) => [name, fill(text, row, String)]));
+  const isPlain = !requests && !keepColumns && method === undefined && body === undefined && headers.length === 0;
   let [known, indexes] = [-1, [-1, -1, -1]];
   return (row: Row): Omit<Request, 'url'> | undefined => {
     if (known !== names.length) [known, indexes] = [names.length, ['method', 'body', 'headers'].map((name) => findColumn(names, name))];
@@ -133,7 +143,7 @@ function planDetails({ names }: Rows, urlIndex: number, options: RequestOptions,
     return {
       method: own(0) ?? method,
       body: own(1) ?? (body && fill(body, row, encode)),
-      headers: parseHeaders(own(2)),
+      headers: headers.length === 0 ? parseHeaders(own(2)) : { ...fillHeaders(row), ...parseHeaders(own(2)) },
       columns: keepColumns ? toColumns(names, row, isKept) : undefined,
     };
   };

@@ -9,7 +9,7 @@ const linesPerPage = 2000;
 export type Pages = Map<number, Uint16Array>;
 
 const checksumOf = ({ url, method, bodyHash }: Identity) =>
-  (crc32(method === undefined ? url : `${method} ${url} ${bodyHash}`) % 0xffff) + 1;
+  (crc32((method ?? bodyHash) === undefined ? url : `${method} ${url} ${bodyHash}`) % 0xffff) + 1;
 
 export class DoneBits {
   /** The pages that have been used. */

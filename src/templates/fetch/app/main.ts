@@ -1,0 +1,44 @@
+// Your job: a request for each row of a list, and the fields to keep. `npm run dev` asks a stand-in, and `npm run dev -- ORIGIN` your API.
+
+import { fork } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { formatRequests } from '../src/cli/fetchCommand.ts';
+import { formatCounts } from '../src/cli/progress.ts';
+import { exportFile } from '../src/export/export.ts';
+import { pickFields } from '../src/export/fields.ts';
+import { fetchAll } from '../src/fetchAll.ts';
+import { openInput } from '../src/input/open.ts';
+import { Store } from '../src/storage/store.ts';
+
+/** `out` is the SQLite file from which the next run resumes. */
+async function runJob(origin: string, out: string): Promise<void> {
+  const stop = new AbortController();
+  process.once('SIGINT', () => stop.abort());
+  const input = await openInput([`${origin}/orders/search`, `${import.meta.dirname}/customers.csv`], {
+    method: 'POST',
+    body: '{"customer":{id}}',
+    headers: { 'x-region': '{region}' },
+    keepColumns: true,
+  });
+  const status = await fetchAll(input, { out, rate: 10, signal: stop.signal });
+  const rows = () => pickFields(Store.readBatches(out), { each: 'orders', fields: ['id', 'total.cents'] });
+  await exportFile({ [Symbol.iterator]: rows }, 'results.csv');
+  console.log(`${formatRequests(status)}\n${formatCounts(status.counts)}\nThe fields are in results.csv.`);
+}
+
+/** Starts from zero each time. */
+async function runWithStandIn(): Promise<void> {
+  const standIn = fork(`${import.meta.dirname}/standIn.ts`);
+  const [origin] = await once(standIn, 'message');
+  const folder = mkdtempSync('stand-in-');
+  try {
+    await runJob(origin, `${folder}/results.db`);
+  } finally {
+    if (standIn.connected) standIn.disconnect();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+if (process.argv[2] === undefined) await runWithStandIn();
+else await runJob(process.argv[2], 'results.db');
