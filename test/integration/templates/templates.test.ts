@@ -19,6 +19,7 @@ import { untimedFindings } from '../../support/anySpeed.ts';
 import { withCompileCache } from '../../support/compileCache.ts';
 import { countCode } from '../../support/countCode.ts';
 import { isThorough } from '../../support/thorough.ts';
+import { appPictures, checkAppPicture } from './app.ts';
 import { fillCompileCache } from './compileCache.ts';
 import { checkSnippets } from './snippets.ts';
 
@@ -52,6 +53,13 @@ const longExamples = isThorough ? [] : ['actors', 'raft', 'fetch', 'messages', '
 const mainTemplates = ['rpc', 'actors', 'raft', 'fetch'];
 /** Whether to run the checks that use nothing of the product. */
 const checksItself = isThorough || process.env.TEST_OWN_SUITES === 'true';
+
+/** What `npm run dev` prints. */
+const appOutputs: Readonly<Record<string, RegExp>> = {
+  rpc: /^Note 1: buy tea\nFound: buy tea\nFound: make tea\n$/,
+  actors: /Total: 2\n.*Total: 0\n.*Total: 3\n/s,
+  fetch: /refused 1 of them.* 4 {2}ok /s,
+};
 
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 
@@ -90,8 +98,8 @@ async function createProject(template: Template, project: string): Promise<void>
 
 /** Installs only what the examples import, in the folder above all projects. */
 async function installForExamples(): Promise<void> {
-  const versions = Object.assign({}, ...tested.map((template) => JSON.parse(dependenciesOf(template))[0]));
-  writeFileSync(join(projects, 'package.json'), JSON.stringify({ dependencies: { undici: versions.undici, zod: versions.zod } }));
+  const { papaparse, undici, zod } = Object.assign({}, ...tested.map((template) => JSON.parse(dependenciesOf(template))[0]));
+  writeFileSync(join(projects, 'package.json'), JSON.stringify({ dependencies: { papaparse, undici, zod } }));
   await runInShell('npm install --no-audit --no-fund --prefer-offline', { cwd: projects });
 }
 
@@ -103,7 +111,8 @@ const tested = catalog
   .sort((a, b) => dependenciesOf(a).length - dependenciesOf(b).length);
 
 describe.each(tested)('template $id', (template) => {
-  const { id, firstFile, start, files } = template;
+  const { id, firstFile, files } = template;
+  const start = 'example/main.ts';
   const parent = mkdtempSync(join(projects, `${id}-`));
   const project = join(parent, 'my-project');
   const isLab = files.some(({ path }) => path.startsWith('exercises/'));
@@ -159,6 +168,26 @@ describe.each(tested)('template $id', (template) => {
   itself('passes its tests', async () => {
     await runTests('test');
   });
+
+  const app = files.filter(({ path }) => path.startsWith('app/'));
+  if (app.length > 0) {
+    it('has a small app, with which its README starts', () => {
+      expect(app.length).toBeLessThanOrEqual(3);
+      expect(app.flatMap(({ content }) => content.trimEnd().split('\n')).length).toBeLessThanOrEqual(120);
+      expect(/^## .*/m.exec(readFileSync(join(project, 'README.md'), 'utf8'))?.[0]).toBe('## Make it yours');
+    });
+
+    itself('runs its app to the end', async () => {
+      expect((await runScript(['dev'])).stdout).toMatch(appOutputs[id] ?? /\S/);
+    });
+
+    if (id in appPictures) traces('draws its app with named messages', () => checkAppPicture(appPictures[id], project, commandLine));
+
+    if (isThorough)
+      it.each(id === 'rpc' ? ['app/main.ts', 'example/main.ts'] : ['app/main.ts'])('survives faults in %s', async (program) => {
+        await inProject(process.execPath, commandLine, 'explore', '--faults', 'all', '--runs', '15', program);
+      });
+  }
 
   if (files.some(({ path, content }) => path === 'README.md' && /^```[jt]s$/m.test(content))) {
     itself('has snippets in its README that pass the type check and run as they are', () => checkSnippets(project, env));

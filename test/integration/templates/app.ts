@@ -1,0 +1,54 @@
+// Checks the picture of a template's `app/`, after an edit that a user might make.
+
+import { execFile } from 'node:child_process';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect } from 'vitest';
+
+interface Picture {
+  readonly edit?: readonly [file: string, from: string, to: string];
+  /** How many lines of the Mermaid diagram match each pattern. */
+  readonly lines: readonly (readonly [RegExp, number])[];
+}
+
+export const appPictures: Readonly<Record<string, Picture>> = {
+  rpc: {
+    edit: ['main.ts', "nameNode('client');", ''],
+    lines: [
+      [/participant/, 2],
+      [/ as (main \d+|server)$/, 2],
+      [/: addNote$/, 2],
+      [/: search.*item$/, 2],
+    ],
+  },
+  actors: {
+    edit: ['actors.ts', 'message.reply(total);', 'if (total === 0) process.exit(3);\nmessage.reply(total);'],
+    lines: [
+      [/: crashed$/, 1],
+      [/: exit code 3$/, 1],
+      [/has ended/, 0],
+      [/: restarted$/, 2],
+    ],
+  },
+  fetch: {
+    lines: [
+      [/: POST \/orders\/search/, 5],
+      [/>>.*: .*429/, 1],
+    ],
+  },
+};
+
+export async function checkAppPicture({ edit, lines }: Picture, project: string, commandLine: string): Promise<void> {
+  const run = (...args: readonly string[]) => promisify(execFile)(process.execPath, [commandLine, ...args], { cwd: project });
+  const copy = join(project, 'edited');
+  cpSync(join(project, 'app'), copy, { recursive: true });
+  if (edit !== undefined) {
+    const [file, from, to] = edit;
+    writeFileSync(join(copy, file), readFileSync(join(copy, file), 'utf8').replace(from, to));
+  }
+  await run('run', '--quiet', '--out', 'app.ctrace', 'edited/main.ts').finally(() => rmSync(copy, { recursive: true }));
+  const { stdout } = await run('export', 'app.ctrace', '--format', 'mermaid', '-o', '-');
+  const found = lines.map(([pattern]) => [pattern, stdout.split('\n').filter((line) => pattern.test(line)).length]);
+  expect(found, stdout).toEqual(lines);
+}
