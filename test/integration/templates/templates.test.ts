@@ -33,7 +33,7 @@ const runInShell = promisify(exec);
 /** Durations differ from run to run. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').replaceAll(/\s+/g, ' ');
 /** Without empty lines and comments. Much of `fetch` is optional: formats of lists, features of APIs, and workers. */
-const maxSourceLines = { template: 2050, lab: 2500, fetch: 3550 };
+const maxSourceLines = { template: 2050, lab: 2500, fetch: 3620 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and the labs. `npm run soak -- templates` runs them in full. */
 const shortRuns = { SCHEDULES: '100', SEEDS: '5' };
