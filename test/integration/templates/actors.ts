@@ -58,7 +58,8 @@ export function check(lines: readonly object[]): void {
   checkThreads(fourThreads, 3);
   checkOrderOfMessages(known);
   assert.equal(lostMessages(diagram), '');
-  assert.equal(diagram.bandOf('payments'), 'running, running, stopped, running, running, stopped');
+  // On the second day, the worker also says that its actor runs.
+  assert.equal(diagram.bandOf('payments'), 'running, running, stopped, running, running, running, stopped');
 }
 
 function findDay(lines: readonly Line[], { marks, messages }: Diagram, name: string): Day {

@@ -1,6 +1,7 @@
 // Your job: a request for each row of a list, and the fields to keep. `npm run dev` asks a stand-in, and `npm run dev -- ORIGIN` your API.
 
 import { fork } from 'node:child_process';
+import { channel } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { formatRequests } from '../src/cli/fetchCommand.ts';
@@ -30,7 +31,7 @@ async function runJob(origin: string, out: string): Promise<void> {
 /** Starts from zero each time. */
 async function runWithStandIn(): Promise<void> {
   const standIn = fork(`${import.meta.dirname}/standIn.ts`);
-  const [origin] = await once(standIn, 'message');
+  const [{ origin }] = await once(standIn, 'message');
   const folder = mkdtempSync('stand-in-');
   try {
     await runJob(origin, `${folder}/results.db`);
@@ -40,5 +41,7 @@ async function runWithStandIn(): Promise<void> {
   }
 }
 
+// Trace Concurrency opens the run at its requests.
+channel('trace-concurrency').publish({ title: 'Job', view: 'timeline', at: 'fetchAll' });
 if (process.argv[2] === undefined) await runWithStandIn();
 else await runJob(process.argv[2], 'results.db');

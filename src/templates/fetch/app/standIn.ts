@@ -13,5 +13,7 @@ const server = createServer(async (request, response) => {
   response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ orders }));
 });
 
-server.listen(0, '127.0.0.1', () => process.send!(`http://127.0.0.1:${(server.address() as AddressInfo).port}`));
+server.listen(0, '127.0.0.1', () =>
+  process.send!({ kind: 'listening', origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }),
+);
 process.once('disconnect', () => process.exit());

@@ -62,7 +62,11 @@ try {
 
 unlucky.close();
 network.close();
-server.send('shutdown');
+// A warehouse that has crashed and restarted needs the message again.
+const shutDown = () => server.send('shutdown', () => {});
+const reminder = setInterval(shutDown, 2000);
+shutDown();
 const [exitCode] = await once(server, 'exit');
+clearInterval(reminder);
 stock.close();
 console.log(`The warehouse has stopped with exit code ${exitCode}`);
