@@ -1,7 +1,6 @@
 // Patterns of URLs: ranges such as {1..100} and {0..900..100}, lists such as {a,b}, and columns such as {id}.
 
 import { fromIterable, type Input, type Request } from '../urls.ts';
-import type { RequestOptions } from './requests.ts';
 
 /** The name of a column, or its number. */
 export const placeholder = /\{([\p{L}\d_](?:[\p{L}\d_ -]|\.(?!\.))*)\}/gu;
@@ -18,8 +17,10 @@ export interface Pattern extends Choice {
 
 export const columnsIn = (text: string): string[] => Array.from(text.matchAll(placeholder), ([, name]) => name);
 
+type Details = Pick<Request, 'headers'> & { readonly body?: string | undefined };
+
 /** The columns that tell the requests of a list apart: those of the URL, or else of the body, or else of the headers. */
-export function keyColumns({ columns }: Pattern, { body = '', headers = {} }: RequestOptions): readonly string[] {
+export function keyColumns({ columns }: Pattern, { body = '', headers = {} }: Details): readonly string[] {
   return [columns, columnsIn(body)].find(({ length }) => length > 0) ?? Object.values(headers).flatMap(columnsIn);
 }
 
