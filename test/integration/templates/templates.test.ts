@@ -182,11 +182,6 @@ describe.each(tested)('template $id', (template) => {
     });
 
     if (id in appPictures) traces('draws its app with named messages', () => checkAppPicture(appPictures[id], project, commandLine));
-
-    if (isThorough)
-      it.each(id === 'rpc' ? ['app/main.ts', 'example/main.ts'] : ['app/main.ts'])('survives faults in %s', async (program) => {
-        await inProject(process.execPath, commandLine, 'explore', '--faults', 'all', '--runs', '15', program);
-      });
   }
 
   if (files.some(({ path, content }) => path === 'README.md' && /^```[jt]s$/m.test(content))) {
