@@ -20,7 +20,8 @@ export function recordSample() {
 /** Returns the path of the trace. */
 export function recordTemplate(name) {
   const { start } = JSON.parse(readFileSync(`src/templates/${name}/template.json`, 'utf8'));
-  return record(name, start, (project) => runCommandLine('.', 'new', name, project));
+  // The gallery shows the example, which has more in it than the app.
+  return record(name, start.replace('app/', 'example/'), (project) => runCommandLine('.', 'new', name, project));
 }
 
 /** Returns the path of the exported file. */

@@ -70,7 +70,7 @@ describe('New from Template', () => {
     await w.answer('my-shop was created.', 'Run with Timeline');
     await expect.poll(() => readFileSync(w.path('my-shop/called'), 'utf8')).toMatch(/^install /);
     expect([w.tabs(), w.calls('markdown.showPreview'), w.contexts['created.actors']]).toEqual([
-      [['main.ts']],
+      [['actors.ts']],
       [[w.uri('my-shop/README.md')]],
       true,
     ]);

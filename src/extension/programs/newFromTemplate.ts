@@ -84,12 +84,12 @@ async function installWithProgress(project: string, name: string): Promise<boole
 }
 
 /** A lab is read first, so its README is in front. Any other template shows the program that the user edits. */
-async function openProject(project: string, { firstFile, start, files }: Template): Promise<void> {
+async function openProject(project: string, { firstFile, files }: Template): Promise<void> {
   const readme = files.find(({ path }) => path === `README.${vscode.env.language}.md`)?.path ?? 'README.md';
   const showFile = (): Thenable<unknown> => vscode.window.showTextDocument(vscode.Uri.file(join(project, firstFile)), { preview: false });
   await showFile();
   await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.file(join(project, readme)));
-  if (firstFile === start) await showFile();
+  if (firstFile.startsWith('app/')) await showFile();
 }
 
 /** A run waits for the installation only if the program needs a package. */

@@ -13,6 +13,12 @@ interface Picture {
 }
 
 export const appPictures: Readonly<Record<string, Picture>> = {
+  raft: {
+    lines: [
+      [/ as (client|server [abc])$/, 4],
+      [/peers\.ts|requestVoteReply/, 0],
+    ],
+  },
   rpc: {
     edit: ['main.ts', "nameNode('client');", ''],
     lines: [

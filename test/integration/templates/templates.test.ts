@@ -33,7 +33,7 @@ const runInShell = promisify(exec);
 /** Durations differ from run to run. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').replaceAll(/\s+/g, ' ');
 /** Without empty lines and comments. Much of `fetch` is optional: formats of lists, features of APIs, and workers. */
-const maxSourceLines = { template: 2050, lab: 2500, fetch: 3620 };
+const maxSourceLines = { template: 2050, lab: 2500, fetch: 3620, raft: 2150 };
 const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and the labs. `npm run soak -- templates` runs them in full. */
 const shortRuns = { SCHEDULES: '100', SEEDS: '5' };
@@ -58,6 +58,7 @@ const checksItself = isThorough || process.env.TEST_OWN_SUITES === 'true';
 const appOutputs: Readonly<Record<string, RegExp>> = {
   rpc: /^Note 1: buy tea\nFound: buy tea\nFound: make tea\n$/,
   actors: /Total: 2\n.*Total: 0\n.*Total: 3\n/s,
+  raft: /still belongs to Alice\nBob gets the lock: false/,
   fetch: /refused 1 of them.* 4 {2}ok /s,
 };
 
@@ -148,7 +149,7 @@ describe.each(tested)('template $id', (template) => {
     expect(readFileSync(join(project, firstFile), 'utf8').split('\n').length).toBeLessThan(maxFirstFileLines);
     const sources = files.filter(({ path }) => /^src\/.*\.ts$/.test(path));
     expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(
-      maxSourceLines[id === 'fetch' ? id : isLab ? 'lab' : 'template'],
+      maxSourceLines[id in maxSourceLines ? id : isLab ? 'lab' : 'template'],
     );
   });
 
