@@ -72,18 +72,18 @@ describe('the forms of accesses and of order', () => {
 
 describe('workers that have exited', () => {
   const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
-    const { a, at } = workerData ?? { a: new Int32Array(new SharedArrayBuffer(16)) };
+    const { a, at } = workerData ?? { a: new Int32Array(new SharedArrayBuffer(32)) };
     if (isMainThread) {
       const workers = [0, 1, 2].map((at) => new Worker(import.meta.filename, { workerData: { a, at } }));
       new Worker("process.getBuiltinModule('worker_threads').workerData[3]++", { eval: true, workerData: a });
       workers[1].on('exit', () => a[1]);
+      try { a.forEach(() => JSON.parse('')); } catch {}
       while (workers.some(({ threadId }) => threadId > 0)) await new Promise((wake) => setTimeout(wake, 20));
       await workers[2].terminate();
       a[2];
       a[0];
-      a.includes(7); a.indexOf(7); ${'a.forEach(() => Atomics.load(a, 3));'.repeat(4)}
       try { Atomics.add(a, 9, 1); } catch ({ stack }) { console.log(stack); }
-    } else a[at] = 1;`;
+    } else { a[at] = 1; if (at === 0) { a[4] = 1; a[5] = 1; a[6] = 1; a[7] = 1; } }`;
   let run: Awaited<ReturnType<typeof recordSource>>;
   let verdict: ReturnType<typeof judge>;
   beforeAll(async () => {
@@ -91,9 +91,7 @@ describe('workers that have exited', () => {
     verdict = judge(loadTrace(run.trace).trace);
   });
 
-  it('give order only if the program has joined them', () => {
-    expect(findDataRaces(verdict.trace).map(({ second }) => verdict.trace.sources.line[second.step.source])).toEqual([10]);
-  });
+  it('order what their parent does afterwards', () => expect(findDataRaces(verdict.trace)).toEqual([]));
   it('are not checked without probes', () => expect(verdict.unchecked).toMatch(/^[^\n]* in the thread eval(?!.*in the thread)/s));
   it('leave the receiver in a stack frame', () => expect(run.stdout).toContain('at Atomics.add'));
   it('have a count of the doubts that are left out, and a command that shows it', async () => {

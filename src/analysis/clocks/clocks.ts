@@ -22,9 +22,9 @@ export interface ClockIndex {
 /** Maximum number of clock entries: 64 MB. Above it, clocks are computed on demand. */
 const maxEntries = 16 * 1024 * 1024;
 
-/** `unjoined`: the threads whose exit orders nothing. O(events + edges × threads). */
-export function indexClocks(trace: Trace, unjoined?: ReadonlySet<ThreadIndex>): ClockIndex {
-  const edges = findCrossThreadEdges(trace, unjoined);
+/** O(events + edges × threads). */
+export function indexClocks(trace: Trace): ClockIndex {
+  const edges = findCrossThreadEdges(trace);
   return { trace, edges, edgeClocks: edgeClocks(trace, edges) };
 }
 

@@ -24,8 +24,8 @@ export function causeInOrder(trace: Trace, event: EventIndex): EventIndex {
   return call?.after ?? trace.events.cause[event];
 }
 
-/** Collects the events whose cause is in another thread, such as receives, starts and joins, except the joins of `unjoined`. O(events). */
-export function findCrossThreadEdges(trace: Trace, unjoined?: ReadonlySet<ThreadIndex>): CrossThreadEdges {
+/** Collects the events whose cause is in another thread, such as receives, starts and joins. O(events). */
+export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
   const { threads } = trace;
   const effects = new IntegerColumn();
   const causes = new IntegerColumn();
@@ -40,7 +40,6 @@ export function findCrossThreadEdges(trace: Trace, unjoined?: ReadonlySet<Thread
         });
         const cause = releases === undefined ? causeInOrder(trace, event) : -1;
         if (cause < 0 || (cause >= range.first && cause < range.end) || threadOfEvent(trace, cause) === t) continue;
-        if (trace.events.kind[event] === eventCode.join && unjoined?.has(threadOfEvent(trace, cause))) continue;
         effects.push(event);
         causes.push(cause);
       }

@@ -32,15 +32,7 @@ const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' |
 const maxClockEntries = 16e6;
 const maxNamedDoubts = 3;
 
-/** An exit that the program has not observed orders nothing. */
-export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace((trace) => {
-  const unjoined = sharedMemoryOf(trace).flatMap(({ steps, threads }) => {
-    const idsOf = (kind: Step['step']): Set<number> => new Set(steps.filter(({ step }) => step === kind).map(({ subject }) => subject));
-    const [unheard, joined] = [idsOf('unheard exit'), idsOf('late join')];
-    return threads.filter((thread) => unheard.has(trace.threads[thread].threadId) && !joined.has(trace.threads[thread].threadId));
-  });
-  return indexClocks(trace, new Set(unjoined));
-});
+export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
 
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {

@@ -18,8 +18,6 @@ export const memorySteps = [
   'given', // in the `workerData` of the thread `subject`
   'inherited', // in its own `workerData`
   'view', // the object `subject` of the values starts at `offset`, and has elements of `bytes`
-  'unheard exit', // the thread `subject` has exited, and the program has no listener for that
-  'late join', // it has called `terminate` for that thread afterwards
 ] as const;
 export type MemoryStep = (typeof memorySteps)[number];
 

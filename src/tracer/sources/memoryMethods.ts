@@ -1,7 +1,7 @@
 // Patches the methods of typed arrays, `DataView` and `Buffer`, and says which of their elements a call has used.
 
 import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
-import { fail } from '../base/guard.ts';
+import { fail, guarded } from '../base/guard.ts';
 import { apply, getOwnPropertyDescriptor, getPrototypeOf } from '../base/intrinsics.ts';
 import { type Method, substitute } from '../base/patch.ts';
 import { dataProperty } from '../base/properties.ts';
@@ -120,6 +120,8 @@ function createWrapper(original: Method, use: Use, on: MethodListener): Method {
   return {
     method(this: unknown, ...args: unknown[]): unknown {
       const site = on.takeSite(args.length === 0 ? undefined : args[args.length - 1]);
+      // A callback can throw, or wait for the writer of an element that was read before.
+      if (use === readsAll) guarded('shared memory', () => readsSome(on, site, this, undefined, undefined, undefined, undefined));
       const orderings = use === readsAll ? on.orderings() : 0;
       const result = apply(original, this, args);
       try {

@@ -1,11 +1,8 @@
 // Patches what orders the accesses of shared memory: all of `Atomics`, and the ways to code that can do so without records.
 
-import { getEventListeners } from 'node:events';
-import type { Worker } from 'node:worker_threads';
-import type { MemoryDoubt, MemoryStep } from '../../model/kinds/memorySteps.ts';
+import type { MemoryDoubt } from '../../model/kinds/memorySteps.ts';
 import { workerThreads } from '../base/nodeModules.ts';
 import { type Method, observe, observeNew, substitute } from '../base/patch.ts';
-import { symbolOf } from '../base/properties.ts';
 
 export type AtomicCall = (name: string, original: Method, view: unknown, index: unknown, a: unknown, b: unknown) => unknown;
 
@@ -24,22 +21,6 @@ export function interceptAtomics(state: { readonly isOn: boolean }, call: Atomic
     }.method;
   };
   for (const name of operations) substitute(Atomics, name, (original) => wrapperOf(name, original));
-}
-
-/** Node.js disposes of a worker after its last messages, and just before the event `exit`. */
-export function observeJoins(note: (step: MemoryStep, threadId: number) => void): void {
-  const { prototype } = workerThreads.Worker;
-  const unheard = new WeakMap<Worker, number>();
-  observe<Worker>('shared memory', prototype, symbolOf(prototype, 'kDispose') ?? '', {
-    before(worker) {
-      if (getEventListeners(worker, 'exit').length + getEventListeners(worker, 'error').length > 0) return;
-      unheard.set(worker, worker.threadId);
-      note('unheard exit', worker.threadId);
-    },
-  });
-  observe<Worker>('shared memory', prototype, 'terminate', {
-    before: (worker) => unheard.has(worker) && note('late join', unheard.get(worker)!),
-  });
 }
 
 /** Workers that start later get a clone of the value. */

@@ -33,6 +33,8 @@ export function describeHeldCell(graph: WaitGraph, node: WaitNode, listed: NodeS
       relatedAt(trace, use.source, translatableText('{0} is waiting for it here', threadName(trace, threadOfUse(trace, use)))),
     ),
   };
-  const suggestion = translatableText('Ask the worker to stop with a message, because terminate() gives it no chance to release a lock.');
-  return [hasExited && endingCallsOf(trace).has(graph.threadOf(node)) ? { ...found, suggestion } : found];
+  const suggestion = translatableText(
+    'Let the worker finish its locked work before it ends. Neither terminate() nor process.exit() waits for that.',
+  );
+  return [hasExited && (hold.kind !== 'cell' || endingCallsOf(trace).has(graph.threadOf(node))) ? { ...found, suggestion } : found];
 }

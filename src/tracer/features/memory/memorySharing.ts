@@ -6,10 +6,9 @@ import { workerThreads } from '../../base/nodeModules.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import { type Feature, type Listening, shared, type Tracer } from '../../sources/feature.ts';
-import { observeEnvironmentData, observeJoins, observeNativeCode } from '../../sources/memoryOrder.ts';
+import { observeEnvironmentData, observeNativeCode } from '../../sources/memoryOrder.ts';
 import { findSharedBuffers, processCells } from '../../sources/sharedBuffers.ts';
 import { sharedBuffersOf } from '../../sources/sharedMemory.ts';
-import { requestedStdio } from '../../sources/workers.ts';
 import { MemoryLog } from './memoryLog.ts';
 
 export const memoryLogOf: (tracer: Tracer) => MemoryLog = shared(
@@ -17,7 +16,7 @@ export const memoryLogOf: (tracer: Tracer) => MemoryLog = shared(
 );
 
 export const memorySharing: Feature = {
-  name: 'shared memory',
+  name: 'the sharing of memory',
   level: 'watch',
   start: (tracer) =>
     tracer.loading?.variables === undefined || tracer.contract.isDebugged ? noteOwnMemory(tracer) : followBuffers(memoryLogOf(tracer)),
@@ -50,9 +49,6 @@ function followBuffers(log: MemoryLog): Listening {
     for (let at = 0; at < buffers.length; at++) log.step(step, 0, log.idOf(buffers[at]!), at, 0, { subject });
   };
   const noteUnknownOrder = (): void => void (log.isOn && log.step('unknown order', 0, 0, 0, 0));
-  // The end of a worker's stream can show its exit too.
-  const withStreams = new Set<number>();
-  observeJoins((step, subject) => log.isOn && !withStreams.has(subject) && log.step(step, 0, 0, 0, 0, { subject }));
   observeNativeCode(
     (reason) => log.doubt(reason),
     (buffer) => util.types.isSharedArrayBuffer(buffer) && log.doubt('WebAssembly'),
@@ -70,7 +66,6 @@ function followBuffers(log: MemoryLog): Listening {
     portClosed: (port) => log.isOn && getEventListeners(port as EventTarget, 'close').length > 0 && noteUnknownOrder(),
     workerCreated(worker, options) {
       controlPorts.add((getSymbolProperty(worker, 'kPort') as object | undefined) ?? worker);
-      if (requestedStdio(options).length > 0) withStreams.add(worker.threadId);
       pass('given', dataProperty(options, 'workerData'), worker.threadId);
     },
   };
