@@ -7,10 +7,11 @@
 // Each contains the addons in dist/native: after `npm run build`, only that of this platform. See release.mjs for a package with all of them.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { cpSync, existsSync, globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { prepareDocuments } from './extensionDocuments.mjs';
 
 /** Maximum size of the package, on every platform. */
@@ -28,6 +29,11 @@ const copy = mkdtempSync(join(tmpdir(), 'trace-concurrency-package-'));
 try {
   for (const name of readdirSync('.')) if (!largeFolders.includes(name)) cpSync(name, join(copy, name), { recursive: true });
   prepareDocuments(copy, baseUrl);
+  // The highest quality saves a tenth, but is too slow for each build.
+  for (const name of globSync('dist/*.br', { cwd: copy })) {
+    const file = join(copy, name);
+    writeFileSync(file, brotliCompressSync(brotliDecompressSync(readFileSync(file))));
+  }
   execFileSync(
     process.execPath,
     [
