@@ -67,6 +67,7 @@ describe('under a scheduler', () => {
   let run: Awaited<ReturnType<typeof open>>;
   beforeAll(async () => {
     run = await open('generators/faults.mjs');
+    expect(run.named('cook')).toHaveLength(2);
   });
 
   it('the rules find the lost update and the hang, but not the idle loop', () => {
