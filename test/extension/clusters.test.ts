@@ -1,4 +1,5 @@
 // Clusters: running one, choosing what its Messages view shows, and simulating it with faults.
+// Long because all three share the helpers for windows and saved settings.
 
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
