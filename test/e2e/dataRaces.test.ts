@@ -6,6 +6,7 @@ import { describeCutSearches } from '../../src/analysis/cutSearches.ts';
 import { findDataRaces } from '../../src/analysis/memory/dataRaces.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { dataRace } from '../../src/analysis/rules/data-race/rule.ts';
+import { threadName } from '../../src/analysis/threadNames.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { numberFindings } from '../../src/viewmodel/run/numberFindings.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -93,6 +94,14 @@ describe('workers that have exited', () => {
 
   it('order what their parent does afterwards', () => expect(findDataRaces(verdict.trace)).toEqual([]));
   it('are not checked without probes', () => expect(verdict.unchecked).toMatch(/^[^\n]* in the thread eval(?!.*in the thread)/s));
+  it('are not checked if only another file has probes', () => {
+    const { trace } = verdict;
+    const evaluated = observationsOf(trace, 'memoryStep').find(({ task }) => /^eval/.test(threadName(trace, trace.tasks.thread[task])));
+    const task = Array.from(trace.values.rows.task).with(0, evaluated.task);
+    expect(judge({ ...trace, values: { ...trace.values, rows: { ...trace.values.rows, task } } }).unchecked).toContain(
+      'in the thread eval',
+    );
+  });
   it('leave the receiver in a stack frame', () => expect(run.stdout).toContain('at Atomics.add'));
   it('have a count of the doubts that are left out, and a command that shows it', async () => {
     expect((await runCliHere(process.cwd(), 'check', run.trace)).stdout).toContain('for 2 more of these pairs');

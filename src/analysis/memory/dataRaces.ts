@@ -72,10 +72,10 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   const known = withoutGaps(trace, memory);
   const isOpen = ({ hasRanges, ticket }: Step): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
   if (known.length < steps.length || (!doubts.has('budget') && steps.some(isOpen))) skip(reasons.records);
-  const [unprobed, ...others] = findUnprobed(trace, steps);
+  const [unprobed, ...others] = new Set([...findUnprobed(trace, steps), ...findUnseenUsers(trace, memory)]);
   if (unprobed !== undefined) {
     const names = threadName(trace, unprobed) + (others.length > 0 ? ` and ${others.length} more` : '');
-    skip(`in the thread ${names}, whose variables were not recorded, as with eval: true, a package or --variables-in`);
+    skip(`in the thread ${names}, where no recorded code has used the memory, as with eval: true, a package or --variables-in`);
   }
   // Atomic operations alone have no races.
   if (
@@ -106,6 +106,16 @@ function findUnprobed({ tasks, values }: Trace, steps: readonly Step[]): Readonl
   for (const { step, task } of steps) if (step === 'read' || step === 'write') threads.delete(tasks.thread[task]);
   for (let row = 0; values && row < values.rows.count && threads.size > 0; row++) threads.delete(tasks.thread[values.rows.task[row]]);
   return threads;
+}
+
+/** The threads that got memory of the recorded code, but whose own recorded code has neither used any nor passed it on. */
+function findUnseenUsers({ tasks }: Trace, { steps, originOf }: ProcessMemory): ReadonlySet<ThreadIndex> {
+  const threadsOf = (some: readonly Step[]): Set<ThreadIndex> => new Set(some.map(({ task }) => tasks.thread[task]));
+  const seen = steps.filter((each) => each.step === 'view' || (isAccess(each) && each.source !== 0));
+  const origins = new Set(seen.map(originOf));
+  const ofOwnMemory = steps.filter((each) => origins.has(originOf(each)));
+  const passed = ofOwnMemory.filter(({ step }) => step === 'given' || step === 'sent');
+  return threadsOf(ofOwnMemory.filter(({ step }) => step === 'found')).difference(threadsOf([...seen, ...passed]));
 }
 
 /** The steps before the first missing record, which may have been an edge. */

@@ -18,8 +18,8 @@ export class ByteWriter {
   limit = 0;
   /** Number of records in the current frame. */
   count = 0;
-  /** Number of records in all earlier frames. */
-  #closedRecords = 0;
+  /** Number of records in all frames. The probes of hot loops read it. */
+  total = 0;
   /** Offset of the current frame's header. */
   frameAt = 0;
   /** Whether a record was started and not completed. Between two records, this means that an exception has interrupted the writer. */
@@ -51,13 +51,7 @@ export class ByteWriter {
     this.frameAt = at;
     this.length = at + frameHeaderBytes;
     this.limit = limit;
-    this.#closedRecords += this.count;
     this.count = 0;
-  }
-
-  /** Number of records in all frames. */
-  get total(): number {
-    return this.#closedRecords + this.count;
   }
 
   /** Moves the current frame to the start of a larger buffer. `limit`: see {@link limit}. */
@@ -84,6 +78,7 @@ export class ByteWriter {
     const word = frameAt >> 2;
     this.length = end;
     this.count += records;
+    this.total += records;
     this.isRecordOpen = false;
     words[word + 1] = this.count | openFrame;
     const bytes = end - frameAt - frameHeaderBytes;
@@ -101,7 +96,7 @@ export class ByteWriter {
   /** Removes the bytes of an incomplete record, and counts `records` records that were not written. */
   skip(records: number): void {
     this.length = this.frameAt + frameHeaderBytes + (this.count === 0 ? 0 : this.#words[this.frameAt >> 2]!);
-    this.#closedRecords += records;
+    this.total += records;
     this.isRecordOpen = false;
   }
 

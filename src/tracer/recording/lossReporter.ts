@@ -82,7 +82,10 @@ export class LossReporter {
     output.beginFrame(0, reportBytes);
     write();
     // Records of a failed report are not counted as lost ones.
-    if (!file.append(output.bytes.subarray(0, output.closeFrame()), false)) output.count = 0;
+    if (!file.append(output.bytes.subarray(0, output.closeFrame()), false)) {
+      output.total -= output.count;
+      output.count = 0;
+    }
     return output.count;
   }
 }

@@ -86,6 +86,11 @@ export class Recorder extends TaskRecorder {
     return this.writer.output.total;
   }
 
+  /** Has {@link records} as a field, for instrumented code. */
+  get counter(): { readonly total: number } {
+    return this.writer.output;
+  }
+
   /** Changes after each gap and with each new file, because a reader may lack the records before. */
   get checkpoints(): number {
     return this.#segments.checkpoints;

@@ -8,11 +8,12 @@ import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
 import { operandOf } from '../operands.ts';
 import { takesName } from '../probePlaces.ts';
+import { bindingOf } from '../scopes.ts';
 import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 import { nameOfExpression } from './describe.ts';
 import type { Anchor } from './planner.ts';
-import { type Context, lastId, probe, temporary } from './region.ts';
+import { type Context, counter, lastId, probe, type Region, temporary } from './region.ts';
 
 type Member = NodeOf<'MemberExpression' | 'OptionalMemberExpression'>;
 
@@ -29,7 +30,7 @@ function mayBeElement(node: Node): node is Member {
  * @param value - what is assigned. Without it, the probe runs with the key
  * @returns false if no probe can surround the object
  */
-export function planElement(path: IndexedPath, { region }: Context, isWrite: boolean, value?: Node): boolean {
+export function planElement(path: IndexedPath, { region, id }: Context, isWrite: boolean, value?: Node): boolean {
   const { node } = path;
   if (!mayBeElement(node) || [node.object, node.property, value].some((each) => each && takesName(each))) return true;
   if (region.id === lastId || unwrap(node.object).type.startsWith('Optional')) return false;
@@ -48,11 +49,33 @@ export function planElement(path: IndexedPath, { region }: Context, isWrite: boo
   if (key) surround(node.property, `${key}=`, '');
   const [last, call] = [value ?? node.property, `${probe(value ? 'W' : isWrite ? 'U' : 'R')}(${site},`];
   const [operands, clear] = key ? [`${object},${key}`, `${object}=${key}=0`] : [object, `${object}=0`];
+  const [recent, index] = [region.declareCache(id), key ?? temporary];
+  const isRepeated = `${recent}&&${recent}.index===${index}&&${recent}.view===${object}&&${recent}.records===${counter}.total`;
+  const inLoop = `(${isRepeated}||(${recent}=${probe('A')}(${site},${isWrite || value !== undefined},${object},${index})))`;
+  const check = recent === undefined ? `${call}${temporary},${operands})` : inLoop;
   // Without shared memory, the second form costs only a branch. V8 would name a function after its variable.
-  const hasMemory = `(${region.declare(`${G}h`)}??=${probe('H')}(\0))[0]`;
   if (region.hasFunction(last)) surround(last, call, `,${operands},${clear})`);
-  else surround(last, `(${temporary}=`, `,${hasMemory}&&${call}${temporary},${operands}),${clear},${temporary})`);
+  else surround(last, `(${temporary}=`, `,${hasMemory(region)}&&${check},${clear},${temporary})`);
   return true;
+}
+
+function hasMemory(region: Region): string {
+  return `(${region.declare(`${G}h`)}??=${probe('H')}(\0))[0]`;
+}
+
+/** A global function has no probes, and may read a view that it gets, as in `console.log(a)` or `new Int32Array(a)`. */
+export function planGlobalCall(callee: IndexedPath, args: readonly IndexedPath[], { region }: Context): void {
+  const root = is(callee.node, 'MemberExpression') ? callee.node.object : callee.node;
+  if (region.id === lastId || !is(root, 'Identifier') || root.name === 'Atomics' || bindingOf(root.name, callee) !== undefined) return;
+  for (const { node } of args) {
+    if (!is(unwrap(node), 'Identifier', 'MemberExpression', 'CallExpression', 'NewExpression') || region.hasFunction(node)) continue;
+    const close = `,${hasMemory(region)}&&${probe('B')}(${region.site(nameOfExpression(node), node)},${temporary}),${temporary})`;
+    region.surround(
+      node,
+      () => `(${temporary}=`,
+      () => close,
+    );
+  }
 }
 
 /** An access within another one, or within its value, needs other variables. */

@@ -10,7 +10,7 @@ import { type CallNode, is, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { missed } from './blindWrites.ts';
 import { nameOfExpression } from './describe.ts';
-import { planMemoryCall } from './memoryProbes.ts';
+import { planGlobalCall, planMemoryCall } from './memoryProbes.ts';
 import { type Anchor, conditional, type Found, type Planner } from './planner.ts';
 import type { Context, Draft, Facts } from './region.ts';
 
@@ -43,6 +43,7 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
     );
   });
   if (changing.has(key)) markChange(callee, facts, spots, context, anchor);
+  planGlobalCall(callee, args, context);
   planMemoryCall(callee.node, key, args.at(-1)?.node, context, anchor);
   if (!isLookup) region.effects++;
   return { role: 'call', facts: { ...facts, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) } };

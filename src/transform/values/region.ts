@@ -35,6 +35,11 @@ export const lastId: string = `${probe('t')}(\0)`;
 /** Every other region declares this variable. It has the value of the last expression, until the next one replaces it. */
 export const temporary: string = `${G}x`;
 
+/** Each loop declares this variable. Its field `total` is the number of the thread's records. */
+export const counter: string = `${G}N`;
+/** For each function. They enlarge its frame, and so lower the depth to which it can recurse. */
+const maxCaches = 16;
+
 const placeholders = /\0(?:<(\d+)>)?/g;
 
 export class Region {
@@ -44,6 +49,7 @@ export class Region {
   /** Counts the expressions that can have changed something. */
   effects = 0;
   readonly #variables = new Set([temporary]);
+  #caches = 0;
   readonly #site: number;
   readonly #walk: Walk;
   readonly #wrappers: (readonly [Node, LateText, LateText])[] = [];
@@ -86,6 +92,14 @@ export class Region {
     return name;
   }
 
+  /**
+   * A variable in which a probe in a loop remembers that it has nothing to do until the next record. That saves its call.
+   * @returns undefined outside of loops
+   */
+  declareCache(id: string): string | undefined {
+    return id === this.id || this.id === lastId || this.#caches === maxCaches ? undefined : this.declare(`${G}q${this.#caches++}`);
+  }
+
   get variables(): string {
     return [...this.#variables].join();
   }
@@ -100,10 +114,11 @@ export class Region {
     // V8 would name an anonymous function after `t`.
     if (this.id === lastId || this.hasFunction(node)) return this.recordByCall(node, spot, id, scope);
     const [open, close] = node.type === 'SequenceExpression' ? '()' : ['', ''];
+    const cache = isNoted(spot, id, scope) ? this.declareCache(id) : undefined;
     this.surround(
       node,
       () => `(${temporary}=${open}`,
-      () => `${close},${ifRecorded('r', spot, id, temporary, scope)},${temporary})`,
+      () => `${close},${ifRecorded('r', spot, id, temporary, scope, cache)},${temporary})`,
     );
   }
 
@@ -145,10 +160,16 @@ export function peek(spot: Draft, id: string, operand: string, scope = ''): Late
   return () => ifRecorded('p', spot, id, operand, scope);
 }
 
-function ifRecorded(name: string, spot: Draft, id: string, value: string, scope: string): string {
+function ifRecorded(name: string, spot: Draft, id: string, value: string, scope: string, cache?: string): string {
   const call = `${probe(name)}(\0,${spot.index},${id},${value}${scope && `,${scope}`})`;
   const condition = scope !== '' && spot.method === undefined ? `${scope}&&` : '';
-  return isNoted(spot, id, scope) ? `${id}?${call}:${condition}${probe('m')}(\0,${spot.index})` : `${id}&&${call}`;
+  const miss = unlessIdle(`${probe('m')}(\0,${spot.index})`, cache);
+  return isNoted(spot, id, scope) ? `${id}?${call}:${condition}${miss}` : `${id}&&${call}`;
+}
+
+/** Once `call` has returned 0 or nothing, it is skipped until the next record. */
+export function unlessIdle(call: string, cache: string | undefined): string {
+  return cache === undefined ? call : `(${cache}===${counter}.total?0:${call}||(${cache}=${counter}.total,0))`;
 }
 
 export function joined(probes: readonly LateText[]): string {

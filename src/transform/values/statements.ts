@@ -15,7 +15,7 @@ import { blindProbes } from './blindWrites.ts';
 import { isDerived } from './describe.ts';
 import { planner } from './expressions.ts';
 import { anchorAt } from './planner.ts';
-import { type Context, emptyDeclarator, joined, type LateText, probe } from './region.ts';
+import { type Context, counter, emptyDeclarator, joined, type LateText, probe, unlessIdle } from './region.ts';
 import { bindingProbes, contextOfValue, targetsIn } from './variables.ts';
 
 /** By the type of a statement: the use of its expression. */
@@ -128,13 +128,13 @@ function planLoop(path: IndexedPath, context: Context): void {
   else if (init) planner.wrapped(init, before);
   const holder = right && planner.quoted(right, before, anchor, { use: 'iterated' });
   addBefore(path, joined(anchor.probes), context);
-  walk.statements.add('before', path, region.code(`{let ${last}=${id};`));
+  walk.statements.add('before', path, region.code(`{let ${last}=${id},${counter}=${probe('N')}(\0);`));
   walk.statements.add('after', path, region.code('}'));
   const pass = region.add('pass', path.node);
   const patterns = hasCopies ? declared.declarations.map((each) => each.id) : left ? [left.node] : [];
   const items = patterns.flatMap((each) => bindingProbes('item', each, path, { first, holder: holder?.index ?? 0 }, inner));
-  const start = region.code(`const ${own}=${last}=${id}&&${probe('l')}(\0,${pass.index},${id},`);
-  walk.statements.add('before', body!, { text: `${start.text}\0);`, sites: [...start.sites, walk.edits.site('call', '', path.node)] });
+  const start = unlessIdle(`${probe('l')}(\0,${pass.index},${id},${region.site('', path.node)})`, region.declareCache(own));
+  walk.statements.add('before', body!, region.code(`const ${own}=${last}=${id}&&${start};`));
   const fields = patterns.flatMap((each) => targetsIn(each)).filter(([target]) => !is(target, 'Identifier'));
   addBefore(body!, joined([...items, ...fields.flatMap(([target]) => blindProbes(target, path, inner))]), inner);
   if (test) planner.wrapped(test, head, { use: 'tested' });

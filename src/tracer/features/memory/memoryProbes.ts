@@ -46,9 +46,10 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
       plain.endEpoch();
     });
   const hasMemory = log.cells.subarray(processCells.hasMemory);
-  const element = (site: number, isWrite: boolean, view: unknown, key: unknown): void => {
-    if (!isView(view) || !log.hasBudget) return;
+  const element = (site: number, isWrite: boolean, view: unknown, key: unknown): object | undefined => {
+    if (!isView(view) || !log.hasBudget) return undefined;
     if (typeof key !== 'number' || !plain.tryAdd(site, view, key, 1)) plain.element(site, isWrite, view, key);
+    return plain.recent[site];
   };
   const quoted = (site: number, isWrite: boolean, object: Operand, key: Operand | undefined, addend: number): void => {
     const view = evaluate(object);
@@ -60,6 +61,8 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
   return {
     /** Its first element is 0 until the process has shared memory. */
     H: (): Int32Array => hasMemory,
+    /** An access in a loop, which compares the next one with the result. */
+    A: element,
     /** An element is read, updated or written. */
     R(site: number, key: unknown, view: unknown): unknown {
       if (hasMemory[0]) element(site, false, view, key);
@@ -72,6 +75,10 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     W(site: number, value: unknown, view: unknown, key: unknown): unknown {
       if (hasMemory[0]) element(site, true, view, key);
       return value;
+    },
+    /** Code without probes gets this value. */
+    B(site: number, value: unknown): void {
+      if (isView(value) && log.hasBudget) guarded(part, quoted, site, false, [value], undefined, 0);
     },
     /** Whether `Q` is needed, which takes an element as operands. */
     S: (): boolean => log.isOn,

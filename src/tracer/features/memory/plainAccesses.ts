@@ -44,7 +44,7 @@ export class PlainAccesses {
   readonly #log: MemoryLog;
   readonly #otherRecords: () => number;
   /** By site. */
-  readonly #recent: (Recent | undefined)[] = [];
+  readonly recent: (Recent | undefined)[] = [];
   readonly #usage = { pages: 0 };
   #sites: number[] = [];
   #collecting: Touched[] = [];
@@ -59,7 +59,7 @@ export class PlainAccesses {
 
   /** The hot path: adds `count` elements if the site has just used the same view. @returns false if {@link add} is needed */
   tryAdd(site: number, view: unknown, index: number, count: number): boolean {
-    const recent = this.#recent[site];
+    const recent = this.recent[site];
     if (recent === undefined || recent.view !== view || recent.records !== this.#log.recorder.records) return false;
     if (index === recent.index || !recent.isShared) return true;
     const { further, width } = recent;
@@ -104,7 +104,7 @@ export class PlainAccesses {
   }
 
   #recentAt(site: number): Recent {
-    const all = this.#recent;
+    const all = this.recent;
     for (let at = all.length; at <= site; at++) all[at] = undefined;
     if (all[site] === undefined) this.#sites[this.#sites.length] = site;
     all[site] ??= new Recent();
@@ -112,7 +112,7 @@ export class PlainAccesses {
   }
 
   #touch(site: number, step: MemoryStep, buffer: number, offset: number, bytes: number): ByteSet | undefined {
-    const { touched } = this.#recent[site]!;
+    const { touched } = this.recent[site]!;
     touched[buffer] ??= [];
     const kinds = touched[buffer];
     let at = 0;
@@ -141,7 +141,12 @@ export class PlainAccesses {
     const log = this.#log;
     this.#epoch = this.#otherRecords();
     if (this.#sites.length === 0) return;
-    for (let at = 0; at < this.#sites.length; at++) this.#recent[this.#sites[at]!] = undefined;
+    for (let at = 0; at < this.#sites.length; at++) {
+      // A loop may still have this entry.
+      this.recent[this.#sites[at]!]!.view = undefined;
+      this.recent[this.#sites[at]!]!.touched.length = 0;
+      this.recent[this.#sites[at]!] = undefined;
+    }
     for (let at = 0; at < this.#collecting.length; at++) {
       const { ticket, further } = this.#collecting[at]!;
       further!.visitRanges((range, isLast) => {

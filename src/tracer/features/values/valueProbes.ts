@@ -109,6 +109,7 @@ function createValueProbes(recorder: Recorder, files: VariableFiles, memory: Mem
     /** As `r`, for a spot that changes something. */
     w: change,
     m: miss,
+    N: (): object => recorder.counter,
     k: (_site: number, value: unknown): unknown => value,
     ...createMemoryProbes(memory, () => values.otherRecords),
   };
