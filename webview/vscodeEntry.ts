@@ -125,6 +125,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       run: (kind) => post({ kind }),
       runWithVariables: (further) => post({ kind: 'runWithVariables', further }),
       showValues: (values) => post({ kind: 'showValues', values }),
+      lookDeeper: () => post({ kind: 'lookDeeper' }),
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
       findNodes: () => post({ kind: 'findNodes' }),

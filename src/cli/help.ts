@@ -74,7 +74,7 @@ Exit codes
   "run" exits with the exit code or signal of the program.
 `;
 
-export const infoHelp: string = `Usage: trace-concurrency info TRACE [--json]
+export const infoHelp: string = `Usage: trace-concurrency info [TRACE] [--json]
 
 Shows what a trace contains: machine, threads, functions, messages and missing
 records.
@@ -84,7 +84,7 @@ ${explainTrace}
   --json   Print the summary as one line of JSON
 `;
 
-export const checkHelp: string = `Usage: trace-concurrency check TRACE|PID [--json|--sarif|--markdown]
+export const checkHelp: string = `Usage: trace-concurrency check [TRACE|PID] [--json|--sarif|--markdown]
 
 Reports the problems that the trace shows, the most important first: errors,
 deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).

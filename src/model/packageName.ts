@@ -9,6 +9,11 @@ export function packageNameOf(path: string): string | undefined {
   return isInPackage(path) ? (innermostPackageOf(path) ?? 'a package') : undefined;
 }
 
+/** `name/lib/file.js` for a file of an installed package. */
+export function pathInPackage(path: string): string | undefined {
+  return /^.*[\\/]node_modules[\\/]([^.].*)/.exec(path)?.[1]?.replaceAll('\\', '/');
+}
+
 /** As {@link packageNameOf}, but from the path alone: a package that counts as user code also has its name. */
 export function innermostPackageOf(path: string): string | undefined {
   return innermostPackage.exec(path)?.[1]?.replace('\\', '/');

@@ -17,6 +17,7 @@ export interface ToolInputs {
     readonly timeoutSeconds?: number;
     readonly variables?: boolean;
     readonly variablesIn?: readonly string[];
+    readonly deep?: boolean;
   };
   readonly findings: { readonly trace?: string; readonly offset?: number };
   readonly explain_wait: { readonly trace?: string; readonly target: string };
@@ -30,7 +31,7 @@ export interface ToolInputs {
   };
   readonly find_concurrent: { readonly trace?: string; readonly target: string };
   readonly compare: { readonly traceA: string; readonly traceB: string };
-  readonly explore: ToolInputs['record'] & { readonly runs?: number; readonly seed?: number; readonly jobs?: number };
+  readonly explore: Omit<ToolInputs['record'], 'deep'> & { readonly runs?: number; readonly seed?: number; readonly jobs?: number };
 }
 
 export type ToolName = keyof ToolInputs;
@@ -58,6 +59,7 @@ const variables: Parameter = {
   type: 'boolean',
   description: 'Also record the values of the code, for the tool why. Use it when a result is wrong.',
 };
+const deep: Parameter = { type: 'boolean', description: 'Also record the calls and values of the packages that the code imports.' };
 const variablesIn: Parameter = {
   type: 'array',
   items: { type: 'string' },
@@ -81,6 +83,7 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
       timeoutSeconds: { type: 'integer', minimum: 1, maximum: 600, description: `The time limit. Default: ${defaultTimeoutSeconds}.` },
       variables,
       variablesIn,
+      deep,
     },
     required: ['command'],
     isReadOnly: false,

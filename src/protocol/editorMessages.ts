@@ -35,6 +35,7 @@ export type ViewMessage =
   /** Opens the text of a `.cpuprofile` file. */
   | { readonly kind: 'openCpuProfile'; readonly text: string }
   | { readonly kind: 'runWithProfile' }
+  | { readonly kind: 'lookDeeper' }
   /** `start`: the position of a command in the cluster that the trace records. */
   | { readonly kind: 'actOnNode'; readonly action: NodeAction; readonly start: number }
   /** Repeats a simulated run with one more fault. */
@@ -124,6 +125,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   savePng: shape({ base64: text(100_000_000) }),
   openCpuProfile: shape({ text: text(200_000_000) }),
   runWithProfile: isRecord,
+  lookDeeper: isRecord,
   actOnNode: shape({ action: oneOf(nodeActions), start: isIndex }),
   vary: shape({ variation: isVariation }),
   takeStep: shape({ request: isStepRequest }),

@@ -18,6 +18,6 @@ export function describeValues({ header, values }: Trace): string | null {
 /** For a report without findings: no rule knows which result is right. */
 export function adviceForWrongResult(hasVariables: boolean): string {
   return hasVariables
-    ? 'For a wrong result, ask: trace-concurrency why TRACE FILE:LINE'
+    ? 'For a wrong result, ask: trace-concurrency why FILE:LINE'
     : 'For a wrong result, run with --variables and ask "trace-concurrency why".';
 }

@@ -65,6 +65,8 @@ export interface ViewHost {
     exportFormats(): void;
     /** Runs the program again with `--profile`. */
     runWithProfile(): void;
+    /** Runs the program again with `--deep`. */
+    lookDeeper(): void;
     actOnNode(action: NodeAction, start: number): void;
     /** Runs the program again with these nodes, and remembers them for it. */
     findNodes(): void;

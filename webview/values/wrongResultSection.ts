@@ -17,9 +17,12 @@ export function recordingOffer({ values, isImported, isSimulated }: Overview, { 
   const title = t('Starts the program anew. Values are not recorded under a debugger or after attaching.');
   const action =
     editor === null
-      ? element('code', {}, t('trace-concurrency run --variables PROGRAM'))
+      ? t('Repeat the run with --variables, or with --deep to include packages.')
       : button({ class: 'outlined', title }, () => editor.runWithVariables(), t('Run Again with Variables'));
-  return section(t('Wrong result?'), null, element('p', {}, text), element('p', {}, action));
+  const deepTitle = t('Starts the program anew, and records the calls and values of its packages too.');
+  const deeper =
+    editor === null || isSimulated ? null : button({ class: 'outlined', title: deepTitle }, () => editor.lookDeeper(), t('Look Deeper'));
+  return section(t('Wrong result?'), null, element('p', {}, text), element('p', {}, action, ' ', deeper));
 }
 
 /** @param field - from {@link createValueField}. It outlives the updates of a live trace, and so does its text */

@@ -6,6 +6,7 @@ import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLoc
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserSource } from '../../model/userCode.ts';
 import { findAncestor } from '../ancestors.ts';
 
 export interface UserCode {
@@ -22,7 +23,7 @@ export function nearestUserCode(trace: Trace, running: TaskIndex, atNs: Nanoseco
     const own = waitsOf(trace, at);
     source = waits.source[own[countBefore(own.length, (each) => waits.startNs.at(own[each]) < sinceNs)]] || tasks.source[at];
     sinceNs = tasks.createdNs.at(at);
-    return source !== 0;
+    return source !== 0 && (!trace.header.isDeep || isUserSource(trace, source));
   });
   return task < 0 ? { name: '', location: null } : { name: strings[tasks.name[task]], location: sourceLocation(trace, source) };
 }

@@ -3,7 +3,7 @@
 import { entryOf } from '../../model/entryOf.ts';
 import { isAccess, type MemoryDoubt, maxMemorySteps } from '../../model/kinds/memorySteps.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
-import { baseName, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
@@ -61,7 +61,7 @@ export function findDataRaces(trace: Trace): readonly Race[] {
 /** `count.ts:12`; null if unknown. */
 export function placeOfSource(trace: Trace, source: number): string | null {
   const location = sourceLocation(trace, source);
-  return location && `${baseName(location.file)}:${location.line}`;
+  return location && shortLocation(location);
 }
 
 function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string) => void, report: (conflict: Conflict) => void): void {
@@ -115,7 +115,8 @@ function findUnseenUsers({ tasks }: Trace, { steps, originOf }: ProcessMemory): 
   const origins = new Set(seen.map(originOf));
   const ofOwnMemory = steps.filter((each) => origins.has(originOf(each)));
   const passed = ofOwnMemory.filter(({ step }) => step === 'given' || step === 'sent');
-  return threadsOf(ofOwnMemory.filter(({ step }) => step === 'found')).difference(threadsOf([...seen, ...passed]));
+  const known = threadsOf([...seen, ...passed]);
+  return threadsOf(ofOwnMemory.filter(({ step, task }) => step === 'found' && !known.has(tasks.thread[task])));
 }
 
 /** The steps before the first missing record, which may have been an edge. */

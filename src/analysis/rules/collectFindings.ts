@@ -15,7 +15,7 @@ import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from './allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
 import { withPresumedCall } from './presumedCalls.ts';
-import { atUserLine } from './userLine.ts';
+import { atUserLine, judgeInPackage } from './userLine.ts';
 import { withInputs } from './withInputs.ts';
 
 const severities: readonly Severity[] = ['error', 'warning', 'information'];
@@ -45,7 +45,7 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
   if (known.has(trace)) return known.get(trace)!;
   const found: Finding[] = [];
   for (const rule of rules) {
-    for (const each of findInCoveredThreads(trace, rule)) {
+    for (const each of findInCoveredThreads(trace, rule).flatMap((each) => judgeInPackage(trace, rule, each))) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';
       const finding = {

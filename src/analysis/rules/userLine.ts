@@ -7,7 +7,7 @@ import { isInPackage } from '../../model/userCode.ts';
 import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { timeOfEvidence } from '../findings/evidenceTime.ts';
 import type { Evidence } from '../findings/finding.ts';
-import type { Found } from '../findings/rule.ts';
+import type { Found, Rule } from '../findings/rule.ts';
 
 /** The place in the package becomes a related location. The finding has no location if no line of user code leads to it. */
 export function atUserLine(trace: Trace, found: Found): Found {
@@ -17,6 +17,17 @@ export function atUserLine(trace: Trace, found: Found): Found {
   const location = named?.location ?? (evidence.length === 0 ? null : lineBehind(trace, evidence[0]));
   const origin = { location: inPackage, message: translatableText('It happened here, in a package') };
   return { ...found, location, related: [origin, ...related.filter((each) => each !== named)] };
+}
+
+/**
+ * With `--deep`, the rules also see the code of packages, whose authors may intend a pattern. So it is only information, and is left out
+ * unless it has happened within a call of the user. Advice is left out too, because the user can't follow it.
+ */
+export function judgeInPackage(trace: Trace, rule: Rule, found: Found): readonly Found[] {
+  const { location, severity, evidence } = found;
+  if (!trace.header.isDeep || location === null || isUsers(trace, location) || severity === 'error' || rule.causes) return [found];
+  const hasTouchedUser = rule.severity !== 'information' && evidence.some((row) => lineBehind(trace, row) !== null);
+  return hasTouchedUser ? [{ ...found, severity: 'information' }] : [];
 }
 
 function isUsers({ header }: Trace, { file }: SourceLocation): boolean {

@@ -15,6 +15,7 @@ import { endsArbitrarily } from '../../analysis/path/endsArbitrarily.ts';
 import { mayExplainRun } from '../../analysis/path/mayExplainRun.ts';
 import { condensePath, type PathPart, totalTime } from '../../analysis/path/pathParts.ts';
 import { type Prediction, predictLongestWaits } from '../../analysis/path/predictions.ts';
+import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { RunExcerpt } from '../../model/contract/launch.ts';
@@ -126,6 +127,11 @@ export interface ReportedStep extends OffCpu {
 export function stepName(step: ReportedStep): string {
   const name = displayName(step.name);
   return withOffCpu(step.detail === undefined ? name : `${name} (${step.detail})`, step);
+}
+
+/** The critical path says nothing about a hang. */
+export function isHang({ findings: [first] }: CheckReport): boolean {
+  return first !== undefined && first.endNs === null && (first.rule === 'never-settled' || ruleOf(first).causes === 'hang');
 }
 
 /** Continues the title of the critical path. */

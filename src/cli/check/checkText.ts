@@ -3,8 +3,8 @@
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Prediction } from '../../analysis/path/predictions.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
-import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
+import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
 import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
@@ -14,6 +14,7 @@ import {
   extentOfPath,
   failedRequestsText,
   invariantTexts,
+  isHang,
   type ReportedStep,
   stepName,
   withoutFindings,
@@ -33,7 +34,7 @@ const stepColumns: readonly Column[] = [
   { title: '', align: 'left', cut: 'start' },
 ];
 
-export function checkLines(report: CheckReport, style: TextStyle): readonly string[] {
+export function checkLines(report: CheckReport, style: TextStyle, next?: NextStep): readonly string[] {
   const { outcome, findings, criticalPath, missing } = report;
   const outcomeLines = wrap(printable(outcome), style.width);
   const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));
@@ -41,12 +42,7 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
   return [
     ...(report.uninstrumented ? [...wrap(report.headline, style.width), ''] : []),
     ...(findings.length === 0
-      ? [
-          ...outcomeLines,
-          '',
-          withoutFindings(report),
-          ...(report.imported ? [] : wrap(adviceForWrongResult(report.hasVariables === true), style.width)),
-        ]
+      ? [...outcomeLines, '', withoutFindings(report)]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...textSection(failedRequestLines(report, maxSteps, style), style),
@@ -55,13 +51,14 @@ export function checkLines(report: CheckReport, style: TextStyle): readonly stri
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
-    ...pathSection(criticalPath, `Critical path${extentOfPath(report)}`, style),
+    ...pathSection(isHang(report) ? [] : criticalPath, `Critical path${extentOfPath(report)}`, style),
     ...textSection(predictions, style),
     ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(
       missing.filter((text) => text !== report.headline),
       style,
     ),
+    ...textSection(nextStepLines(next, style), style),
   ];
 }
 

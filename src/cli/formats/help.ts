@@ -3,7 +3,7 @@
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { explainTrace } from '../help.ts';
 
-export const exportHelp: string = `Usage: trace-concurrency export TRACE --format FORMAT -o FILE
+export const exportHelp: string = `Usage: trace-concurrency export [TRACE] --format FORMAT -o FILE
 
 Converts a trace to another format.
 

@@ -28,6 +28,7 @@ import { checkHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import { runToShare } from '../output/sharedValues.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { findNextStep, runArgumentsOf } from '../summary/nextStep.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
@@ -82,7 +83,9 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   warnOfDamage(path, run.damage);
   warnOfExcerpt(path, trace.header);
   const text =
-    format === undefined ? checkLines(report, styleFor(process.stdout)).join('\n') : formats[format]!(report, trace, installation);
+    format === undefined
+      ? checkLines(report, styleFor(process.stdout), findNextStep(trace, report, path, runArgumentsOf(trace))).join('\n')
+      : formats[format]!(report, trace, installation);
   process.stdout.write(`${text}\n`);
   if (report.findings.some(({ severity }) => severity === 'error')) process.exitCode = exitCodes.foundError;
 }

@@ -13,7 +13,7 @@ import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, indent, styleFor, type TextStyle } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
-const help = `Usage: trace-concurrency history TRACE|PID FILE:LINE|TABLE [--json]
+const help = `Usage: trace-concurrency history [TRACE|PID] FILE:LINE|TABLE [--json]
 
 Shows the history of each resource that a line has created or used: timers,
 streams, listeners, files, child processes, locks, generators and the tables of
@@ -28,12 +28,13 @@ export const historySubcommand: Subcommand = {
   help,
   options: { json: 'flag' },
   run({ positionals, flags }) {
-    if (positionals.length !== 2) throw new UsageError(`expected a trace and FILE:LINE, found ${positionals.join(' ') || 'nothing'}`);
-    const named = traceArgument(positionals.slice(0, 1));
+    if (positionals.length > 2 || /^\d*$|\.ctrace$/.test(positionals.at(-1) ?? ''))
+      throw new UsageError(`expected a trace and FILE:LINE, found ${positionals.join(' ') || 'nothing'}`);
+    const named = traceArgument(positionals.slice(0, -1));
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);
     const trace = replayRun(path, endOfRun(run, maxLoadedRecords));
-    const report = reportHistory(trace, positionals[1]!);
+    const report = reportHistory(trace, positionals.at(-1)!);
     warnOfDamage(path, run.damage);
     warnOfExcerpt(path, trace.header);
     process.stdout.write(`${flags.has('json') ? printableJson(report) : historyText(report, styleFor(process.stdout))}\n`);

@@ -9,7 +9,7 @@ import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
-import { traceArgument } from '../arguments/traceArgument.ts';
+import { traceAndTarget } from '../arguments/traceArgument.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
 import { limitText, type WhyReport } from '../check/whyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -17,7 +17,7 @@ import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
 
-const help = `Usage: trace-concurrency why TRACE|PID [FILE:LINE|@ID] [options]
+const help = `Usage: trace-concurrency why [TRACE|PID] [FILE:LINE|@ID] [options]
 
 Says where the values of a line came from, in a trace that was recorded with
 --variables. A race comes first, as the story of two calls. Each step has an id
@@ -42,11 +42,11 @@ export const whySubcommand: Subcommand = {
   run({ positionals, values, flags }) {
     if (positionals.length > 2) throw new UsageError(`expected a trace and FILE:LINE, found ${positionals.join(' ')}`);
     const [nth, steps] = ['nth', 'steps'].map((option) => readCount(option, values.get(option)));
-    const named = traceArgument(positionals.slice(0, 1));
+    const [named, target] = traceAndTarget(positionals);
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);
     warnOfDamage(path, run.damage);
-    const request = { target: positionals[1], value: values.get('match'), output: values.get('output'), nth, steps };
+    const request = { target, value: values.get('match'), output: values.get('output'), nth, steps };
     const report = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
     process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(report, styleFor(process.stdout))}\n`);
   },

@@ -5,11 +5,14 @@ import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
 import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
+import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
-import { endOfRun } from '../../model/trace/excerpt.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
+import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
@@ -24,7 +27,8 @@ import { leftAfterRun } from '../check/leftText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
-import { suggestionLines, suggestRun } from './suggestedRun.ts';
+import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
+import { stepToNodes, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
 
 /** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
@@ -33,7 +37,7 @@ const maxRecords = 1_000_000;
 const maxEndRecords = 500_000;
 const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
-const otherLines = 17;
+const otherLines = 18;
 const minFindings = 3;
 const maxMissing = 2;
 const maxFailedRoutes = 2;
@@ -53,7 +57,8 @@ export function reportRun(
   stream: NodeJS.WriteStream,
   options?: ParsedOptions,
 ): void {
-  const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxRecords ? run : endOfRun(run, maxEndRecords));
+  const [maxWhole, maxEnd] = options?.flags.has('deep') ? [maxLoadedRecords, maxLoadedRecords] : [maxRecords, maxEndRecords];
+  const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxWhole ? run : endOfRun(run, maxEnd));
   const { trace, damage } = loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage, { isBrief: true });
   const { header } = trace;
@@ -83,6 +88,9 @@ export function reportRun(
   const empty = describeEmptyRun(trace);
   const outcome = outcomeLines(header, report, style);
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
+  const next = suggestedNodes
+    ? stepToNodes(suggestedNodes)
+    : findNextStep(trace, report, result.trace, options && argumentsToRepeat(options));
   const lines = [
     ...(report.uninstrumented ? wrap(report.headline, style.width) : []),
     ...outcome,
@@ -108,12 +116,17 @@ export function reportRun(
       showPath(result.trace),
       style,
     ),
-    ...suggestionLines(suggestedNodes, style),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...fileLines(result, page, style),
-    ...(trace.values === undefined ? [] : [style.colors.dim('Values    trace-concurrency why <trace> FILE:LINE')]),
+    ...nextStepLines(next ?? { purpose: 'For the whole report:', command: commandOn(result.trace, 'check') }, style),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
+}
+
+/** Undefined if an option rules `--deep` out. Secrets are masked, because reports get into logs. */
+function argumentsToRepeat(options: ParsedOptions): readonly string[] | undefined {
+  const isAllowed = attempt(() => readVariables({ ...options, flags: new Set([...options.flags, 'deep']) }));
+  return isAllowed && maskCommand(process.argv.slice(3));
 }
 
 function outcomeLines(header: TraceHeader, report: CheckReport, { colors, width }: TextStyle): readonly string[] {
@@ -158,8 +171,7 @@ function fileLines({ trace, failure }: RunWithTrace, page: string | null, { colo
   return [
     `${colors.heading('Trace')}     ${showPath(trace)}${size}`,
     page === null
-      ? colors.dim('Timeline  trace-concurrency export <trace> --format html -o timeline.html')
+      ? colors.dim(`Timeline  ${commandOn(trace, 'export', '--format', 'html', '-o', 'timeline.html')}`)
       : `${colors.heading('Timeline')}  ${showPath(page)}`,
-    colors.dim('Details   trace-concurrency info <trace>'),
   ];
 }

@@ -2,14 +2,12 @@
 
 import { presumedPortsOf } from '../../analysis/nodes/presumedPorts.ts';
 import type { Ranking } from '../../host/survey/chooseNodes.ts';
-import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { isRoleName } from '../../model/source/factProbes.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { autoInstances, isAuto, type NodeChoice } from '../../model/trace/survey.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { optionsOf } from '../findNodes.ts';
-import { printable } from '../terminal/printable.ts';
-import { indent, type TextStyle, wrap } from '../terminal/style.ts';
+import { commandOf, type NextStep } from './nextStep.ts';
 
 export interface SuggestedRun extends NodeChoice {
   /** The public fields that have changed in the nodes, the role first. Empty if the run has had states. */
@@ -38,15 +36,14 @@ export function suggestRun(
   const own = given.slice(0, given.length - programWords);
   const kept = own.filter((word, at) => word.split('=')[0] !== '--instances' && own[at - 1] !== '--instances');
   const added = [...optionsOf(chosen), ...(state.length === 0 ? [] : ['--node-state', state.join()])];
-  const words = ['trace-concurrency', 'run', ...added, ...maskCommand([...kept, ...given.slice(own.length)])];
-  return { ...chosen, state, runnersUp, command: words.map((word) => quoteForShell(word)).join(' ') };
+  const words = ['run', ...added, ...maskCommand([...kept, ...given.slice(own.length)])];
+  return { ...chosen, state, runnersUp, command: commandOf(words) };
 }
 
-export function suggestionLines(suggested: SuggestedRun | undefined, { width }: TextStyle): readonly string[] {
-  if (suggested === undefined) return [];
+export function stepToNodes(suggested: SuggestedRun): NextStep {
   const purpose = suggested.state.length === 0 ? 'To record them in one run' : 'To record them in one run, with their states';
   const text = isAuto(suggested.instances)
     ? 'Several peers share a thread, so their senders are only presumed. To record them, in two runs of the program:'
     : `Each ${suggested.instances.join(' and each ')} is a node. ${purpose}:`;
-  return [...wrap(text, width - indent.length), indent + printable(suggested.command)].map((line) => indent + line);
+  return { purpose: text, command: suggested.command };
 }

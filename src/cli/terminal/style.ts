@@ -1,6 +1,7 @@
 // The width, colors and paths of text for an output stream, and texts that fit into it.
 
 import { isAbsolute, relative, sep } from 'node:path';
+import { pathInPackage } from '../../model/packageName.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount } from '../../text/format.ts';
 import { type Colors, colorsFor } from './colors.ts';
@@ -31,7 +32,7 @@ export function showPath(file: string): string {
 
 /** `src/server.ts:31`; empty if the location is unknown. */
 export function formatLocation(source: SourceLocation | null, style: Pick<TextStyle, 'showPath'>): string {
-  return source === null ? '' : `${printable(style.showPath(source.file))}:${source.line}`;
+  return source === null ? '' : `${printable(pathInPackage(source.file) ?? style.showPath(source.file))}:${source.line}`;
 }
 
 /** Does not break words that are longer than a line, so that paths remain usable. */

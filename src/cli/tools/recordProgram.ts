@@ -49,6 +49,7 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
     ...command,
     ...found?.options,
     ...variablesOf(input, options),
+    ...(input.deep && { isDeep: true }),
     lifeline,
     onOutput: (text) => {
       output = (output + text).slice(-keptCharacters);
@@ -69,8 +70,8 @@ export function commandOf({
 }
 
 /** @throws UsageError if the user's options rule values out. An agent can't override them */
-export function variablesOf({ variables, variablesIn }: ToolInputs['record'], options: ToolOptions): Pick<RunRequest, 'variablesIn'> {
-  if (!variables && variablesIn === undefined) return { variablesIn: options.variablesIn };
+export function variablesOf({ variables, variablesIn, deep }: ToolInputs['record'], options: ToolOptions): Pick<RunRequest, 'variablesIn'> {
+  if (!variables && !deep && variablesIn === undefined) return { variablesIn: options.variablesIn };
   if (options.recordsOutput === false || options.recordsNames === false)
     throw new UsageError("variables: values can't be recorded, because the tools were started with --no-output or --no-names");
   return { variablesIn: variablesIn ?? options.variablesIn ?? [] };

@@ -1,11 +1,10 @@
 // Answers the call of a tool for coding agents in Markdown.
 
-import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace, replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
+import { findLatestTrace, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
 import { defaultRuns, type ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
@@ -88,11 +87,9 @@ function traceLine(path: string): string {
 }
 
 function latestTrace({ tracesFolder }: ToolOptions): string {
-  const names = existsSync(tracesFolder) ? readdirSync(tracesFolder) : [];
-  const paths = names.filter((name) => name.endsWith('.ctrace')).map((name) => join(tracesFolder, name));
-  const modifiedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  if (paths.length === 0) throw new UsageError(`found no trace in ${tracesFolder}; record a program, or pass "trace"`);
-  return paths.reduce((latest, path) => (modifiedMs(path) > modifiedMs(latest) ? path : latest));
+  const latest = findLatestTrace(tracesFolder);
+  if (latest === undefined) throw new UsageError(`found no trace in ${tracesFolder}; record a program, or pass "trace"`);
+  return latest;
 }
 
 /**

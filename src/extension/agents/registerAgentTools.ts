@@ -38,11 +38,11 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
 /** Shows the input as JSON, in which an argument can't end the code block or hide a part of the command. */
 function confirmationOf(
   name: ToolName,
-  { command, cwd = '.', variables, variablesIn }: Input,
+  { command, cwd = '.', variables, variablesIn, deep }: Input,
 ): vscode.LanguageModelToolConfirmationMessages {
   const root = toolFolder();
   const folder = resolve(root === undefined ? '' : pathOf(root.uri), cwd);
-  const values = variables || variablesIn ? '\nvariables: true' : '';
+  const values = variables || variablesIn || deep ? '\nvariables: true' : '';
   const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}${values}`.replaceAll(
     /[\p{Cf}\p{Zl}\p{Zp}]/gu,
     '\ufffd',

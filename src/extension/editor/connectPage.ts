@@ -112,6 +112,8 @@ export function connectPage(
         return void savePicture(trace.uri, 'png', Buffer.from(message.base64, 'base64'));
       case 'openCpuProfile':
         return void openCpuProfile(message.text, context.globalStorageUri);
+      case 'lookDeeper':
+        return void vscode.commands.executeCommand('traceConcurrency.lookDeeper', trace.uri);
       case 'runWithProfile':
         return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, '--profile');
       case 'actOnNode':

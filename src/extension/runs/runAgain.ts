@@ -37,7 +37,7 @@ export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDepe
   if (program === null) return;
   const change = decide === undefined ? { on: [] } : await decide(program, trace);
   if (change === undefined || !(await changeChoices(program, context.workspaceState, change))) return;
-  const hasVariables = recordingOf(choicesOf(program, context.workspaceState)).args.includes('--variables');
+  const hasVariables = recordingOf(choicesOf(program, context.workspaceState)).options.variablesIn !== undefined;
   // Its command alone would start the real cluster, without its faults.
   if (simulated !== null)
     return void (await vscode.commands.executeCommand('traceConcurrency.replaySchedule', trace, hasVariables ? 'variables' : undefined));

@@ -24,6 +24,7 @@ interface ChoiceItem extends vscode.QuickPickItem {
 const meanings = (): Readonly<Record<string, string>> => ({
   profile: vscode.l10n.t('CPU samples'),
   variables: vscode.l10n.t('Variables'),
+  deep: vscode.l10n.t('Variables and packages'),
   'variables-in': vscode.l10n.t('variables only in these files'),
   instances: vscode.l10n.t('instances are nodes'),
   'node-state': vscode.l10n.t('state of a node'),
@@ -69,6 +70,7 @@ function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overv
   return [
     ...choose('profile'),
     ...choose('variables'),
+    ...choose('deep'),
     ...choicesOfRun(overview, chosen),
     ...choose('node-state', [...changed, ...presumed]),
     ...choose('message-fields', seen),

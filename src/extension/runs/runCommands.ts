@@ -5,6 +5,7 @@ import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { choose } from '../choices.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { lookCloserAt } from '../editor/lookCloserAt.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
@@ -63,6 +64,7 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
         return showRunAgainMenu(program, choicesOf(program, dependencies.context.workspaceState), overview);
       }),
     runWithVariables: (target, further) => runAgainWith(target, (program) => withVariables(program, further)),
+    lookDeeper: (target) => runAgainWith(target, () => ({ on: choose('deep') })),
     stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
     deleteRun: thenRefresh(({ run }) => deleteRun(run)),

@@ -30,7 +30,7 @@ export interface RecordingOptions
     ChosenFields,
     Pick<
       LaunchContract,
-      'isDebugged' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'
+      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'
     > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
@@ -99,6 +99,7 @@ export function prepareRun(
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.thresholds === undefined ? {} : { thresholds: options.thresholds }),
+    ...(options.isDeep && options.variablesIn && !options.isDebugged && { isDeep: true }),
     ...(options.isSurvey && { isSurvey: true }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
     ...(options.takesHeapSnapshot === true && options.limits?.saveOn === undefined && options.isDebugged !== true

@@ -27,7 +27,7 @@ type Switch = 'startPaused' | 'recordsOutput' | 'recordsNames' | 'recordsArgumen
 export type RecordingRequest = Readonly<Record<Switch, boolean>> & {
   readonly limits: RecordingLimits;
   readonly takesCpuSamples?: true;
-} & Pick<RunRequest, 'level' | 'writeMode' | 'includedPaths' | 'variablesIn' | keyof ChosenFields>;
+} & Pick<RunRequest, 'level' | 'writeMode' | 'includedPaths' | 'isDeep' | 'variablesIn' | keyof ChosenFields>;
 
 /** @throws UsageError for an invalid value */
 export function readRecordingOptions({ values, flags, lists }: ParsedOptions): RecordingRequest {
@@ -54,22 +54,24 @@ export function readRecordingOptions({ values, flags, lists }: ParsedOptions): R
     recordsArguments: flags.has('record-arguments'),
     takesHeapSnapshot: !flags.has('no-heap-snapshot'),
     ...(flags.has('profile') && { takesCpuSamples: true }),
+    ...(flags.has('deep') && { isDeep: true }),
     ...readChosenFields({ values, flags }),
     ...readVariables({ values, flags, ...(lists && { lists }) }),
   };
 }
 
-/** `--variables-in` implies `--variables`. @throws UsageError if another option rules values out */
+/** `--variables-in` and `--deep` imply `--variables`. @throws UsageError if another option rules values out */
 export function readVariables({
   values,
   flags,
   lists,
 }: Pick<ParsedOptions, 'values' | 'flags' | 'lists'>): Pick<RunRequest, 'variablesIn'> {
   const globs = lists?.get('variables-in');
-  if (globs === undefined && !flags.has('variables')) return {};
-  requireNames('variables', flags);
+  const option = flags.has('deep') ? 'deep' : 'variables';
+  if (globs === undefined && !flags.has(option)) return {};
+  requireNames(option, flags);
   if (parseLevel(values.get('level') ?? defaultLevel) === 'watch')
-    throw new UsageError("--variables can't be used with --level watch, because it needs every call");
+    throw new UsageError(`--${option} can't be used with --level watch, because it needs every call`);
   return { variablesIn: globs ?? [] };
 }
 

@@ -1,7 +1,8 @@
 // The default folder for traces, and the names of new traces.
 
-import { statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, extname, join } from 'node:path';
+import { attempt } from '../../model/attempt.ts';
 import { timePrefix } from '../../ownFiles/ownNames.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -51,4 +52,11 @@ function cleanFileName(text: string): string {
 /** Whether a trace file still has a name from {@link traceNameOf}. Returns false if the user has renamed it. */
 export function hasGeneratedName(file: string): boolean {
   return timePrefix.test(basename(file)) && file.endsWith('.ctrace');
+}
+
+/** The trace of a folder that was written last. */
+export function findLatestTrace(folder: string): string | undefined {
+  const paths = (attempt(() => readdirSync(folder)) ?? []).filter((name) => name.endsWith('.ctrace')).map((name) => join(folder, name));
+  const modifiedMs = (path: string): number => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return paths.sort((a, b) => modifiedMs(b) - modifiedMs(a))[0];
 }

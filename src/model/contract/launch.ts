@@ -61,6 +61,8 @@ export interface LaunchContract extends ChosenFields {
   readonly takesHeapSnapshot?: boolean;
   /** Whether each thread records V8's CPU samples. Absent means no. */
   readonly takesCpuSamples?: boolean;
+  /** Whether the packages that the program imports get probes too. */
+  readonly isDeep?: boolean;
   /** Set to record the values of the user's code: absolute globs and real paths of the files or their folders, or none for all. */
   readonly variablesIn?: readonly string[];
   /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */

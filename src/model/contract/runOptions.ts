@@ -128,6 +128,10 @@ export const recordingOptions: OptionTable = {
     setting: 'profile',
     help: 'Add V8\'s CPU samples. "check" and the timeline then name the functions that computed',
   },
+  deep: {
+    group: 'common',
+    help: "Record every call and the values, also in the packages that your code imports. The trace then holds the program's data",
+  },
   variables: {
     group: 'common',
     help: 'Record the values of your code, for "trace-concurrency why". The trace and the page of --html then hold the program\'s data',

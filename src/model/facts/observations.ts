@@ -466,6 +466,8 @@ const rows = {
   memoryRange: { ticket: 'number', offset: 'number', bytes: 'number', stride: 'number', count: 'number', isLast: 'flag' },
   /** The process can have accesses of shared memory, or order between them, that have no steps. */
   memoryDoubt: { reason: memoryDoubts as typeof memoryDoubts },
+  /** The thread runs with `--deep`. */
+  packagesRecorded: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

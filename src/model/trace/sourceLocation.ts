@@ -1,6 +1,7 @@
 // Source locations: file, line and column.
 
 import type { SiteFacts } from '../facts/sites.ts';
+import { pathInPackage } from '../packageName.ts';
 import type { SourceIndex } from './indexes.ts';
 import type { Trace } from './trace.ts';
 
@@ -17,9 +18,9 @@ export function baseName(path: string): string {
   return path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1) || path;
 }
 
-/** `crawler.ts:52` */
+/** `crawler.ts:52`, or `pg/lib/client.js:52` in a package. */
 export function shortLocation({ file, line }: SourceLocation): string {
-  return `${baseName(file)}:${line}`;
+  return `${pathInPackage(file) ?? baseName(file)}:${line}`;
 }
 
 /** Returns the location in a row of the source table; null for row 0, which means "unknown". */

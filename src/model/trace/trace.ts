@@ -103,6 +103,8 @@ export interface TraceHeader {
   readonly hasUnseenProcesses?: true;
   /** The paths of `--include`. Absent if there are none. */
   readonly includedPaths?: readonly string[];
+  /** Set if the run was recorded with `--deep`. */
+  readonly isDeep?: true;
   /** Set if the run has loaded files, and none of them was instrumented. */
   readonly isUninstrumented?: true;
   /** Set if the run was recorded with `--variables`. */

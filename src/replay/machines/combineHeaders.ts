@@ -39,6 +39,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
     hasUnreadRecords: headers.some(({ hasUnreadRecords }) => hasUnreadRecords),
     ...(headers.some(({ hasUnseenProcesses }) => hasUnseenProcesses) && { hasUnseenProcesses: true }),
     ...(headers.some(({ convertedFrom }) => convertedFrom === 'first') && { convertedFrom: 'first' }),
+    ...(headers.some(({ isDeep }) => isDeep) && { isDeep: true }),
     ...(headers.some(({ hasVariables }) => hasVariables) && { hasVariables: true }),
     ...union('recordedValues'),
     ...union('valueFields'),

@@ -66,6 +66,7 @@ export class NodeFacts {
 
   /** The paths of `--include`. */
   readonly includedPaths: Set<string> = new Set();
+  isDeep = false;
   /** Undefined if it has loaded no file, and in older traces. */
   hasInstrumentedFile: boolean | undefined;
   /** Empty in the traces of versions before 0.8.0. */
@@ -118,6 +119,7 @@ export class NodeFacts {
       return true;
     }
     if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
+    else if (observation.kind === 'packagesRecorded') this.isDeep = true;
     else if (observation.kind === 'tracerVersion') this.tracerVersion = this.#clean(observation.version.slice(0, maxNameLength));
     else if (observation.kind === 'limitReached') this.refusals[observation.limit] = observation.count;
     else if (observation.kind === 'processTitle') this.title = this.#clean(observation.title);

@@ -11,6 +11,7 @@ import type { EnableHook } from '../tasks/programHooks.ts';
 import { findUserScriptName } from './bundles.ts';
 import { installCallSites } from './callSites.ts';
 import { CompileHook } from './compileHook.ts';
+import { getsProbes } from './deepPackages.ts';
 import { type ErrorPlace, ErrorPlaces } from './errorPlaces.ts';
 import { installEvaluated } from './evaluated/installEvaluated.ts';
 import { installFatalExcerpt, type ReportedRejections } from './fatalExcerpt.ts';
@@ -90,7 +91,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
     });
   const compileHook: CompileHook = new CompileHook((loaded, path) => {
     noteModule(path);
-    if (isInPackage(path)) return undefined;
+    if (!getsProbes(path)) return undefined;
     guarded('functions', () => dependencies.onSource?.(loaded.source, path));
     return prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline);
   });

@@ -10,7 +10,7 @@ import { findIgnoreComments } from '../../model/source/ignoreComments.ts';
 import { needsTransform } from '../../model/source/needsTransform.ts';
 import { debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
-import { isInPackageFolder } from '../../model/userCode.ts';
+import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { matchSites } from './matchSites.ts';
@@ -104,14 +104,14 @@ function findEdits(
   const recordsVariables = variables?.isChosen(path, map);
   if (!instances && !recordsVariables && !needsTransform(source, typescript, stateFields)) return undefined;
   const isLibraryAt = (line: number, column: number): boolean =>
-    map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
+    !isInPackage(path) && map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
   // The extension selects the syntax, and a compiler has removed the types.
   const fileName = typescript ? path : 'compiled.js';
   return (
     transform({
       source,
       fileName,
-      isOfPackage: path.includes('node_modules'),
+      isOfPackage: isInPackageFolder(path),
       format,
       typescript: typescript && request.keepsSyntax !== true,
       removesUnusedImports,

@@ -4,9 +4,9 @@ import type { LoadFnOutput, LoadHookContext, LoadHookSync } from 'node:module';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isJsxFile, isTypeScriptFile, type ModuleFormat } from '../../model/source/typeScript.ts';
-import { isInPackage } from '../../model/userCode.ts';
 import { util } from '../base/nodeUtil.ts';
 import type { CompileHook } from './compileHook.ts';
+import { getsProbes } from './deepPackages.ts';
 import type { ModuleSource, SourceFile } from './prepareSource.ts';
 import { readSource, sourceTextOf } from './sourceFiles.ts';
 
@@ -38,7 +38,7 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     const path = pathOf(url);
     if (path !== undefined) options.compileHook.prepareFor(path);
     // Node.js refuses TypeScript in packages, and the tools run it.
-    const isPrepared = path !== undefined && (!isInPackage(path) || (options.replacesTool && isTypeScriptFile(path)));
+    const isPrepared = path !== undefined && (getsProbes(path) || (options.replacesTool && isTypeScriptFile(path)));
     if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
     // A hook of the program may have compiled the file.

@@ -5,6 +5,7 @@ import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { util } from '../base/nodeUtil.ts';
+import { addDeepPackages, getsProbes } from './deepPackages.ts';
 import {
   acceptHandover,
   type Handover,
@@ -42,6 +43,7 @@ export interface SourceDependencies {
   readonly variables?: VariableFiles | undefined;
   /** See `LaunchContract.includedPaths`. */
   readonly includedPaths?: readonly string[] | undefined;
+  readonly isDeep?: boolean | undefined;
   /** Gets the path or URL of each module, also of packages, at least once. */
   onModule?(name: string): void;
   /** See `UserCodeFacts.noteFile`. */
@@ -108,7 +110,8 @@ export class SourcePipeline implements PrepareDependencies {
     const { path, url = path, source } = request;
     this.#dependencies.onModule?.(path);
     if (isInPackage(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
-    if (isInPackage(path) || this.#isScheduler(path)) return undefined;
+    if (!getsProbes(path) || this.#isScheduler(path)) return undefined;
+    if (this.#dependencies.isDeep) this.#attempt(path, () => addDeepPackages(path));
     this.#triggers.beforeUserCode(globalThis);
     this.#triggers.beforeSource(source);
     if (request.sourceMap !== undefined) this.#instrumenting.files.addSeparateMap(path, url, request.sourceMap);
@@ -127,7 +130,9 @@ export class SourcePipeline implements PrepareDependencies {
   }
 
   planJavaScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
-    return this.#isScheduler(path) ? undefined : this.#attempt(path, () => this.#typeScript.planJavaScript(source, path, declared));
+    return this.#isScheduler(path) || isInPackage(path)
+      ? undefined
+      : this.#attempt(path, () => this.#typeScript.planJavaScript(source, path, declared));
   }
 
   formatOf(path: string): ModuleFormat | undefined {
@@ -136,7 +141,8 @@ export class SourcePipeline implements PrepareDependencies {
 
   beforeImports(source: string, path: string, isTypeScript: boolean): void {
     try {
-      if (!this.#isScheduler(path)) this.#dependencies.withoutRecording(() => this.#imports.prepareFor(source, path, isTypeScript));
+      if (this.#isScheduler(path) || (isInPackage(path) && !isTypeScript)) return;
+      this.#dependencies.withoutRecording(() => this.#imports.prepareFor(source, path, isTypeScript));
     } catch {
       // Node.js reports an import that it can't resolve.
     }

@@ -6,7 +6,7 @@ import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
-import { isInPackageFolder } from '../../model/userCode.ts';
+import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { keyOfFile } from './sourceFiles.ts';
@@ -15,6 +15,7 @@ import { withoutWarnings } from './withoutWarnings.ts';
 
 interface SourceFile {
   readonly path: string;
+  readonly isOfPackage: boolean;
   /** Empty if the file can't be read. */
   readonly key: string;
   /** `Recorder.checkpoints` when it was recorded. */
@@ -60,7 +61,7 @@ export class VariableFiles {
   add(path: string, firstSite: number, sites: readonly Site[], map: SourceMapLookup | undefined): void {
     this.onSites(firstSite + sites.length);
     if (!sites.some(({ spots }) => spots !== undefined)) return;
-    const file = { path: this.#recorder.recordedPath(path), key: keyOfFile(path), checkpoints: -1 };
+    const file = { path: this.#recorder.recordedPath(path), isOfPackage: isInPackage(path), key: keyOfFile(path), checkpoints: -1 };
     sites.forEach(({ spots }, at) => {
       if (spots === undefined) return;
       const json = this.#withInstalledPackages(spots, dirname(path));
@@ -74,6 +75,10 @@ export class VariableFiles {
       const check = (): boolean => !isBuiltin(name) && attempt(() => isInstalled(name, folder)) === true;
       return entryOf(this.#installed, `${name} ${folder}`, check) ? field : '';
     });
+  }
+
+  isOfPackage(site: number): boolean {
+    return this.#functions[site]!.file.isOfPackage;
   }
 
   /** As JSON, with their places in the source. Records their file first if a reader may lack it. */

@@ -4,6 +4,7 @@ import { dirname, isAbsolute } from 'node:path';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { autoInstances } from '../../model/trace/survey.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { guarded } from '../base/guard.ts';
 import { installLoading, type Loading } from '../loading/installLoading.ts';
 import type { ModuleScope } from '../loading/moduleScope.ts';
@@ -27,7 +28,8 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     replacesOldNode: contract.replacesOldNode === true,
     isAttached,
     includedPaths: contract.includedPaths,
-    onSource: (source, path) => topicOf('userSourceLoaded').publish(source, path),
+    isDeep: contract.isDeep,
+    onSource: (source, path) => (contract.isDeep && isInPackage(path)) || topicOf('userSourceLoaded').publish(source, path),
     onModule: (name) => topicOf('moduleLoaded').publish(name),
     onRead: (path, source) => topicOf('moduleRead').publish(path, source),
     onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),

@@ -9,11 +9,12 @@ declare const packageVersion: string;
 export const runFacts: Feature = {
   name: 'the facts of the run',
   level: 'watch',
-  start({ recorder, contract: { includedPaths = [], recordsNames }, isAttached }) {
+  start({ recorder, contract: { includedPaths = [], recordsNames, isDeep }, isAttached }) {
     let hasInstrumented: boolean | undefined;
     let files = 0;
     const record = (): void => {
       recorder.observe('tracerVersion', 0, { version: packageVersion });
+      if (isDeep) recorder.observe('packagesRecorded', 0, {});
       for (let at = 0; at < includedPaths.length; at++) recorder.observe('pathIncluded', 0, { path: includedPaths[at]! });
     };
     record();

@@ -4,9 +4,8 @@ import { dirname, join, sep } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { includeInUserCode, isInPackage, maxIncludedPaths } from '../../../model/userCode.ts';
 import { hasRoom } from '../../base/refusals.ts';
+import { packagesImportedBy } from '../../loading/deepPackages.ts';
 import { topicOf } from '../../sources/topics.ts';
-
-const specifier = /\b(?:from|import|require)\s*\(?\s*['"]((?:@[\w.-]+\/)?\w[\w.-]*)['"/]/g;
 
 /** `given`: the paths of `--include`. The function returns the folder of the package that the survey has added for a site, or ''. */
 export function includeImportedPackages(given: readonly string[]): (site: number) => string {
@@ -16,8 +15,8 @@ export function includeImportedPackages(given: readonly string[]): (site: number
   topicOf('userSourceLoaded').listen('instances', (source, path) => {
     folder = isInPackage(path, given) ? ([...added].find((each) => path.startsWith(each + sep)) ?? '') : '';
     if (folder !== '') return;
-    for (const [, name] of source.matchAll(specifier)) {
-      const found = findPackage(name!, dirname(path));
+    for (const name of packagesImportedBy(source)) {
+      const found = findPackage(name, dirname(path));
       if (found !== undefined && hasRoom(added, maxIncludedPaths - given.length, 'details')) added.add(found);
     }
     includeInUserCode([...given, ...added]);

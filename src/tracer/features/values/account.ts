@@ -28,6 +28,8 @@ const burstReserve = 100_000;
 const burstValuesPerRecord = 0.1;
 
 export class ValueBudget {
+  /** The records of the code that this budget is for. */
+  records = 0;
   /** The values for which sharers have paid. */
   sharerValues = 0;
   bursts = 0;

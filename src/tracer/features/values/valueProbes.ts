@@ -79,7 +79,8 @@ function createValueProbes(recorder: Recorder, files: VariableFiles, memory: Mem
   const admits = (site: number, spot: number, payer: number): boolean => {
     const account = accounts[payer]!;
     if (isWriting || recorder.isBusy) return false;
-    if (account.pay(values.budget, values.isSharer(site), values.records, values.otherRecords)) return true;
+    const budget = values.budgetAt(site);
+    if (account.pay(budget, values.isSharer(site), budget.records, values.otherRecords)) return true;
     miss(site, spot);
     account.refusedAt = recorder.records;
     return false;

@@ -51,10 +51,12 @@ const shapes = Object.fromEntries(valueShapes.map((name) => [name, codeIn(valueS
 
 export class ValueRecorder {
   readonly objects: KnownObjects = new KnownObjects();
-  readonly budget: ValueBudget = new ValueBudget();
   /** The number of its records, and of those among them that are neither spots nor missed. */
   records = 0;
   values = 1;
+  /** The packages of `--deep` have their own budget, so that they take nothing from the user's code. */
+  readonly #budgets = { own: new ValueBudget(), packages: new ValueBudget() };
+  #lastBudget = this.#budgets.own;
   readonly #recorder: Recorder;
   readonly #memory: MemoryLog;
   readonly #files: VariableFiles;
@@ -84,6 +86,10 @@ export class ValueRecorder {
   /** The number of records that a run without `--variables` would have too. */
   get otherRecords(): number {
     return this.#recorder.records - this.records - this.#memory.records;
+  }
+
+  budgetAt(site: number): ValueBudget {
+    return this.#files.isOfPackage(site) ? this.#budgets.packages : this.#budgets.own;
   }
 
   isSharer(site: number): boolean {
@@ -141,7 +147,7 @@ export class ValueRecorder {
   }
 
   #startBurst(): void {
-    this.budget.startBurst(this.records, this.otherRecords);
+    this.#lastBudget.startBurst(this.#lastBudget.records, this.otherRecords);
   }
 
   /** Records them first if a reader may lack them. */
@@ -153,6 +159,7 @@ export class ValueRecorder {
     const planned: readonly PlannedSpot[] = this.#parse(this.#files.spotsAt(site));
     for (let at = 0; at < planned.length; at++) recorder.observe('spot', site, planned[at] as SpotFacts, true);
     this.records += planned.length;
+    this.budgetAt(site).records += planned.length;
     const running = known ?? toRunningFunction(planned);
     this.#functions[site] = running;
     running.checkpoints = checkpoints;
@@ -172,8 +179,10 @@ export class ValueRecorder {
     writer.observation(recorder.clock.time, valueCode, site, fields, preview === '' ? 4 : 6);
     this.records++;
     this.values++;
+    this.#lastBudget = this.budgetAt(site);
+    this.#lastBudget.records++;
     const { spots, isSharer, firstPaid } = this.#functions[site]!;
-    if (isSharer && spot >= firstPaid) this.budget.sharerValues++;
+    if (isSharer && spot >= firstPaid) this.#lastBudget.sharerValues++;
     if (!spots[spot]!.hasRun) this.#startBurst();
     spots[spot]!.hasRun = true;
   }

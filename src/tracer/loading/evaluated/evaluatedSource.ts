@@ -4,7 +4,7 @@ import { isAbsolute, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
 import type { SourceFormat } from '../../../model/source/edits.ts';
-import { isInPackage } from '../../../model/userCode.ts';
+import { getsProbes } from '../deepPackages.ts';
 import type { InstrumentRequest } from '../instrument.ts';
 
 /**
@@ -45,7 +45,7 @@ export function instrumentWrapped(script: unknown, scriptName: unknown, instrume
  * @throws TypeError if the name is an invalid file URL
  */
 export function toRequest(source: unknown, scriptName: unknown, format: SourceFormat): InstrumentRequest | undefined {
-  if (typeof source !== 'string' || typeof scriptName !== 'string' || isInPackage(scriptName)) return undefined;
+  if (typeof source !== 'string' || typeof scriptName !== 'string' || !getsProbes(scriptName)) return undefined;
   const path = scriptName.startsWith('file:') ? fileURLToPath(scriptName) : normalize(scriptName.replace(/\?.*/, ''));
   if (!isAbsolute(path) || source.includes(runtimeGlobal)) return undefined;
   return { source, path, url: scriptName, format, typescript: false };

@@ -1,0 +1,72 @@
+// The one command with which a report ends. A plain run leads to `run --deep`, and a run with values to `why`.
+
+import { resolve } from 'node:path';
+import { isOutput, runsOfLine } from '../../analysis/origins/findRows.ts';
+import { rowBehind } from '../../analysis/values/flows.ts';
+import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
+import { findLatestTrace } from '../../host/traces/tracesFolder.ts';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { isSimulated } from '../../model/stored/machine.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isInPackageFolder } from '../../model/userCode.ts';
+import type { CheckReport } from '../check/checkReport.ts';
+import { printable } from '../terminal/printable.ts';
+import { formatLocation, showPath, type TextStyle, wrap } from '../terminal/style.ts';
+
+export interface NextStep {
+  readonly purpose: string;
+  readonly command: string;
+}
+
+/** Of a line of output. Its start is enough to find it. */
+const maxQuoted = 40;
+
+export function commandOf(words: readonly string[]): string {
+  return ['trace-concurrency', ...words].map((word) => quoteForShell(word)).join(' ');
+}
+
+/** The latest trace needs no name. */
+export function commandOn(path: string, subcommand: string, ...words: readonly string[]): string {
+  const isLatest = resolve(findLatestTrace(tracesFolderName) ?? '') === resolve(path);
+  return commandOf([subcommand, ...(isLatest ? [] : [showPath(path)]), ...words]);
+}
+
+/** The arguments of `run` for the program of a trace; undefined if they would not repeat it in this folder. */
+export function runArgumentsOf({ header }: Trace): readonly string[] | undefined {
+  const isOther = header.imported || header.merged || header.isRunning || isSimulated(header) || header.cwd !== process.cwd();
+  return isOther || header.command.length === 0 ? undefined : header.command;
+}
+
+/** `given`: the arguments of `run` that repeat the run, if `--deep` can be added to them. */
+export function findNextStep(trace: Trace, report: CheckReport, path: string, given: readonly string[] | undefined): NextStep | undefined {
+  const log = valueLogOf(trace);
+  if (log !== null) return askAboutFinding(log, report, path) ?? askAboutOutput(log, path);
+  if (given === undefined || trace.header.isDeep || report.uninstrumented) return undefined;
+  if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
+    return { purpose: 'To see the functions that compute:', command: commandOf(['run', '--profile', ...given]) };
+  return { purpose: 'To record the values, and what packages do:', command: commandOf(['run', '--deep', ...given]) };
+}
+
+function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path: string): NextStep | undefined {
+  const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
+  const place = [...inPackages, first?.place].find((each) => each && runsOfLine(log, each.file, each.line).length > 0);
+  if (!place) return undefined;
+  return { purpose: 'To see what led to the first finding:', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
+}
+
+function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {
+  const { events, strings } = log.trace;
+  for (let event = events.count - 1; event >= 0; event--) {
+    const text = isOutput(log.trace, event) ? /[\p{L}\p{N}][^\p{C}]*/u.exec(strings[events.name[event]!]!)?.[0] : undefined;
+    if (text === undefined || rowBehind(log, event) < 0) continue;
+    const start = [...text].slice(0, maxQuoted).join('');
+    return { purpose: 'To see where this or another line of output came from:', command: commandOn(path, 'why', '--output', start) };
+  }
+  return undefined;
+}
+
+/** The command is not wrapped, so that it can be pasted. */
+export function nextStepLines(step: NextStep | undefined, { colors, width }: TextStyle): readonly string[] {
+  return step === undefined ? [] : [...wrap(printable(step.purpose), width).map(colors.dim), `  ${printable(step.command)}`];
+}
