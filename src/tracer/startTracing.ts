@@ -39,6 +39,7 @@ import { instanceLabels } from './features/nodes/instanceLabels.ts';
 import { traits } from './features/process/readVariables.ts';
 import { runFacts } from './features/process/runFacts.ts';
 import { cpuProfile } from './features/profile/cpuProfile.ts';
+import { liveAllocations } from './features/profile/liveAllocations.ts';
 import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
@@ -82,6 +83,7 @@ const features: readonly Feature[] = [
   processSource,
   // It starts before the tracer patches emitters, and listens before a message gets its record.
   cpuProfile,
+  liveAllocations,
   socketSource,
   httpServerSource,
   httpClientSource,

@@ -70,9 +70,9 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
 }
 
 async function measureProgram(name: Name, workspace: string): Promise<readonly BenchmarkResult[]> {
-  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, ['--profile']).includes(variant));
+  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, ['--profile', '--deep']).includes(variant));
   provideFor(chosen);
-  const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile');
+  const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile' || variant === '--deep');
   await measureAll(name, fillingCaches, workspace);
   const runs = await measureAll(
     name,

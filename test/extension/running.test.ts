@@ -241,6 +241,15 @@ describe('a running program', () => {
     await expect.poll(() => w.contexts.canLookCloser).toBe(looks);
   });
 
+  it('runs again with --deep after Look Deeper', async () => {
+    const w = openWindow({ settings: { findings: 'never' } });
+    const first = await w.startRun('slow.ts');
+    (await w.timeline()).send({ kind: 'lookDeeper' });
+    await until(first.isStopped);
+    await first.end('words');
+    expect((await w.nextRun()).args).toEqual(['--deep', w.path('slow.ts')]);
+  });
+
   it('is stopped by the buttons of its timeline, and runs again only when it has ended', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     const first = await w.startRun('slow.ts');

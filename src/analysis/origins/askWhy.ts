@@ -13,6 +13,7 @@ import { chooseRun, firstRowsWith, hasUsed, isOutput, isSymptom, matcherOf, miss
 import type { Answer, Origin } from './origin.ts';
 import { inputsOf } from './slice/operands.ts';
 import { conditionOf } from './slice/reads.ts';
+import { type Reason, reasonsOf } from './slice/reasons.ts';
 import { at, callAt, listValues, was } from './wording/words.ts';
 
 export type Question =
@@ -77,7 +78,7 @@ function askEvent(log: ValueLog, event: EventIndex, maxSteps: number): Answer | 
     'This pass or call of the hot code at {0} has no records. Move the statement into a function of its own, which has its own budget.',
     at(log, hot),
   );
-  return { ...answer(log, hot, [], maxSteps), title };
+  return { ...answer(log, hot, [], maxSteps, []), title };
 }
 
 type LineQuestion = Omit<Extract<Question, { kind: 'line' }>, 'kind'>;
@@ -138,12 +139,27 @@ function valuesAt(log: ValueLog, row: ValueIndex): readonly ValueIndex[] {
   return inputs.length > 0 ? inputs : [row];
 }
 
-function answer(log: ValueLog, row: ValueIndex, subjects: readonly ValueIndex[], maxSteps: number): Answer {
+function answer(
+  log: ValueLog,
+  row: ValueIndex,
+  subjects: readonly ValueIndex[],
+  maxSteps: number,
+  reasons: readonly Reason[] = reasonsOf(log, row),
+): Answer {
   const title: TranslatableText =
     subjects.length === 0
       ? translatableText('{0}, in {1}, has used no recorded value', at(log, row), callAt(log, row))
       : translatableText('{0}, in {1}: {2}', at(log, row), callAt(log, row), listValues(log, subjects, 100));
-  return { title, subjects, ...findOrigins(log, subjects, maxSteps) };
+  return {
+    title,
+    subjects,
+    ...findOrigins(
+      log,
+      subjects,
+      maxSteps,
+      reasons.filter((each) => !subjects.includes(each.row)),
+    ),
+  };
 }
 
 const maxLaterPlaces = 5;

@@ -5,6 +5,7 @@ import type { ValueLog } from '../values/valueLog.ts';
 import { findAnomalies } from './anomalies/findAnomalies.ts';
 import type { Answer } from './origin.ts';
 import { backwardSlice, type SliceStep } from './slice/backwardSlice.ts';
+import { type Reason } from './slice/reasons.ts';
 import type { SliceNode, StepKind } from './slice/slicer.ts';
 import { wordAnomaly } from './wording/wordAnomaly.ts';
 import { wordLimit } from './wording/wordLimit.ts';
@@ -22,10 +23,18 @@ const penalties: Partial<Record<StepKind, number>> = { computed: 2, result: 4, a
 const penalty = 4;
 
 /** O(nodes of the slice × log values), after O(values) once per trace. */
-export function findOrigins(log: ValueLog, subjects: readonly ValueIndex[], maxSteps: number): Omit<Answer, 'title' | 'subjects'> {
-  const slice = backwardSlice(log, subjects);
+export function findOrigins(
+  log: ValueLog,
+  subjects: readonly ValueIndex[],
+  maxSteps: number,
+  reasons: readonly Reason[] = [],
+): Omit<Answer, 'title' | 'subjects'> {
+  const withoutTest = reasons.filter(({ type }) => type !== 'tested');
+  const ofValues = backwardSlice(log, subjects, withoutTest);
+  // Almost every statement follows some test, which therefore counts only if the values tell nothing.
+  const slice = ofValues.steps.some(({ kind }) => kind !== 'constant') ? ofValues : backwardSlice(log, subjects, reasons);
   const anomalies = findAnomalies(log, slice).slice(0, Math.min(maxSteps, maxAnomalies));
-  const steps = slice.steps.filter(({ from }) => !anomalies.some(({ other }) => other.row === from));
+  const steps = slice.steps.filter((step) => !isIdleConstant(step) && !anomalies.some(({ other }) => other.row === step.from));
   const ranked = rankSteps(log, steps, anomalies.at(0)?.node);
   const chain = ranked.splice(0, Math.min(maxSteps, chainSteps) - anomalies.length).sort((a, b) => a.node.distance - b.node.distance);
   const shown = [...chain, ...ranked].slice(0, maxSteps - anomalies.length);
@@ -35,6 +44,11 @@ export function findOrigins(log: ValueLog, subjects: readonly ValueIndex[], maxS
     hasMore: slice.isCut || chain.length + ranked.length > shown.length,
     ...(limit && { limit }),
   };
+}
+
+/** A constant matters only if it is the value in question, or an operand of it. */
+function isIdleConstant({ kind, node }: SliceStep): boolean {
+  return kind === 'constant' && (node.indirections > 0 || node.distance > 2);
 }
 
 /** The best first. Of the steps that say the same about one line, only the first one found remains. */

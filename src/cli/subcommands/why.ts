@@ -4,6 +4,7 @@ import { defaultSteps } from '../../analysis/origins/findOrigins.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
+import { mask } from '../../model/texts/secrets.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -79,6 +80,7 @@ export function whyText({ title, limit, story, values, origins, hasMore }: WhyRe
     colors.heading(printable(title)),
     ...(limit === undefined ? [] : wrap(printable(limitText(limit)), width)),
     ...(steps.length === 0 ? ['No earlier step is recorded.'] : ['', ...steps.flat()]),
+    ...(`${title}${steps}`.includes(mask) ? wrap(`${mask} hides a text that has had a name such as token or password.`, width) : []),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),
     ...(hasMore ? ['There are more steps. Ask for the id of one, or raise --steps.'] : []),

@@ -45,7 +45,8 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, gi
   if (given === undefined || trace.header.isDeep || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
     return { purpose: 'To see the functions that compute:', command: commandOf(['run', '--profile', ...given]) };
-  return { purpose: 'To record the values, and what packages do:', command: commandOf(['run', '--deep', ...given]) };
+  const purpose = report.memoryGrowth === undefined ? 'To record the values, and what packages do:' : 'To see what piles up in the heap:';
+  return { purpose, command: commandOf(['run', '--deep', ...given]) };
 }
 
 function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path: string): NextStep | undefined {

@@ -468,6 +468,8 @@ const rows = {
   memoryDoubt: { reason: memoryDoubts as typeof memoryDoubts },
   /** The thread runs with `--deep`. */
   packagesRecorded: {},
+  /** About so many bytes that a function has allocated are alive. `userFile` is that of the user's function that has called it, if any. */
+  liveAllocation: { bytes: 'number', name: 'text', file: 'text', line: 'number', userFile: 'text', userLine: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

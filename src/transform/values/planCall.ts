@@ -6,7 +6,8 @@ import { originsOf } from '../bindings.ts';
 import { isRequire } from '../exportForms.ts';
 import { lastSegment, withoutReceiver } from '../names.ts';
 import { operandOf } from '../operands.ts';
-import { type CallNode, is, unwrap } from '../syntax.ts';
+import { bindingOf } from '../scopes.ts';
+import { type CallNode, is, isFunction, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { missed } from './blindWrites.ts';
 import { nameOfExpression } from './describe.ts';
@@ -67,8 +68,17 @@ function planCallee(callee: IndexedPath, context: Context, anchor: Anchor, plann
   const isName = is(unwrap(withoutReceiver(callee.node)), 'Identifier', 'MemberExpression') && callee.orderAfter - callee.order <= 5;
   // A function that another one has made, as `memoize` does, can have a state.
   const isMade = is(callee.node, 'Identifier') && originsOf(context.walk.bindings, callee.node.name).some((call) => !isRequire(call));
+  if (!isMade && holdsAnyFunction(callee, context)) planner.quoted(callee, context, anchor);
   const holder = isName && !isMade ? undefined : planner.quoted(callee, context, anchor, { use: 'holder' });
   return { holder: holder?.index ?? 0, isSecret: namesSecretValue(nameOfExpression(callee.node)) };
+}
+
+/** Whether the callee is a variable whose function is known only at run time. */
+function holdsAnyFunction(callee: IndexedPath, { walk: { bindings } }: Context): boolean {
+  const { node } = callee;
+  if (!is(node, 'Identifier') || bindings.imports.has(node.name) || bindingOf(node.name, callee) === undefined) return false;
+  const [only, ...others] = bindings.values.get(node.name) ?? [];
+  return only === undefined ? bindings.parameters.has(node.name) : others.length > 0 || !isFunction(only);
 }
 
 /** The mark is on the last spot before the call, because the call itself has none where V8 can quote it. */

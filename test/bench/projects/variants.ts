@@ -16,6 +16,7 @@ export const variants = [
   'empty',
   'reference empty',
   '--profile',
+  '--deep',
   'warm',
   'reference warm',
   'alone',
@@ -52,7 +53,7 @@ function launchOf(variant: Variant, workspace: string, output: string): Launch {
       usage,
       cli,
       'run',
-      ...(variant === '--profile' ? [variant] : []),
+      ...(variant.startsWith('--') ? [variant] : []),
       '--out',
       join(output, 'run.ctrace'),
       '--',
@@ -80,6 +81,7 @@ export async function measure(program: Program, variant: Variant, workspace: str
   });
   const ended = Promise.all([once(child, 'close'), text(child.stderr)]).then(([[code], errors]) => {
     if (code !== 0) throw new Error(`The variant "${variant}" ended with code ${code}: ${errors}`);
+    if (variant === '--deep') process.stderr.write(errors);
     if (/Tracing of .* failed|not instrumented|cannot print the summary/.test(errors))
       throw new Error(`The variant "${variant}" has not done all its work: ${errors}`);
   });

@@ -1,6 +1,7 @@
 // Checks one read, or one handover, for each type of anomaly.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { isBrief } from '../../../model/facts/spots.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
 import { ancestorsOf, waitingAt } from '../../values/callTree.ts';
@@ -82,6 +83,9 @@ export function findForeignWrite(log: ValueLog, read: Read): Found {
   const own = changesBetween(read, 0, other.row).findLast((change) => isLike(change) && pair.isOwn(change.row));
   if (own !== undefined && log.isSame(own.value, other.value)) return undefined;
   if (own !== undefined) return { type: 'overwritten', rank: isCounted(log, own) && isCounted(log, other) ? 1 : 0, other, own, waiting };
+  // An object that has changed since is a common store, and no leftover of that call.
+  const isStore = read.of === 'place' && !isBrief(log.spotOf(row)) && log.previewOf(other.value) !== log.previewOf(row);
+  if (isStore) return undefined;
   if (waiting < 0) return pair.areAsync && read.of !== 'object' ? { type: 'shared', rank: 2, other, waiting } : undefined;
   // A call mostly waits for just the first value of a place, and top-level code for any.
   const isNew = !changesBetween(read, 0, waiting).some((each) => each.key === other.key || each.kind === 'insert');

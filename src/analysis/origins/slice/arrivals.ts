@@ -88,6 +88,8 @@ function followCauses(log: ValueLog, criterion: Criterion, hops: readonly EventI
   const { trace } = log;
   for (const event of [...hops, ...causesOf(log, hops.at(-1) ?? -1).slice(1)]) {
     const [returned, command] = [returnedAt(log, event), bySettle(trace).get(event)];
+    // A call without a result has only preceded the code that has made the value.
+    if (returned >= 0 && !log.hasValue(returned) && log.previewOf(criterion.row) !== 'undefined') return false;
     if (returned >= 0 && log.shapeOf(returned) !== 'promise') return followReturn(log, criterion, returned, slicer);
     if (returned >= 0) slicer.depend(returned, 'data', { asOf: -1 });
     if (command !== undefined) return followCommand(log, criterion, command, true, slicer);

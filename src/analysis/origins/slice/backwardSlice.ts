@@ -5,6 +5,7 @@ import type { ValueIndex } from '../../../model/trace/values.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { followRow } from './followRow.ts';
 import { followContents, followCopied } from './reads.ts';
+import { type Reason } from './reasons.ts';
 import type { Dependence, Handover, SliceNode, SliceRead, Slicer, Step } from './slicer.ts';
 
 export type SliceStep = Step & { readonly node: SliceNode };
@@ -26,11 +27,19 @@ const distancePerRank = 1 / 8;
 /** An operand that contains the value in question is nearer by this factor. */
 const likeness = 0.25;
 
-export function backwardSlice(log: ValueLog, rows: readonly ValueIndex[]): Slice {
+export function backwardSlice(log: ValueLog, rows: readonly ValueIndex[], reasons: readonly Reason[] = []): Slice {
   const search = new Search(log);
   const start = { sought: null, parent: undefined, passing: undefined, distance: 0, indirections: 0, lastRead: undefined };
   for (const row of rows) search.add({ row, subject: row, asOf: row, ...start });
-  return search.run();
+  const steps = reasons.map(({ type, row }): SliceStep => {
+    // An error is mostly what the question is about.
+    const way = type === 'caught' ? start : { ...start, distance: distances.control, indirections: 1 };
+    const node = { row, subject: row, asOf: -1, ...way };
+    search.add(node);
+    return { type, kind: 'reason', from: row, node };
+  });
+  const slice = search.run();
+  return { ...slice, steps: [...steps, ...slice.steps] };
 }
 
 class Search {

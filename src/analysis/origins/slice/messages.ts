@@ -83,7 +83,8 @@ function followSend(log: ValueLog, criterion: Criterion, send: EventIndex, slice
   const sent = known >= 0 ? argumentsAmong(log, pendingAt(log, known)) : [sender];
   const to = sender < 0 ? criterion.subject : firstRowAfter(log, criterion.subject, sender);
   slicer.step({ type: 'message', kind: 'message', from: sender < 0 ? criterion.row : sender, to, send, sender, isKnown: known >= 0, sent });
-  for (const each of sent) slicer.depend(each, 'data');
+  // Without an argument, as in `response.end()`, the fields of the receiver are what is sent.
+  for (const each of sent.length > 0 ? sent : pendingAt(log, known)) slicer.depend(each, 'data');
 }
 
 /** The request or test for which a package has sent; −1 if unknown. */

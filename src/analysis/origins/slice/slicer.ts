@@ -70,12 +70,13 @@ export type StepKind =
   | 'computed'
   | 'result'
   | 'argument'
+  | 'reason'
   | 'constant';
 
 /** The facts of a step, by its type. wording/wordStep.ts has a sentence for each. */
 type StepFacts =
   | { readonly type: 'equalCopy' | 'equalOutside' | 'unwritten' | 'created' | 'literal' | 'import' | 'loop' | 'argument' | 'result' }
-  | { readonly type: 'ended' | 'returned' | 'woken' }
+  | { readonly type: 'ended' | 'returned' | 'woken' | 'caught' | 'tested' | 'calledThrough' }
   | { readonly type: 'computed'; readonly operands: readonly ValueIndex[] }
   | { readonly type: 'write' | 'moved' | 'element' | 'outsideWrite' | 'sharedWrite'; readonly change: Change }
   /** A write of shared memory whose value has no record. */

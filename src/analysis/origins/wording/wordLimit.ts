@@ -1,5 +1,6 @@
 // Says where a slice ends at a package or at the budget of values.
 
+import { innermostPackageOf } from '../../../model/packageName.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { packageOf } from '../../values/packages.ts';
@@ -47,5 +48,6 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
 function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
   const packageName = packageOf(log, call);
   const message = translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
-  return packageName === '' ? undefined : { files: [log.spotOf(call).file], packageName, message };
+  const isRecorded = log.files.some((file) => innermostPackageOf(file) === packageName);
+  return packageName === '' || isRecorded ? undefined : { files: [log.spotOf(call).file], packageName, message };
 }

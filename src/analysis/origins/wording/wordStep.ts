@@ -68,8 +68,20 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         resultSentence(log, to, from),
         log.spotOf(step.doubt).name,
       );
+    case 'caught':
+      return translatableText('This code ran because {0} caught {1} at {2}.', call, log.previewOf(from), place);
+    case 'tested':
+      return translatableText('{0} That is the last test before this code ran.', start);
+    case 'calledThrough':
+      return translatableText(
+        'This code was called through {0}, which was {1} at {2}, in {3}.',
+        nameAt(log, from),
+        valueAt(log, from),
+        place,
+        call,
+      );
     case 'ended':
-      return translatableText('{0} It came when {1} ended without a result.', start, call);
+      return translatableText('{0} The wait for it ended with {1}, which has returned nothing.', start, call);
     case 'returned':
       return translatableText('{0} It came after {1} had returned {2} at {3}.', start, call, valueAt(log, from), place);
     case 'woken':

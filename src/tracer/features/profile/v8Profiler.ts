@@ -20,24 +20,12 @@ const anchorTitle = 'Trace Concurrency';
 export function startV8Profiler(): V8Profiler {
   const inspector = process.getBuiltinModule('node:inspector');
   const { profile, profileEnd } = inspector.console;
-  const session = new inspector.Session();
-  // Captured at startup, because the program or the tracer may replace it.
-  const post = session.post.bind(session) as (method: string, parameters: object, callback: (...answer: unknown[]) => void) => void;
-  const call = (method: string, parameters: object = {}): unknown => {
-    let answer: readonly unknown[] = [];
-    // A session within the thread answers before `post` returns.
-    post(`Profiler.${method}`, parameters, (...given) => {
-      answer = given;
-    });
-    if (answer[0]) throw answer[0];
-    return answer[1];
-  };
+  const call = connectTo('Profiler');
   const enable = (): void => {
     call('enable');
     call('setSamplingInterval', { interval: sampleIntervalUs });
     profile(anchorTitle);
   };
-  session.connect();
   enable();
   call('start');
   let anchoredUs: number | undefined;
@@ -57,5 +45,22 @@ export function startV8Profiler(): V8Profiler {
       call('start');
       return taken;
     },
+  };
+}
+
+/** Returns the function that calls a method of this domain of the inspector. */
+export function connectTo(domain: string): (method: string, parameters?: object) => unknown {
+  const session = new (process.getBuiltinModule('node:inspector').Session)();
+  // Captured at startup, because the program or the tracer may replace it.
+  const post = session.post.bind(session) as (method: string, parameters: object, callback: (...answer: unknown[]) => void) => void;
+  session.connect();
+  return (method: string, parameters: object = {}): unknown => {
+    let answer: readonly unknown[] = [];
+    // A session within the thread answers before `post` returns.
+    post(`${domain}.${method}`, parameters, (...given) => {
+      answer = given;
+    });
+    if (answer[0]) throw answer[0];
+    return answer[1];
   };
 }

@@ -9,6 +9,7 @@ import type { MemoryLog } from '../memory/memoryLog.ts';
 import { createMemoryProbes } from '../memory/memoryProbes.ts';
 import { memoryLogOf } from '../memory/memorySharing.ts';
 import type { Probes } from '../probes/probes.ts';
+import { heapWatchOf } from '../profile/liveAllocations.ts';
 import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { Account } from './account.ts';
 import { ValueRecorder } from './valueRecorder.ts';
@@ -19,11 +20,11 @@ export function withValues(probes: Probes, tracer: Tracer): Probes {
   const { loading, recorder } = tracer;
   if (loading?.variables === undefined) return probes;
   recorder.observe('variablesRecorded', 0, {});
-  return { ...probes, V: Object.freeze(createValueProbes(recorder, loading.variables, memoryLogOf(tracer))) };
+  return { ...probes, V: Object.freeze(createValueProbes(recorder, loading.variables, memoryLogOf(tracer), heapWatchOf(tracer))) };
 }
 
 /** An `id` of 0 says that the call or pass is over its budget. */
-function createValueProbes(recorder: Recorder, files: VariableFiles, memory: MemoryLog): object {
+function createValueProbes(recorder: Recorder, files: VariableFiles, memory: MemoryLog, watchHeap: () => void): object {
   const values = new ValueRecorder(recorder, files, memory);
   const accounts: Account[] = [];
   files.onSites = (end) => {
@@ -41,6 +42,7 @@ function createValueProbes(recorder: Recorder, files: VariableFiles, memory: Mem
     values.missed(site, spot);
     missedAt[spot] = values.values;
   };
+  let starts = 0;
   let isWriting = false;
   /** A built-in that the program has replaced has probes too. They stay silent when it is the tracer that calls it. */
   const write = (action: (...args: never[]) => void, site: number, spot: number, a?: number, b?: unknown, c?: number): void => {
@@ -67,6 +69,8 @@ function createValueProbes(recorder: Recorder, files: VariableFiles, memory: Mem
   const start = (site: number, outer = 0): number => {
     const id = ++values.objects.lastId;
     accounts[site]!.lastId = id;
+    // A loop of promises never returns to the event loop.
+    if (++starts % 256 === 0) watchHeap();
     write(writeStep, site, enterSpot, id, outer);
     return id;
   };

@@ -1,0 +1,85 @@
+// `run --deep`, and the commands with which reports end.
+
+import { beforeAll, describe, expect, it } from 'vitest';
+import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { findLatestTrace } from '../../../src/host/traces/tracesFolder.ts';
+import { pathInPackage } from '../../../src/model/packageName.ts';
+import { describeMemoryGrowth } from '../../../src/report/memoryGrowth.ts';
+import { recordSource } from '../support/record.ts';
+import { runCli } from '../support/runCli.ts';
+import { runCliHere } from '../support/runCliHere.ts';
+import { writeProject } from './project.ts';
+
+const lastLine = (text) => text.trim().split('\n').at(-1).trim();
+
+describe('a bug in a package', () => {
+  let [cwd, plain, deep] = ['', '', ''];
+  const why = async (...args) => (await runCliHere(cwd, 'why', ...args)).stdout;
+  beforeAll(async () => {
+    cwd = writeProject({
+      'node_modules/typescript/index.js': `require('ofCompiler');`,
+      'node_modules/ofCompiler/index.js': 'exports.a = 1;',
+      'node_modules/shop/index.js': `module.exports = require('@the/till');`,
+      'node_modules/@the/till/index.js': `let total = 0, listener;
+        exports.add = async () => { const before = total; await new Promise((wake) => setTimeout(wake, 5)); total = before + 1; };
+        exports.close = (token) => { if (total < 2) throw new Error('short by ' + (2 - total)); };
+        exports.listen = (callback) => { listener = callback; };
+        exports.ring = () => { listener(); };`,
+      'my app.cjs': `require('typescript');
+        const shop = require('shop');
+        async function buy() { await shop.add(); }
+        Promise.all([buy(), buy()]).then(() => {
+          try { shop.close('abcdefgh'); } catch (error) { console.log('not closed'); }
+          shop.listen(() => console.log('rung'));
+          shop.ring();
+        });`,
+    });
+    plain = (await runCli(cwd, 'run', 'my app.cjs')).stderr;
+    deep = (await runCliHere(cwd, 'run', '--deep', 'my app.cjs')).stderr;
+  });
+
+  it('leads from a plain run to --deep, and from there to why', async () => {
+    expect(lastLine(plain)).toMatch(/^trace-concurrency run --deep ['"]my app.cjs['"]$/);
+    expect(lastLine(deep)).toMatch(/^trace-concurrency why "?@the\/till\/index.js:2"?$/);
+    expect(lastLine((await runCliHere(cwd, 'check')).stdout)).toBe(lastLine(deep));
+    expect(await why('@the/till/index.js:2')).toContain('lost update');
+  });
+
+  it("reports the package's pattern as information, at the user's line", () =>
+    expect(deep).toMatch(/information: .*\n {2}at my app.cjs:3 \(read-await-write\)\n.*in a package: @the\/till\/index.js:2/));
+
+  it('records dependencies, but no compiler', () => {
+    const { files } = valueLogOf(loadTrace(findLatestTrace(`${cwd}/.trace-concurrency`)).trace);
+    expect(files.flatMap((file) => pathInPackage(file) ?? []).sort()).toEqual(['@the/till/index.js', 'shop/index.js']);
+  });
+
+  it('explains code by the error that it has caught, and says why a text is masked', async () => {
+    const answer = await why('--output', 'not closed');
+    expect(answer).toContain("caught Error('short by 1')");
+    expect(await why('@the/till/index.js:3')).toContain('*** hides a text');
+  });
+
+  it('explains code by the variable through which it was called', async () =>
+    expect(await why('--output', 'rung')).toMatch(/called through listener.* ran listener = .*index.js:4/s));
+
+  it.each([['check'], ['info'], ['history', 'my app.cjs:2'], ['export', '--format', 'ndjson', '-o', 'a.ndjson']])(
+    '%s takes the latest trace, and names it',
+    async (...args) => {
+      const { stderr, code } = await runCliHere(cwd, ...args);
+      expect(stderr).toMatch(/reading the latest trace, .*my-app/);
+      expect(code).toBe(0);
+    },
+  );
+});
+
+it('names what has piled up in the heap, although it is gone at the end', async () => {
+  const source = `let seen = new Map();
+    async function remember(key) {
+      seen.set(key, new Array(10_000).fill(key));
+    }
+    for (let key = 0; key < 1500; key++) await remember(key);
+    seen = null;`;
+  const { trace } = loadTrace((await recordSource('pile.mjs', source, ['--deep'])).trace);
+  expect(describeMemoryGrowth(trace)).toMatch(/remember at pile.mjs:2 had allocated.* is seen, which reached 1,499 entries at pile.mjs:3/);
+});
