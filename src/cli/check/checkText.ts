@@ -3,6 +3,7 @@
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Prediction } from '../../analysis/path/predictions.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
 import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
 import { missingSection } from '../summary/summaryText.ts';
@@ -42,7 +43,12 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
   return [
     ...(report.uninstrumented ? [...wrap(report.headline, style.width), ''] : []),
     ...(findings.length === 0
-      ? [...outcomeLines, '', withoutFindings(report)]
+      ? [
+          ...outcomeLines,
+          '',
+          withoutFindings(report),
+          ...(report.imported || next ? [] : wrap(adviceForWrongResult(report.hasVariables === true), style.width)),
+        ]
       : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...textSection(failedRequestLines(report, maxSteps, style), style),

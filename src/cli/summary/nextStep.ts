@@ -12,15 +12,17 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { isInPackageFolder } from '../../model/userCode.ts';
 import type { CheckReport } from '../check/checkReport.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, showPath, type TextStyle, wrap } from '../terminal/style.ts';
+import { formatLocation, showPath, type TextStyle } from '../terminal/style.ts';
 
 export interface NextStep {
-  readonly purpose: string;
+  /** One word before the command. */
+  readonly label: string;
   readonly command: string;
 }
 
 /** Of a line of output. Its start is enough to find it. */
 const maxQuoted = 40;
+const labelWidth = 10;
 
 export function commandOf(words: readonly string[]): string {
   return ['trace-concurrency', ...words].map((word) => quoteForShell(word)).join(' ');
@@ -42,18 +44,17 @@ export function runArgumentsOf({ header }: Trace): readonly string[] | undefined
 export function findNextStep(trace: Trace, report: CheckReport, path: string, given: readonly string[] | undefined): NextStep | undefined {
   const log = valueLogOf(trace);
   if (log !== null) return askAboutFinding(log, report, path) ?? askAboutOutput(log, path);
-  if (given === undefined || trace.header.isDeep || report.uninstrumented) return undefined;
+  if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
-    return { purpose: 'To see the functions that compute:', command: commandOf(['run', '--profile', ...given]) };
-  const purpose = report.memoryGrowth === undefined ? 'To record the values, and what packages do:' : 'To see what piles up in the heap:';
-  return { purpose, command: commandOf(['run', '--deep', ...given]) };
+    return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
+  return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
 }
 
 function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path: string): NextStep | undefined {
   const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
   const place = [...inPackages, first?.place].find((each) => each && runsOfLine(log, each.file, each.line).length > 0);
   if (!place) return undefined;
-  return { purpose: 'To see what led to the first finding:', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
+  return { label: 'Cause', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
 }
 
 function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {
@@ -62,12 +63,12 @@ function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {
     const text = isOutput(log.trace, event) ? /[\p{L}\p{N}][^\p{C}]*/u.exec(strings[events.name[event]!]!)?.[0] : undefined;
     if (text === undefined || rowBehind(log, event) < 0) continue;
     const start = [...text].slice(0, maxQuoted).join('');
-    return { purpose: 'To see where this or another line of output came from:', command: commandOn(path, 'why', '--output', start) };
+    return { label: 'Origin', command: commandOn(path, 'why', '--output', start) };
   }
   return undefined;
 }
 
 /** The command is not wrapped, so that it can be pasted. */
-export function nextStepLines(step: NextStep | undefined, { colors, width }: TextStyle): readonly string[] {
-  return step === undefined ? [] : [...wrap(printable(step.purpose), width).map(colors.dim), `  ${printable(step.command)}`];
+export function nextStepLines(step: NextStep | undefined, { colors }: TextStyle): readonly string[] {
+  return step === undefined ? [] : [`${colors.heading(step.label.padEnd(labelWidth))}${printable(step.command)}`];
 }

@@ -28,7 +28,7 @@ import type { FoundNodes } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
-import { stepToNodes, suggestRun } from './suggestedRun.ts';
+import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
 
 /** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
@@ -37,7 +37,7 @@ const maxRecords = 1_000_000;
 const maxEndRecords = 500_000;
 const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
-const otherLines = 18;
+const otherLines = 17;
 const minFindings = 3;
 const maxMissing = 2;
 const maxFailedRoutes = 2;
@@ -89,7 +89,7 @@ export function reportRun(
   const outcome = outcomeLines(header, report, style);
   const maxLines = stream.isTTY ? (stream.rows || 24) - otherLines : Number.POSITIVE_INFINITY;
   const next = suggestedNodes
-    ? stepToNodes(suggestedNodes)
+    ? { label: 'Nodes', command: suggestedNodes.command }
     : findNextStep(trace, report, result.trace, options && argumentsToRepeat(options));
   const lines = [
     ...(report.uninstrumented ? wrap(report.headline, style.width) : []),
@@ -118,7 +118,8 @@ export function reportRun(
     ),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...fileLines(result, page, style),
-    ...nextStepLines(next ?? { purpose: 'For the whole report:', command: commandOn(result.trace, 'check') }, style),
+    ...(suggestedNodes ? wrap(printable(describeSuggestion(suggestedNodes)), style.width) : []),
+    ...nextStepLines(next ?? { label: 'Details', command: commandOn(result.trace, 'check') }, style),
   ];
   stream.write(`\n${lines.join('\n')}\n`);
 }

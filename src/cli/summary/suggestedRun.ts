@@ -7,7 +7,7 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { autoInstances, isAuto, type NodeChoice } from '../../model/trace/survey.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { optionsOf } from '../findNodes.ts';
-import { commandOf, type NextStep } from './nextStep.ts';
+import { commandOf } from './nextStep.ts';
 
 export interface SuggestedRun extends NodeChoice {
   /** The public fields that have changed in the nodes, the role first. Empty if the run has had states. */
@@ -40,10 +40,9 @@ export function suggestRun(
   return { ...chosen, state, runnersUp, command: commandOf(words) };
 }
 
-export function stepToNodes(suggested: SuggestedRun): NextStep {
-  const purpose = suggested.state.length === 0 ? 'To record them in one run' : 'To record them in one run, with their states';
-  const text = isAuto(suggested.instances)
-    ? 'Several peers share a thread, so their senders are only presumed. To record them, in two runs of the program:'
-    : `Each ${suggested.instances.join(' and each ')} is a node. ${purpose}:`;
-  return { purpose: text, command: suggested.command };
+/** Says what the command is for, with which the report ends. */
+export function describeSuggestion({ instances, state }: SuggestedRun): string {
+  if (isAuto(instances))
+    return 'Several peers share a thread, so their senders are only presumed. To record them, in two runs of the program:';
+  return `Each ${instances.join(' and each ')} is a node. To record them in one run${state.length === 0 ? '' : ', with their states'}:`;
 }

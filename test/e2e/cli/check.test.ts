@@ -165,7 +165,8 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
     const { stdout, stderr, code } = await check('--ignore', 'unhandled-rejection,event-loop-blocked');
     expect({ stderr, code }).toEqual({ stderr: '', code: 0 });
     expect(stdout).toMatch(/^warning: lock .*\n {2}at app\.mjs:3 \(never-settled\)\n/);
-    expect(stdout).toContain('\n  Critical path\n');
+    expect(stdout).not.toContain('\n  Critical path\n');
+    expect((await check('--ignore', 'never-settled')).stdout).toContain('\n  Critical path\n');
   });
 
   it('says in every format that a part of the trace is missing, and never that there are no findings', async () => {

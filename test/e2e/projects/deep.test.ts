@@ -6,12 +6,17 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { findLatestTrace } from '../../../src/host/traces/tracesFolder.ts';
 import { pathInPackage } from '../../../src/model/packageName.ts';
 import { describeMemoryGrowth } from '../../../src/report/memoryGrowth.ts';
+import { runCli } from '../../unit/cli/commandLine.ts';
 import { recordSource } from '../support/record.ts';
-import { runCli } from '../support/runCli.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { writeProject } from './project.ts';
 
-const lastLine = (text) => text.trim().split('\n').at(-1).trim();
+const lastLine = (text) =>
+  text
+    .trim()
+    .split('\n')
+    .at(-1)
+    .replace(/^\w+ +/, '');
 
 describe('a bug in a package', () => {
   let [cwd, plain, deep] = ['', '', ''];
