@@ -60,9 +60,9 @@ function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path
 function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {
   const { events, strings } = log.trace;
   for (let event = events.count - 1; event >= 0; event--) {
-    const text = isOutput(log.trace, event) ? /[\p{L}\p{N}][^\p{C}]*/u.exec(strings[events.name[event]!]!)?.[0] : undefined;
+    const text = isOutput(log.trace, event) ? /[^\s\p{C}-][^\p{C}]*/u.exec(strings[events.name[event]!]!)?.[0] : undefined;
     if (text === undefined || rowBehind(log, event) < 0) continue;
-    const start = [...text].slice(0, maxQuoted).join('');
+    const start = [...text].slice(0, maxQuoted).join('').trimEnd();
     return { label: 'Origin', command: commandOn(path, 'why', '--output', start) };
   }
   return undefined;

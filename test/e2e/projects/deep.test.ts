@@ -1,5 +1,6 @@
 // `run --deep`, and the commands with which reports end.
 
+import { realpathSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
@@ -9,7 +10,8 @@ import { describeMemoryGrowth } from '../../../src/report/memoryGrowth.ts';
 import { runCli } from '../../unit/cli/commandLine.ts';
 import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
-import { writeProject } from './project.ts';
+import { makeFolder } from '../support/runs.ts';
+import { check, writeFiles, writeProject } from './project.ts';
 
 const lastLine = (text) =>
   text
@@ -19,15 +21,15 @@ const lastLine = (text) =>
     .replace(/^\w+ +/, '');
 
 describe('a bug in a package', () => {
-  let [cwd, plain, deep] = ['', '', ''];
+  let [cwd, deep] = ['', ''];
   const why = async (...args) => (await runCliHere(cwd, 'why', ...args)).stdout;
   beforeAll(async () => {
-    cwd = writeProject({
+    cwd = writeFiles(realpathSync(makeFolder()), {
       'node_modules/typescript/index.js': `require('ofCompiler');`,
       'node_modules/ofCompiler/index.js': 'exports.a = 1;',
       'node_modules/shop/index.js': `module.exports = require('@the/till');`,
-      'node_modules/@the/till/index.js': `let total = 0, listener;
-        exports.add = async () => { const before = total; await new Promise((wake) => setTimeout(wake, 5)); total = before + 1; };
+      'node_modules/@the/till/index.js': `let total = 0, listener; exports.add = async () => { const before = total; await new Promise((wake) => setTimeout(wake, 5));
+          total = before + 1; };
         exports.close = (token) => { if (total < 2) throw new Error('short by ' + (2 - total)); };
         exports.listen = (callback) => { listener = callback; };
         exports.ring = () => { listener(); };`,
@@ -40,11 +42,11 @@ describe('a bug in a package', () => {
           shop.ring();
         });`,
     });
-    plain = (await runCli(cwd, 'run', 'my app.cjs')).stderr;
     deep = (await runCliHere(cwd, 'run', '--deep', 'my app.cjs')).stderr;
   });
 
   it('leads from a plain run to --deep, and from there to why', async () => {
+    const plain = (await runCli(writeProject({ 'my app.cjs': '' }), 'run', 'my app.cjs')).stderr;
     expect(lastLine(plain)).toMatch(/^trace-concurrency run --deep ['"]my app.cjs['"]$/);
     expect(lastLine(deep)).toMatch(/^trace-concurrency why "?@the\/till\/index.js:2"?$/);
     expect(lastLine((await runCliHere(cwd, 'check')).stdout)).toBe(lastLine(deep));
@@ -68,7 +70,7 @@ describe('a bug in a package', () => {
   it('explains code by the variable through which it was called', async () =>
     expect(await why('--output', 'rung')).toMatch(/called through listener.* ran listener = .*index.js:4/s));
 
-  it.each([['check'], ['info'], ['history', 'my app.cjs:2'], ['export', '--format', 'ndjson', '-o', 'a.ndjson']])(
+  it.each([['check'], ['info'], ['history', 'my app.cjs:3'], ['export', '--format', 'ndjson', '-o', 'a.ndjson']])(
     '%s takes the latest trace, and names it',
     async (...args) => {
       const { stderr, code } = await runCliHere(cwd, ...args);
@@ -87,4 +89,12 @@ it('names what has piled up in the heap, although it is gone at the end', async 
     seen = null;`;
   const { trace } = loadTrace((await recordSource('pile.mjs', source, ['--deep'])).trace);
   expect(describeMemoryGrowth(trace)).toMatch(/remember at pile.mjs:2 had allocated.* is seen, which reached 1,499 entries at pile.mjs:3/);
+});
+
+it('reports no stall, which the probes may have caused', async () => {
+  const source = `setTimeout(() => {}, 20);
+    setTimeout(() => { for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ); });`;
+  const { findings, missing } = check((await recordSource('stall.mjs', source, ['--deep'])).trace);
+  expect(findings).toEqual([]);
+  expect(missing).toContainEqual(expect.stringContaining('Stalls of the event loop were not checked'));
 });

@@ -12,6 +12,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { timeByState } from '../../account/threadStates.ts';
 import { awaitBehind } from '../../blocks/awaitBehind.ts';
+import { noteUnchecked } from '../../cutSearches.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
@@ -40,7 +41,7 @@ export const eventLoopBlocked: Rule = {
       ? []
       : findEndlessStalls(trace).concat(
           findStarvedStart(trace),
-          findStalls(trace).map((found) => ({
+          stallsOfProgram(trace).map((found) => ({
             ...found,
             message: messageOf(found),
             related: relatedOf(trace, found),
@@ -54,6 +55,13 @@ export const eventLoopBlocked: Rule = {
           })),
         ),
 };
+
+function stallsOfProgram(trace: Trace): readonly StallGroup[] {
+  const stalls = findStalls(trace);
+  if (!trace.header.isDeep || stalls.length === 0) return stalls;
+  noteUnchecked(trace, 'Stalls of the event loop were not checked, because --deep makes code much slower. A plain run checks them.');
+  return [];
+}
 
 const maxSearchedStalls = 5;
 
