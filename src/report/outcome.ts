@@ -25,7 +25,7 @@ export function describeOutcome(
   nameOf: (part: PathPart) => string = ({ name }) => name,
   shortage?: string,
 ): string {
-  const { ended, durationNs, trigger } = header;
+  const { ended, durationNs, trigger, excerpt } = header;
   const runs = endingsOfRuns(header);
   if (ended === null && trigger !== undefined) {
     const hasFailure = runs.some((run) => run.ended !== null && run.ended.code !== 0);
@@ -33,6 +33,10 @@ export function describeOutcome(
   }
   if (header.imported !== undefined) return `Imported from ${header.imported.file}.`;
   if (runs.length > 1) return `${describeRuns(runs, durationNs)}.`;
+  if (excerpt !== null && excerpt.toNs < excerpt.runNs) {
+    const end = excerpt.exitCode === undefined ? 'The run went on until' : `Exit code ${excerpt.exitCode} after`;
+    return `${end} ${formatDuration(excerpt.runNs)}. This part ends at ${formatDuration(excerpt.toNs)}.`;
+  }
   if (header.isRunning) return `Still running after ${formatDuration(durationNs)}.`;
   if (stop !== null && ended?.signal === null) {
     const handled = `stopped by ${stop.signal}, which it handled ${formatDuration(durationNs - stop.atNs)} before its end`;

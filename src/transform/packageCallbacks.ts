@@ -4,6 +4,7 @@
 //                                        const start=M(site);try{         }finally{O(site,start,name)}
 
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import { innermostPackageOf } from '../model/packageName.ts';
 import { testRunners } from '../model/testRunners.ts';
 import { type Bindings, isOwnModule, originsOf } from './bindings.ts';
 import { forEachChild } from './children.ts';
@@ -70,12 +71,27 @@ function isPackage(module: string): boolean {
   return (isScoped || !isOwnModule(module)) && !builtinModule.test(module) && !testRunners.some((each) => each.module === module);
 }
 
-/** Whether the callee is imported from a package, or is a method of something that a package has returned. */
-function comesFromPackage({ callee }: CallNode, bindings: Bindings, derivations: number): boolean {
+/** The package that the callee is imported from, or that has made its object. Scopes are ignored, so the name must have no other meaning. */
+export function calledPackageOf(call: Node, bindings: Bindings, isOrigin = false): string | undefined {
+  if (is(call, 'AwaitExpression')) return calledPackageOf(unwrap(call.argument), bindings, isOrigin);
+  const root = is(call, 'CallExpression', 'NewExpression') ? rootOf(call) : undefined;
+  if (!is(root, 'Identifier') || bindings.parameters.has(root.name)) return undefined;
+  const [module, values = []] = [bindings.imports.get(root.name)?.module, bindings.values.get(root.name)];
+  if (module !== undefined) return isPackage(module) ? innermostPackageOf(`/node_modules/${module}`) : undefined;
+  return isOrigin || values.length !== 1 ? undefined : calledPackageOf(values[0]!, bindings, true);
+}
+
+/** `pool` for `this.pool.get().run()`. */
+function rootOf({ callee }: CallNode): Node {
   let owner = withoutReceiver(callee);
   while (is(owner, 'CallExpression', 'NewExpression') || (is(owner, 'MemberExpression') && !is(owner.object, 'ThisExpression')))
     owner = withoutReceiver(is(owner, 'MemberExpression') ? owner.object : owner.callee);
-  const last = is(owner, 'MemberExpression') ? owner.property : owner;
+  return is(owner, 'MemberExpression') ? owner.property : owner;
+}
+
+/** Whether the callee is imported from a package, or is a method of something that a package has returned. */
+function comesFromPackage(call: CallNode, bindings: Bindings, derivations: number): boolean {
+  const last = rootOf(call);
   if (!is(last, 'Identifier')) return false;
   const imported = bindings.imports.get(last.name);
   if (imported !== undefined) return isPackage(imported.module);

@@ -8,6 +8,7 @@ import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { lastSegment } from './names.ts';
+import { calledPackageOf } from './packageCallbacks.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { isSynchronousGenerator, openProbe, type Scope, type Walk } from './walk.ts';
@@ -20,6 +21,8 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const call = unwrap(node.argument);
   const awaitedName = is(call, 'CallExpression') ? lastSegment(call.callee)?.name : undefined;
   const site = walk.edits.site('await', scope.name, node, awaitedName === undefined ? {} : { awaitedName });
+  const calledPackage = calledPackageOf(call, walk.bindings);
+  if (calledPackage !== undefined) walk.edits.describe(site, { calledPackage });
   const api = callbackApiName(node, parent, walk.bindings);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.describe(site, role);

@@ -5,9 +5,8 @@ import { inputLabels } from '../layout/calls/callInputs.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
-import type { EventIndex, MessageIndex, SliceIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import type { MessageIndex, SliceIndex, SourceIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
-import { threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { nameOf, taskKinds, transports } from '../model/vocabulary.ts';
 import type { Phrase } from '../protocol/timelineSource.ts';
@@ -15,7 +14,6 @@ import { displayName } from '../text/displayName.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { taskKindLabel } from './kindLabels.ts';
-import { translatePhrases } from './translatePhrases.ts';
 
 /** A link to a source location: `crawler.ts:52`. Empty if the location is unknown. */
 export function sourcePhrases(trace: Trace, source: SourceIndex, before: string = ' '): Phrase[] {
@@ -68,12 +66,6 @@ export function messageTitle(trace: Trace, message: MessageIndex): string {
 export function transportLabel(code: number): string {
   const transport = nameOf(transports, code);
   return transport === 'unknown' ? t('unknown') : t(transportTraits[transport].label);
-}
-
-/** Names the thread of an event if it differs from `thread`. */
-export function otherThread(trace: Trace, event: EventIndex, thread: ThreadIndex): Phrase[] {
-  const own = threadOfEvent(trace, event);
-  return own === thread ? [] : [{ text: ' ' }, ...translatePhrases('in {0}', threadPhrase(trace, own))];
 }
 
 export function plainText(phrases: readonly Phrase[]): string {

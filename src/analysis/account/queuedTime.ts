@@ -1,7 +1,8 @@
 // How much of a wait its job has spent in the queue of a pool.
 
-import { functionCodes } from '../../model/codes.ts';
+import { eventCode, functionCodes } from '../../model/codes.ts';
 import { isPoolWork } from '../../model/kinds/resourceKinds.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, MessageIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { resourceOf } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -22,6 +23,27 @@ const queuedRequestsOf = oncePerTrace((trace) => {
   const requests = poolQueuesOf(trace, minQueuedNs).flatMap((queue) => queue.requests);
   return new Map(requests.filter(({ createdNs, startNs }) => startNs - createdNs >= minQueuedNs).map((each) => [each.task, each]));
 });
+
+/** Continues "It waited …". Null if the job was in no queue. */
+export function describeQueue(trace: Trace, wait: WaitIndex, nameOfAnswer?: string): TranslatableText | null {
+  const arrival = arrivalThatWoke(trace, wait);
+  const answer = arrival < 0 ? -1 : Array.prototype.indexOf.call(trace.messages.receive, arrival);
+  const ns = answer < 0 ? timeInLibuvQueue(trace, wait) : timeInWorkerQueue(trace, wait, answer);
+  if (ns === 0) return null;
+  return answer < 0
+    ? translatableText('for the libuv thread pool, {0} of that in its queue', { ns })
+    : translatableText('for {0}, probably {1} of that in the queue of a pool', nameOfAnswer ?? translatableText('a worker'), { ns });
+}
+
+/** The receive of the latest message in the chain of causes that arrived during the wait; −1 if there is none. */
+export function arrivalThatWoke(trace: Trace, wait: WaitIndex): EventIndex {
+  for (const hop of findWaitCauses(trace, wait)) {
+    if (hop.kind === 'wait') continue;
+    if (hop.timeNs < trace.waits.startNs.at(wait)) return -1;
+    if (trace.events.kind[hop.event] === eventCode.receive) return hop.event;
+  }
+  return -1;
+}
 
 /** The sum over the requests behind a wait: `readFile` opens, reads and closes, and each step is queued again. */
 export function timeInLibuvQueue(trace: Trace, wait: WaitIndex): Nanoseconds {
@@ -52,10 +74,10 @@ function requestBehind(trace: Trace, wait: WaitIndex, event?: EventIndex): TaskI
  * For a wait that the answer of a worker has ended: how long it took until the job was sent, if the pool did that when the same worker
  * answered an earlier job. Otherwise 0. It is presumed that a worker answers the last job that it has got. O(messages).
  */
-export function timeInWorkerQueue(trace: Trace, wait: WaitIndex, answer: MessageIndex): Nanoseconds {
+function timeInWorkerQueue(trace: Trace, wait: WaitIndex, answer: MessageIndex): Nanoseconds {
   const { messages, events, waits, tasks } = trace;
   const [task, sinceNs, answered] = [waits.task[wait], waits.startNs.at(wait), messages.send[answer]];
-  const worker = answered < 0 ? -1 : threadOfEvent(trace, answered);
+  const worker = answered >= 0 ? threadOfEvent(trace, answered) : -1;
   if (trace.threads[worker]?.creator !== tasks.thread[task] || functionCodes.has(tasks.kind[waits.awaited[wait]])) return 0;
   const resumedNs = waits.endNs.at(waits.previous[wait]) || 0;
   let job = -1;

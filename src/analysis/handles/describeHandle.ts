@@ -26,7 +26,8 @@ const servicesByPort: ReadonlyMap<string, string> = new Map([
   ['27017', 'MongoDB'],
 ]);
 
-export function labelOf({ kind, port }: Pick<OpenHandle, 'kind' | 'port'>): TranslatableText {
+export function labelOf({ kind, port, packageName }: Pick<OpenHandle, 'kind' | 'port' | 'packageName'>): TranslatableText {
+  if (packageName) return translatableText('{0} of the package {1}', labelOf({ kind, port }), packageName);
   if (port === '') return labels[kind];
   return translatableText('a connection to port {0}', servicesByPort.has(port) ? `${port} (${servicesByPort.get(port)})` : port);
 }

@@ -20,6 +20,7 @@ export interface OpenHandle {
   readonly kind: HandleKind;
   /** The remote port of a socket; otherwise empty. */
   readonly port: string;
+  readonly packageName?: string;
   readonly location: SourceLocation;
   readonly caller: SourceLocation | null;
   readonly sinceNs: Nanoseconds;
@@ -40,10 +41,11 @@ const gapEnds = oncePerTrace(({ spans, threads }) => {
 export function handlesOpenDuring(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): readonly OpenHandle[] {
   const handles = (handleThingsOf(trace).get(thread) ?? [])
     .flatMap((thing) => {
-      const { location, name, detail, caller } = thing;
+      const { location, name, detail, caller, packageName = '' } = thing;
       const state = stateAt(thing, toNs);
       if (location === null || state?.step !== 'open' || state.timeNs > fromNs || state.timeNs < gapEnds(trace)[thread]) return [];
-      return [{ kind: name as HandleKind, port: detail, location, caller: sourceLocation(trace, caller), sinceNs: state.timeNs }];
+      const origin = { location, packageName, caller: sourceLocation(trace, caller) };
+      return [{ kind: name as HandleKind, port: detail, ...origin, sinceNs: state.timeNs }];
     })
     .filter((handle) => handle.kind !== 'timeout' || !hasFired(trace, thread, handle, fromNs))
     .sort((a, b) => codeOf(handleKinds, a.kind) - codeOf(handleKinds, b.kind) || a.sinceNs - b.sinceNs);

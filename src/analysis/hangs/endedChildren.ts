@@ -1,12 +1,13 @@
 // Explains a wait by a worker or child process that failed or called `process.exit` before it had answered.
 
 import { entryOf } from '../../model/entryOf.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type Transport, transports } from '../../model/vocabulary.ts';
+import { transports } from '../../model/vocabulary.ts';
+import { nameOfChild, notAnswers } from '../beneath/lostMessages.ts';
 import { pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { exitCallOf } from '../exitCalls.ts';
 import { relatedAt } from '../findings/finding.ts';
@@ -17,9 +18,6 @@ import { sameEndNs } from '../waitGraph/addThreads.ts';
 import { placeOf } from '../waitGraph/describeWaits.ts';
 import { isOverdue, longWaitNs } from '../waitGraph/overdue.ts';
 import type { Unsettled } from './findUnsettled.ts';
-
-/** A child that fails writes its error to its output. */
-const notAnswers: ReadonlySet<Transport> = new Set(['pipe', 'workerStdio', 'ipcInternal']);
 
 /** Keys of the threads and transports with a message of unknown origin. A child can be terminated before it has recorded its answer. */
 function findUnknownSenders(trace: Trace): ReadonlySet<string> {
@@ -116,11 +114,4 @@ export function describeEndedChild(
 /** Whether the creator of the promise has sent the message before it suspended. */
 function isSentWith(trace: Trace, send: EventIndex, { creator, createdNs }: PendingPromise): boolean {
   return trace.events.task[send] === creator && pointOfEvent(trace, send)?.block === pointOfTask(trace, creator, createdNs)?.block;
-}
-
-function nameOfChild({ threads, lanes }: Trace, child: ThreadIndex): TranslatableText {
-  const { name, parent } = lanes[threads[child].lane];
-  return threads[child].threadId === 0
-    ? translatableText('the child process {0}', lanes[parent]?.name ?? name)
-    : translatableText('the worker {0}', name);
 }

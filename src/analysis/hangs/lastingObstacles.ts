@@ -22,6 +22,7 @@ export interface Obstacle {
   readonly fromNs: Nanoseconds;
   readonly toNs: Nanoseconds;
   readonly count: number;
+  readonly requestNs?: Nanoseconds;
 }
 
 /** Less than a second, which is a common timeout. */
@@ -44,12 +45,12 @@ export const lastingObstacles: (trace: Trace) => readonly Obstacle[] = oncePerTr
 });
 
 function obstacleOf(trace: Trace, blocked: Blocked): Obstacle | null {
-  const { kind, thread, source, fromNs, abandonedNs } = blocked;
+  const { kind, thread, source, fromNs, abandonedNs, requestNs } = blocked;
   if (source === 0 || !reachesEnd(trace, thread) || !threadHas(trace, thread, 'all records') || isProvokedByTest(trace, thread, fromNs))
     return null;
   const toNs = abandonedNs ?? seenUntil(trace, thread);
   const isLong = abandonedNs === null ? isOverdue(trace, thread, fromNs) : timeByState(trace, thread, fromNs, toNs).idle >= minPatienceNs;
   if (!isLong) return null;
   const listener = kind === 'stuckWrite' ? listenerOfUnreadPart(trace, blocked, toNs) : 0;
-  return { kind: listener === 0 ? kind : 'unreadPart', thread, source: listener || source, fromNs, toNs, count: 1 };
+  return { kind: listener === 0 ? kind : 'unreadPart', thread, source: listener || source, fromNs, toNs, count: 1, requestNs };
 }

@@ -6,6 +6,8 @@ import { runsOf } from '../../model/trace/runs.ts';
 import { factsAt, nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { factsOfWait, withExplanation } from '../beneath/explainWait.ts';
+import { packageOfWait } from '../beneath/workBeneath.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { isListening } from '../handles/openHandles.ts';
@@ -60,7 +62,8 @@ function describeOutside(graph: WaitGraph, unsettled: Unsettled): readonly LongW
   const { waiting, promise } = unsettled;
   const source = sourceOfWait(graph, waiting[0]);
   const created = promise?.source ? translatableText('the promise created there') : translatableText('Node.js or a library');
-  const what = describeAwaited(trace, unsettled) ?? (promise === null ? null : created);
+  const what =
+    describeAwaited(trace, unsettled) ?? (promise === null || packageOfWait(trace, graph.waitOf(waiting[0])) !== '' ? null : created);
   const own = waitersAmong(graph, waiting).filter(({ task }) => !requestersOf(trace).has(task));
   const found = describeCalls(graph, own, source, what, mayBeIdle(graph, unsettled), longestEndedWaits(trace)[source]);
   return found.map((wait) => withReason(graph, unsettled, wait));
@@ -84,7 +87,10 @@ function withReason(graph: WaitGraph, unsettled: Unsettled, wait: LongWait): Lon
     skipsOf(graph.trace).get(graph.taskOf(first)) ??
     obstaclesOf(graph.trace).get(first) ??
     causeOf(graph.trace, unsettled, { name: nameOfTask(graph.trace, graph.taskOf(first)), related: [] });
-  if (reason?.message === undefined) return wait;
+  if (reason?.message === undefined) {
+    const mayBeIdle = wait.mayBeIdle && factsOfWait(graph.trace, graph.waitOf(first)).failures.length === 0;
+    return { ...wait, message: withExplanation(graph.trace, wait.message, graph.waitOf(first)), mayBeIdle };
+  }
   return {
     ...wait,
     message: translatableText('{0} {1}', wait.message, reason.message),

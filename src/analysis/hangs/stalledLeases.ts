@@ -2,7 +2,9 @@
 
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
+import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { factsOfWait } from '../beneath/explainWait.ts';
 import { threadHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { reachesEnd } from '../traceEnd.ts';
@@ -43,6 +45,8 @@ export function findStalledLeases(trace: Trace): readonly StalledLease[] {
     const unfinishedNs = unfinishedSince(trace, thread);
     return stalledInThread(trace, thread, all, grants.get(thread) ?? []).filter(({ blocked, behind }) => {
       if (mixed.has(blocked[0].lock) || behind.some((node) => graph.requests.has(node))) return false;
+      // A pool that fails to make a resource lacks no release.
+      if (factsOfWait(trace, openWaitOf(trace, blocked[0].task)).failures.length > 0) return false;
       return behind.some((node) => needed.has(node)) || unfinishedNs <= blocked.at(-1)!.timeNs;
     });
   });

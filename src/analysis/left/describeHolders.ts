@@ -5,6 +5,7 @@ import { type TextValue, type TranslatableText, translatableText } from '../../m
 import type { PendingPromiseIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { packageOfWait } from '../beneath/workBeneath.ts';
 import { type Finding, relatedAt } from '../findings/finding.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -58,7 +59,12 @@ export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   const needed = Array.from(reachable([start], promisesOf, new Set())).filter((node) => node !== start);
   const known = needed.filter((node) => promisesOf(node).length === 0).map((node) => snapshot.holders.get(graph.promiseOf(node)));
   if (known.length === 0 || known.some((own) => own === undefined || own[0]?.holder === 'unknown')) return null;
-  const holders = known.flatMap((own) => own!).filter(({ holder }) => holder !== 'nothing');
+  const called = packageOfWait(trace, wait);
+  const withoutPrivateFields = (row: Holder): Holder =>
+    called !== '' && row.holder === 'object' && /^[#_]/.test(row.fields)
+      ? { ...row, fields: '', packageName: row.packageName || called }
+      : row;
+  const holders = known.flatMap((own) => own!.map(withoutPrivateFields)).filter(({ holder }) => holder !== 'nothing');
   if (holders.length === 0)
     return { message: translatableText('Nothing can settle its promise any more.'), related: [], hasOnlyTimer: false, isAbandoned: true };
   const distinct = [...new Map(holders.map((each) => [JSON.stringify(describe(trace, each)), each])).values()]

@@ -36,8 +36,9 @@ export interface Left {
   readonly evidence: Evidence | null;
   /** Whether a tidy program, or a healthy server that is stopped, would not have it. */
   readonly isUnusual: boolean;
-  /** Set for a wait if a heap snapshot has shown what can still end it. */
+  /** Set for a wait if a heap snapshot has shown what can still end it. `holders` is the sentence that says so. */
   readonly hasHolder?: true;
+  readonly holders?: TranslatableText;
   /** Set with `hasHolder` if the snapshot has shown that nothing can end the wait. */
   readonly isAbandoned?: true;
 }

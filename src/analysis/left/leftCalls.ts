@@ -69,14 +69,14 @@ function openCalls({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
 }
 
 /** Only those since the last message that has left for the address. O(messages). */
-function refusals({ trace, timeOf, hasThings }: Moment): readonly Left[] {
+function refusals({ trace, timeOf, hasLaterThings }: Moment): readonly Left[] {
   const { messages, events, strings } = trace;
   const refused = new Map<string, MessageIndex[]>();
   const keyOf = (row: MessageIndex): string => `${threadOfEvent(trace, messages.send[row])} ${messages.peer[row]}`;
   const timeOfSend = (row: MessageIndex): number => events.timeNs.at(messages.send[row]);
   const isPast = (row: MessageIndex): boolean => {
     const thread = messages.send[row] < 0 ? -1 : threadOfEvent(trace, messages.send[row]);
-    return thread >= 0 && hasThings(thread) && timeOfSend(row) <= timeOf(thread);
+    return thread >= 0 && hasLaterThings(thread) && timeOfSend(row) <= timeOf(thread);
   };
   for (let row = 0; row < messages.count; row++) if (isRefusal(trace, row) && isPast(row)) entryOf(refused, keyOf(row), () => []).push(row);
   const reachedNs = new Map<string, number>();
@@ -87,23 +87,11 @@ function refusals({ trace, timeOf, hasThings }: Moment): readonly Left[] {
     if (rows.length < minRefusals) return [];
     const sourceOf = (row: MessageIndex): number =>
       messages.nameSource[row] || sourceBehind(trace, events.task[messages.send[row]], timeOfSend(row));
-    const [count, location] = [rows.length, sourceLocation(trace, sourceOf(rows[0]) || sourceOf(rows.at(-1)!))];
+    const [count, peer] = [rows.length, strings[messages.peer[rows[0]]]];
+    const location = sourceLocation(trace, sourceOf(rows[0]) || sourceOf(rows.at(-1)!));
     if (location === null) return [];
-    const message = translatableText(
-      '{0} connections to {1} were refused, and nothing was sent there since.',
-      { count },
-      strings[messages.peer[rows[0]]],
-    );
-    return [
-      {
-        kind: 'refused',
-        count,
-        message,
-        location,
-        related: [],
-        evidence: { kind: 'event', index: messages.send[rows[0]] },
-        isUnusual: true,
-      },
-    ];
+    const message = translatableText('{0} connections to {1} were refused, and no data has got through since the first.', { count }, peer);
+    const evidence = { kind: 'event', index: messages.send[rows[0]] } as const;
+    return [{ kind: 'refused', count, message, location, related: [], evidence, isUnusual: true }];
   });
 }

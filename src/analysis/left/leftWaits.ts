@@ -9,6 +9,7 @@ import { keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { isForCalls } from '../attribution/libraryWaits.ts';
+import { withExplanation } from '../beneath/explainWait.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
 import { driverOf } from '../drivers.ts';
 import { relatedAt } from '../findings/finding.ts';
@@ -73,7 +74,9 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
   const what = isSleep && held === null ? translatableText('a timer') : describeAwaited(trace, oldest);
   const ns = moment.timeOf(thread) - sinceNs;
   const who = describeCalls(name, count, moment.atNs === Number.POSITIVE_INFINITY && trace.threads[thread].isFinished ? null : ns);
-  const sentence = what === null ? translatableText('{0}.', who) : translatableText('{0} for {1}.', who, what);
+  const plain = what === null ? translatableText('{0}.', who) : translatableText('{0} for {1}.', who, what);
+  const isUnusual = !isSleep && moment.hasLasted(thread, sinceNs) && !isBackgroundIn(trace, task, oldest, false, false);
+  const sentence = isUnusual ? withExplanation(trace, plain, oldest, moment.atNs) : plain;
   const isElsewhere = promise !== null && placeOf(trace, promise.source) !== placeOf(trace, source);
   return {
     ...entry,
@@ -83,8 +86,8 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
       ...relatedAt(trace, isElsewhere ? promise.source : 0, translatableText('The promise was created here')),
       ...(held?.related ?? []),
     ],
-    isUnusual: !isSleep && moment.hasLasted(thread, sinceNs) && !isBackgroundIn(trace, task, oldest, false, false),
-    ...(held !== null && { hasHolder: true }),
+    isUnusual,
+    ...(held !== null && { hasHolder: true, holders: held.message }),
     ...(held?.isAbandoned && { isAbandoned: true }),
   };
 }

@@ -16,6 +16,8 @@ export interface Thing {
   readonly detail: string;
   /** The user's line that has made it, also through a package. Null if no user code has led to it. */
   readonly location: SourceLocation | null;
+  /** Of handles: the package that this line has called. */
+  readonly packageName?: string | undefined;
   /** Set if no line of the user was on the stack, so that `location` is the first one that has used it or waited for it. */
   readonly isMadeByLibrary?: true;
   /** The id of its resource within the thread; absent for a thing that the analysis derives. */

@@ -1,5 +1,6 @@
 // Says what the name of a step of the critical path does not: a command, the reason of a back-off, or the package or callback that ran.
 
+import { timeInLibuvQueue } from '../../analysis/account/queuedTime.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { codeBesideTick, synchronousCodeOf } from '../../analysis/path/codeOfStep.ts';
 import { commandOfStep } from '../../analysis/path/commandOfStep.ts';
@@ -17,6 +18,8 @@ function purposeOfWait(trace: Trace, step: PathStep): Partial<PathPart> | null {
   const { what, row } = step;
   const command = commandOfStep(trace, step);
   if (command !== null) return { detail: `${command.basis === 'recorded' ? '' : 'probably '}for ${command.name}` };
+  if (what === 'waited' && row?.kind === 'wait' && timeInLibuvQueue(trace, row.index) > (step.endNs - step.startNs) / 2)
+    return { detail: 'mostly in the queue of the libuv thread pool' };
   const backOff = what === 'waited' && row?.kind === 'wait' ? reasonOfBackOff(trace, trace.waits.task[row.index]!) : null;
   return backOff === null ? null : { detail: `in a back-off after ${translateText(backOff)}` };
 }

@@ -22,17 +22,18 @@ export interface ReportedLeft {
   readonly isUnusual: boolean;
   /** Set for a wait if the message says what can still end it. */
   readonly hasHolder?: true;
+  readonly holders?: string;
 }
 
 export function reportLeft(trace: Trace): readonly ReportedLeft[] {
-  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, hasHolder }) => ({
+  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, holders }) => ({
     kind,
     count,
     message: translateText(message),
     place: location,
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     isUnusual,
-    ...(hasHolder && { hasHolder }),
+    ...(holders && { hasHolder: true, holders: translateText(holders) }),
   }));
 }
 

@@ -9,19 +9,26 @@ const maxLinesAfterRun = 5;
 /** These can be the cause of a finding at their line. The others would only repeat it. */
 const addsToFindings: ReadonlySet<ReportedLeft['kind']> = new Set(['stream', 'child', 'callback', 'refused']);
 
-/** A running program has a section of its own for its long waits, which says less. */
-export function leftSection({ left, leftNotes, waiting, overlap }: CheckReport, style: TextStyle): readonly string[] {
-  const isListed = ({ kind, place, hasHolder }: ReportedLeft): boolean =>
-    kind === 'wait' && !hasHolder && waiting?.some((each) => each.place?.file === place.file && each.place.line === place.line) === true;
+/** Of a wait that a finding or the section of long waits describes, only its holders are news. */
+function withoutRepeats({ left, findings, waiting = [] }: CheckReport): readonly ReportedLeft[] {
+  const said = new Set(
+    [...findings.filter(({ rule }) => rule === 'never-settled'), ...waiting].map(({ place }) => `${place?.file}:${place?.line}`),
+  );
+  return left.flatMap((entry) => {
+    if (entry.kind !== 'wait' || !said.has(`${entry.place.file}:${entry.place.line}`)) return [entry];
+    return entry.holders === undefined ? [] : [{ ...entry, message: entry.holders }];
+  });
+}
+
+export function leftSection(report: CheckReport, style: TextStyle): readonly string[] {
+  const { leftNotes, waiting, overlap } = report;
   const lines = [
-    ...left
-      .filter((entry) => !isListed(entry))
-      .flatMap((entry) => [
-        ...indented(lineOf(entry, style), style),
-        ...entry.related.flatMap(({ message, place }) =>
-          indented(`${message}: ${formatLocation(place, style)}`, style, 2).map(style.colors.dim),
-        ),
-      ]),
+    ...withoutRepeats(report).flatMap((entry) => [
+      ...indented(lineOf(entry, style), style),
+      ...entry.related.flatMap(({ message, place }) =>
+        indented(`${message}: ${formatLocation(place, style)}`, style, 2).map(style.colors.dim),
+      ),
+    ]),
     ...leftNotes.flatMap((note) => indented(note, style).map(style.colors.dim)),
   ];
   const title = waiting === undefined ? 'What is left' : 'What is there now';
@@ -29,13 +36,13 @@ export function leftSection({ left, leftNotes, waiting, overlap }: CheckReport, 
 }
 
 /** Empty unless the run was stopped, or something unusual is left that no finding has said. */
-export function leftAfterRun({ left, findings }: CheckReport, wasStopped: boolean, trace: string, style: TextStyle): readonly string[] {
+export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: string, style: TextStyle): readonly string[] {
   const said = new Set(
-    findings.flatMap(({ place, related }) => [place, ...related.map((each) => each.place)].map((at) => `${at?.file}:${at?.line}`)),
+    report.findings.flatMap(({ place, related }) => [place, ...related.map((each) => each.place)].map((at) => `${at?.file}:${at?.line}`)),
   );
   const isNew = ({ kind, place, hasHolder }: ReportedLeft): boolean =>
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
-  const entries = left.filter((entry) => (wasStopped || entry.isUnusual) && isNew(entry));
+  const entries = withoutRepeats(report).filter((entry) => (wasStopped || entry.isUnusual) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
   return [
     ...shown.flatMap((entry) =>

@@ -1,13 +1,15 @@
 // The tool `explain_wait`: what ended a wait, or what it was still waiting for.
 
+import { explainWait as explainBeneath } from '../../analysis/beneath/explainWait.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { aggregateOfWait, openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { historyOfWait } from '../../viewmodel/detail/history.ts';
-import { joinBlocks, markdownSection } from '../output/markdownText.ts';
+import { translateText } from '../../text/translate.ts';
+import { historyOfWait } from '../../viewmodel/causes/causesOf.ts';
+import { joinBlocks, markdownSection, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 import { phraseText, waitItem } from './phraseText.ts';
 import { filterRows, findWaits } from './target.ts';
@@ -21,8 +23,10 @@ export function explainWait(index: TraceIndex, target: string): string {
   const longest = waits[0]!;
   const totalNs = waits.reduce((sum: number, wait) => sum + waitLength(index.trace, wait), 0);
   const title = waits.length === 1 ? 'The wait' : `The longest of ${formatCount(waits.length)} waits, ${formatDuration(totalNs)} in total`;
+  const beneath = explainBeneath(index.trace, longest);
   return joinBlocks(
     markdownSection(title, waitItem(index, longest)),
+    beneath === null ? '' : markdownText(translateText(beneath), maxListTokens),
     Number.isNaN(index.trace.waits.endNs.at(longest))
       ? markdownSection('It depends on', listWaits(index, findBlockers(index.trace, longest), maxChainTokens))
       : markdownSection('Causes, the latest first', listCauses(index, longest)),
@@ -46,8 +50,8 @@ export function listOpenWaits(index: TraceIndex): string {
 }
 
 function listCauses(index: TraceIndex, wait: WaitIndex): string {
-  const causes = historyOfWait(index, wait).lines.slice(1);
-  return fitList(causes, maxChainTokens, ({ time, text }) => `- ${time === '' ? '' : `${time}: `}${phraseText(index, text)}`);
+  const causes = historyOfWait(index, wait).lines;
+  return fitList(causes, maxChainTokens, ({ time, text }) => `- ${time}: ${phraseText(index, text)}`);
 }
 
 /** The open waits of the tasks that `first` awaits, directly or not, the nearest first. Visits each wait once. */

@@ -470,6 +470,8 @@ const rows = {
   packagesRecorded: {},
   /** About so many bytes that a function has allocated are alive. `userFile` is that of the user's function that has called it, if any. */
   liveAllocation: { bytes: 'number', name: 'text', file: 'text', line: 'number', userFile: 'text', userLine: 'number' },
+  /** A package has set the timeout that starts at this very time. Short and very frequent ones have no record. */
+  timerSet: { ms: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

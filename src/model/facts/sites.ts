@@ -111,6 +111,8 @@ const types = {
   mentions: 'text',
   /** It is a `yield*`. */
   delegates: 'flag',
+  /** Of an `await`, or of a frame of a stack: the installed package that it calls. */
+  calledPackage: 'text',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

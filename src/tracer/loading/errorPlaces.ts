@@ -95,7 +95,7 @@ export class ErrorPlaces {
     const frames: Frame[] = [];
     for (let index = 0; index < sites.length && frames.length < count; index++) {
       if (frames.length > 0 && this.#callSites.corrector.isPromiseAll(sites[index]!)) break;
-      const frame = this.#callSites.corrector.locateInUserCode(sites[index]!);
+      const frame = this.#callSites.corrector.locateInUserCode(sites[index]!, sites[index - 1]);
       if (frame !== undefined) frames[frames.length] = frame;
     }
     return frames;
@@ -107,7 +107,7 @@ export class ErrorPlaces {
     const sites = this.#callSites.current();
     const through: Frame[] = [];
     for (let index = 0; index < sites.length; index++) {
-      const frame = corrector.locateInUserCode(sites[index]!);
+      const frame = corrector.locateInUserCode(sites[index]!, sites[index - 1]);
       if (frame !== undefined) return { frame, through };
       const callee = corrector.locate(sites[index]!);
       if (callee !== undefined) through[through.length] = callee;

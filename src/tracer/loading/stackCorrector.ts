@@ -29,6 +29,8 @@ export interface Frame extends Position {
   readonly script: string;
   /** As V8 or the text of a stack names the function, for example `Pool.load`; empty if unknown. */
   readonly name: string;
+  /** Of a frame of the user: the script of the function that it has called, unless that is the tracer. */
+  readonly callee?: string;
 }
 
 export class StackCorrector {
@@ -106,11 +108,12 @@ export class StackCorrector {
   }
 
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
-  locateInUserCode(site: object): Frame | undefined {
+  locateInUserCode(site: object, above?: object): Frame | undefined {
     const script = this.#scriptOf(site);
-    return typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || script === this.tracerFile
-      ? undefined
-      : this.locate(site);
+    if (typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || script === this.tracerFile) return undefined;
+    const frame = this.locate(site);
+    const callee = above && this.#scriptOf(above);
+    return frame && typeof callee === 'string' && callee !== this.tracerFile ? { ...frame, callee } : frame;
   }
 
   /** Returns the frames that are not hidden, corrected. */

@@ -1,6 +1,7 @@
 // Gives each place from a stack a site in the records.
 
 import { siteKinds } from '../../model/facts/sites.ts';
+import { packageNameOf } from '../../model/packageName.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { hasRoom } from '../base/refusals.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
@@ -18,12 +19,13 @@ export class ErrorSites {
     this.#recorder = recorder;
   }
 
-  siteOf({ file, line, column, name }: ErrorPlace, call = ''): number {
-    const key = `${file}:${line}:${column}${call}`;
+  siteOf({ file, line, column, name }: ErrorPlace, call = '', callee = ''): number {
+    const calledPackage = packageNameOf(callee) ?? '';
+    const key = `${file}:${line}:${column}${call}${calledPackage}`;
     const known = this.#sites.get(key);
     if (known !== undefined) return known;
     if (!hasRoom(this.#sites, maxSites, 'lines')) return 0;
-    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name: call || name, line, column }]);
+    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name: call || name, line, column, calledPackage }]);
     this.#sites.set(key, site);
     return site;
   }

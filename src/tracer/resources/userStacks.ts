@@ -56,6 +56,6 @@ export class UserStacks {
   /** 0 if unknown. May read a source map. The site is named after `call`, or else after its function. */
   siteOf(frame: Frame | undefined, call?: string): number {
     const place = frame && this.#recorder.withoutRecording(() => this.places?.placeOfFrame(frame, false));
-    return place === undefined ? 0 : this.sites.siteOf(place, call);
+    return place === undefined ? 0 : this.sites.siteOf(place, call, frame?.callee);
   }
 }

@@ -13,15 +13,17 @@ import { hueOfThread } from '../../layout/hue.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, SpanIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Causes, ThreadOrder } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
+import type { Detail } from '../../protocol/timelineSource.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
 import { unmatchedText } from '../detail/describeMessage.ts';
+import { maxHistoryLines } from '../detail/history.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { caveatOf } from '../statistics/scope.ts';
@@ -67,6 +69,17 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
     point: lanePoint(index.trace, momentOfEvent(index.trace, event)),
     ...describeOrder(open.clocks, event),
   };
+}
+
+/** The steps of the chain that lie within a wait, the latest first. */
+export function historyOfWait(index: TraceIndex, wait: WaitIndex): Detail['history'] {
+  const point = anchorOf(index, { kind: 'wait', index: wait })?.point;
+  const steps = point ? findCauses(index.trace, point).steps.filter(({ to }) => to.atNs > index.trace.waits.startNs.at(wait)) : [];
+  const lines = steps.slice(0, maxHistoryLines).map((step) => {
+    const { time, text, select, source } = describeStep(index, step);
+    return { time, text: [{ text, select }, ...(source === null ? [] : [{ text: ' ' }, { text: shortLocation(source), source }])] };
+  });
+  return { title: t('Steps of the wait, the latest first'), lines };
 }
 
 /** The chain starts with the end of the wait, so its longest step can be far down. */

@@ -1,5 +1,6 @@
 // Words a step of a chain of causes, and chooses the item that it selects.
 
+import { timeInLibuvQueue } from '../../analysis/account/queuedTime.ts';
 import { offCpuParts, timeByState } from '../../analysis/account/threadStates.ts';
 import { isAccept } from '../../analysis/blocks/arrivals.ts';
 import { waitBefore } from '../../analysis/blocks/blocks.ts';
@@ -161,6 +162,7 @@ function waitText(index: TraceIndex, { kind, wait, outer, from, to }: ChainStep 
   if (reason !== null) return t('{0} backed off after {1}', name, translateText(reason));
   const isCallback = outer !== wait && ['start', 'next'].includes(waitReasons[waits.reason[wait]]);
   if (isCallback && taskKinds[tasks.kind[task]] === 'timer') return t('{0} waited for a timer', name);
-  const target = isCallback ? t('for {0}', displayName(strings[tasks.name[task]])) : plainText(waitTargetPhrases(index, wait));
+  const isNamed = isCallback && timeInLibuvQueue(index.trace, wait) === 0;
+  const target = isNamed ? t('for {0}', displayName(strings[tasks.name[task]])) : plainText(waitTargetPhrases(index, wait));
   return Number.isNaN(waits.endNs.at(wait)) ? t('{0} is waiting {1}', name, target) : t('{0} {1} {2}', name, t('waited'), target);
 }

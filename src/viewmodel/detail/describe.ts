@@ -1,5 +1,6 @@
 // Builds the details of a selected item: what it is, where, how long it took, why it waited, and its vector clock.
 
+import { explainWait } from '../../analysis/beneath/explainWait.ts';
 import { clockAt } from '../../layout/diagram/eventClocks.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
@@ -28,9 +29,12 @@ export function describe(context: OpenTrace, selection: Selection, findings: Fin
   const description = { ...rest, facts: [...findingFacts, ...facts] };
   const clockEvent = eventOfItem(context.index, selection);
   const vectorClock = clockEvent < 0 ? [] : clockAt(context.index.trace, clockEvent, selection.kind === 'message' ? selection.index : -1);
+  const explanation = selection.kind === 'wait' ? explainWait(context.index.trace, selection.index) : null;
+  const text = explanation === null ? '' : translateText(explanation);
   const lead = [
     ...findingFacts.map(({ value }) => value),
     ...(selection.kind === 'wait' ? [waitSentence(context.index, selection.index)] : []),
+    ...((finding === null ? '' : translateText(finding.message)).includes(text) ? [] : [[{ text }]]),
     ...(selection.kind === 'span' && context.index.trace.spans.lane[selection.index] >= 0
       ? activityLead(context.index, selection.index)
       : []),

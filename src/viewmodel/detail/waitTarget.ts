@@ -1,9 +1,9 @@
 // Describes what a task waited for: "waited 38.4 ms for the response 200".
 
-import { timeInLibuvQueue, timeInWorkerQueue } from '../../analysis/account/queuedTime.ts';
+import { arrivalThatWoke, describeQueue } from '../../analysis/account/queuedTime.ts';
 import { readyFrom } from '../../analysis/account/readiness.ts';
 import { isForCalls } from '../../analysis/attribution/libraryWaits.ts';
-import { findWaitCauses, wakerOf } from '../../analysis/blocks/waitCauses.ts';
+import { wakerOf } from '../../analysis/blocks/waitCauses.ts';
 import { callOfWait, describeCallWait, describeParts } from '../../analysis/calls/callParts.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
@@ -25,7 +25,6 @@ import { lockPhrases } from './lockTarget.ts';
 import { messagePhrase, receivedMessage } from './messageLabel.ts';
 
 const abort = codeOf(eventKinds, 'abort');
-const receive = codeOf(eventKinds, 'receive');
 
 /** A stop in the debugger is stored as a wait, but it takes none of the trace's time, so no text gives its length. */
 export function isDebuggerWait({ trace }: TraceIndex, wait: WaitIndex): boolean {
@@ -72,22 +71,18 @@ export function waitTargetPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] 
       text: translateText(describeServiceWait(trace, service)),
       select: { kind: 'span', index: service.command.span },
     });
-  const message = messageThatWoke(index, wait);
+  const arrival = arrivalThatWoke(trace, wait);
+  const message = arrival < 0 ? -1 : receivedMessage(index, arrival);
   const call = callOfWait(trace, wait);
   if (call !== null && (message < 0 || describeParts(call) !== null))
     return translatePhrases(call.basis === 'recorded' ? translatable('for {0}') : translatable('probably for {0}'), {
       text: translateText(describeCallWait(trace, call)),
       select: { kind: 'span', index: call.call },
     });
-  const queuedNs = message < 0 ? timeInLibuvQueue(trace, wait) : timeInWorkerQueue(trace, wait, message);
-  if (queuedNs > 0 && message < 0) return translatePhrases('for the libuv thread pool, {0} of that in its queue', formatDuration(queuedNs));
-  if (queuedNs > 0)
-    return translatePhrases(
-      'for {0}, probably {1} of that in the queue of a pool',
-      messagePhrase(index, message, 'receiver'),
-      formatDuration(queuedNs),
-    );
-  if (message >= 0) return translatePhrases('for {0}', messagePhrase(index, message, 'receiver'));
+  const answer = message < 0 ? null : messagePhrase(index, message, 'receiver');
+  const queue = describeQueue(trace, wait, answer?.text);
+  if (queue !== null) return [{ ...answer, text: translateText(queue) }];
+  if (answer !== null) return translatePhrases('for {0}', answer);
   const backOff = reasonOfBackOff(trace, task[wait]) ?? reasonOfBackOff(trace, trace.events.task[wakerOf(trace, wait)]);
   if (backOff !== null) return translatePhrases('for the back-off after {0}', translateText(backOff));
   if (waitReasons[reason[wait]] === 'start' || waitReasons[reason[wait]] === 'next')
@@ -116,17 +111,6 @@ function atomicsWaitPhrases(index: TraceIndex, wait: WaitIndex): Phrase[] {
   // Code outside of functions, such as the top level of a worker that is still loading, is named after its thread.
   const who = task < 0 ? threadPhrase(index.trace, threadOfEvent(index.trace, notify)) : taskPhrase(index, task);
   return translatePhrases('{0} until {1} notified it', own, who);
-}
-
-/** The latest message in the chain of causes that arrived during the wait; −1 if there is none. */
-function messageThatWoke(index: TraceIndex, wait: WaitIndex): number {
-  const { trace } = index;
-  for (const hop of findWaitCauses(trace, wait)) {
-    if (hop.kind === 'wait') continue;
-    if (hop.timeNs < trace.waits.startNs.at(wait)) return -1;
-    if (trace.events.kind[hop.event] === receive) return receivedMessage(index, hop.event);
-  }
-  return -1;
 }
 
 /** Maximum number of promises to name. The others are only counted. */

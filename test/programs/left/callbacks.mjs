@@ -33,7 +33,7 @@ async function connect() {
   (await openClient(server.address().port)).destroy();
   const closed = createServer().listen(0, '127.0.0.1', () => {
     const { port } = closed.address();
-    closed.close(() => createClient(port, 3).on('close', () => setTimeout(end, 100))); // refused: 3 connections to 127.0.0.1:… were refused, and nothing was sent there since.
+    closed.close(() => createClient(port, 3).on('close', () => setTimeout(end, 100))); // refused: 3 connections to 127.0.0.1:… were refused, and no data has got through since the first.
   });
 }
 

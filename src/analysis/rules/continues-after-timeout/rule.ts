@@ -11,6 +11,7 @@ import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { type ContinuedHandler, findContinuedHandlers } from './handlers.ts';
+import { findLateReplies } from './lateReplies.ts';
 import { findOverlaps, type Overlap } from './overlaps.ts';
 import { thresholds } from './thresholds.ts';
 
@@ -22,7 +23,7 @@ export const continuesAfterTimeout: Rule = {
   help: [
     'A timeout such as `Promise.race([work(), timer])` ends the wait, but not the work. If the caller then tries again, both calls run at the same time, and both can take effect. The finding shows where the first call was made, where it was still waiting, the timer, and where the second call was made.',
     'Pass an `AbortSignal` to the work and abort it at the timeout, or give both calls the same idempotency key.',
-    'An aborted request does not stop its handler either. If the server is traced too, the rule reports a handler of `POST` or `PATCH` that was still waiting when the retry arrived, at the line where both came to wait.',
+    'An aborted request does not stop its handler either. If the server is traced too, the rule reports a handler of `POST` or `PATCH` that was still waiting when the retry arrived, at the line where both came to wait. If a package calls a worker synchronously and its `Atomics.wait` times out, the rule informs you of a late reply that was read only after the next request.',
     'The rule sees calls of your async functions and outgoing HTTP calls. The timeout must reject or resolve a promise that waits for the call, as `Promise.race` and `p-queue` do. The rule misses a timeout that only calls a callback, such as `async.timeout`, and a retry that comes back through a server, such as a job of Bull with `timeout` and `attempts`. It warns if the first call went on to succeed, and otherwise informs. It does not know the arguments of a function, so the second call can be for another item. It is silent during passing tests. It is also silent for a function if a signal was aborted after the timeout, as `p-queue` does, even if the function ignores that signal. The exception is a function whose write to a [service](../reference/services.md) succeeds after the retry has begun.',
   ].join('\n\n'),
   severity: 'warning',
@@ -40,6 +41,7 @@ export const continuesAfterTimeout: Rule = {
     return [
       ...Array.from(groups, ([id, alike]) => describe(trace, id, alike)),
       ...Array.from(Map.groupBy(handlers, ({ handler }) => trace.tasks.source[handler]).values(), (alike) => describeHandler(trace, alike)),
+      ...findLateReplies(trace),
     ];
   },
 };

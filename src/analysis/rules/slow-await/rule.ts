@@ -4,12 +4,13 @@ import { ownerCodes } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Basis } from '../../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
-import { programThreadsOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
+import { programThreadOf, programThreadsOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
+import { factsOfWait, isBeneathUser } from '../../beneath/explainWait.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId } from '../../findings/finding.ts';
@@ -19,6 +20,8 @@ import type { WaitChain } from '../../path/pathSteps.ts';
 import { waiterOf } from '../../path/waiters.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
 import { recordedThingsOf } from '../../things/recordedThings.ts';
+import { waitLength } from '../../time/selfTime.ts';
+import { longWaitNs } from '../../waitGraph/overdue.ts';
 import { findLockQueues } from './lockQueues.ts';
 import { type SlowLine, slowestLine } from './slowestLine.ts';
 import { thresholds } from './thresholds.ts';
@@ -31,7 +34,7 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](../reference/attribution.md) is presumed.
+The rule checks the slowest answered requests of each route, and tests that passed. If the wait is in a package, the finding says [what happened there](../reference/hangs.md#waits-in-packages). It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](../reference/attribution.md) is presumed.
 
 A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../reference/services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
@@ -47,6 +50,7 @@ A busy thread can make any wait long. So at level \`full\`, the rule ignores a w
         .flatMap((run) => slowLineOfRun(trace, run) ?? [])
         .slice(0, maxActivities)
         .flatMap(({ run, line }) => findInRun(trace, run, line).map((each) => withWaitTarget(trace, each, line.ns))),
+      ...findExplainedWait(trace),
     ];
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), ([first]) => first).slice(0, maxFindings);
   },
@@ -62,6 +66,19 @@ function hasLongWait({ waits }: Trace): boolean {
   for (let wait = 0; wait < waits.count; wait++)
     if (waits.source[wait] !== 0 && waits.endNs.at(wait) - waits.startNs.at(wait) >= thresholds.minRequestNs.value / 4) return true;
   return false;
+}
+
+/** A wait for a package can consist of many short steps, of which none stands out on the critical path. */
+function findExplainedWait(trace: Trace): readonly Found[] {
+  const { waits, tasks } = trace;
+  let [wait, ns] = [-1, longWaitNs];
+  for (let at = 0; at < waits.count; at++)
+    if (waits.endNs.at(at) - waits.startNs.at(at) > ns && isBeneathUser(trace, at)) [wait, ns] = [at, waitLength(trace, at)];
+  if (wait < 0) return [];
+  const run = programThreadOf(trace, tasks.thread[waits.task[wait]]);
+  if (ns < runLengthOf(trace, run) / 2 || hasTests(trace, run) || Object.values(factsOfWait(trace, wait)).flat().length === 0) return [];
+  const found = findingOf(trace, { chain: { wait, outer: null }, cause: wait, ns }, translatableText('The run'), runLengthOf(trace, run));
+  return [{ ...withWaitTarget(trace, found), suggestion: null }];
 }
 
 /** The slowest of each name. */
@@ -143,7 +160,7 @@ function isPlainSleep(trace: Trace, { chain, cause }: SlowLine): boolean {
 
 function findingOf(
   trace: Trace,
-  { chain, cause, ns }: SlowLine,
+  { chain, cause, ns }: Omit<SlowLine, 'startNs' | 'endNs'>,
   subject: TranslatableText | string,
   totalNs: number,
   basis: Basis = 'recorded',

@@ -5,6 +5,8 @@ import type { Basis } from '../../../model/trace/attribution.ts';
 import type { WaitIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { describeQueue } from '../../account/queuedTime.ts';
+import { withExplanation } from '../../beneath/explainWait.ts';
 import { callOfWait, describeCallWait, describeParts } from '../../calls/callParts.ts';
 import type { Found } from '../../findings/rule.ts';
 import { adviceFor, adviceForConnecting, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
@@ -30,7 +32,11 @@ function withTarget({ message }: Found, target: TranslatableText, basis: Basis):
 function withCall(trace: Trace, found: Found, wait: WaitIndex, wholeNs: Nanoseconds): Found {
   const call = callOfWait(trace, wait);
   const parts = call && fitParts(call, ['queuedNs', 'connectingNs', 'sentNs', 'answeredNs'], wholeNs);
-  if (parts === null || describeParts(parts) === null) return found;
+  if (parts === null || describeParts(parts) === null) {
+    const queue = describeQueue(trace, wait);
+    const message = queue === null ? found.message : translatableText('{0} It waited {1}.', found.message, queue);
+    return { ...found, message: withExplanation(trace, message, wait) };
+  }
   const message = withTarget(found, describeCallWait(trace, parts), parts.basis);
   if (parts.queuedNs + parts.connectingNs <= parts.sentNs + parts.answeredNs) return { ...found, message };
   if (parts.connectingNs > parts.queuedNs) return { ...found, message, suggestion: adviceForConnecting };

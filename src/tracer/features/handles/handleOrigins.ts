@@ -1,5 +1,6 @@
 // Finds the user code that creates each handle and timer.
 
+import { isInPackage } from '../../../model/userCode.ts';
 import { hasOwn } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
@@ -38,7 +39,11 @@ export const openHandles: Feature = {
       const kind = (timer as Timer)._repeat === null ? 'timeout' : 'interval';
       const isShort = kind === 'timeout' && (timer as Timer)._idleTimeout < minTimeoutMs;
       if (site !== 0) handles.add(kind, site, timer, isShort);
-      else if (!isShort) handles.add(kind, capture(kind), timer);
+      if (site !== 0 || isShort) return;
+      const frames = capture(kind);
+      handles.add(kind, frames, timer);
+      if (frames !== undefined && (frames.length === 0 || isInPackage(frames[0]!.callee ?? '')))
+        tracer.recorder.observe('timerSet', 0, { ms: (timer as Timer)._idleTimeout >>> 0 }, true);
     });
     return {
       // With a host name, `listen` creates the handle later, without user code on the stack.
