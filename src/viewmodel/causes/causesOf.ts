@@ -73,9 +73,9 @@ export function causesOf(open: OpenTrace, selection: Selection): Causes | null {
 
 /** The steps of the chain that lie within a wait, the latest first. */
 export function historyOfWait(index: TraceIndex, wait: WaitIndex): Detail['history'] {
-  const point = anchorOf(index, { kind: 'wait', index: wait })?.point;
+  const { point, step: own } = anchorOf(index, { kind: 'wait', index: wait }) ?? {};
   const steps = point ? findCauses(index.trace, point).steps.filter(({ to }) => to.atNs > index.trace.waits.startNs.at(wait)) : [];
-  const lines = steps.slice(0, maxHistoryLines).map((step) => {
+  const lines = (steps.length > 0 || !own ? steps : [own]).slice(0, maxHistoryLines).map((step) => {
     const { time, text, select, source } = describeStep(index, step);
     return { time, text: [{ text, select }, ...(source === null ? [] : [{ text: ' ' }, { text: shortLocation(source), source }])] };
   });
