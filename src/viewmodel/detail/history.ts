@@ -1,3 +1,5 @@
+// Builds the history of a task, one line per step, and words events.
+
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { durationOf } from '../../layout/tracks/track.ts';
