@@ -58,7 +58,7 @@ function describeFailedCalls(trace: Trace, { started, toNs }: Work): readonly Tr
   const count = failed.filter((task) => source[task] === source[failed[0]]).length;
   if (count === 0) return [];
   const name = translatableText('{0} ({1})', nameOfTask(trace, failed[0]), placeOf(trace, source[failed[0]]));
-  return [count === 1 ? translatableText('{0} failed', name) : translatableText('{0} failed {1} times', name, { count })];
+  return [count === 1 ? translatableText('{0} failed once', name) : translatableText('{0} failed {1} times', name, { count })];
 }
 
 const delaysOf = oncePerTrace((trace) => new Map(observationsOf(trace, 'timerSet').map((row) => [`${row.task} ${row.timeNs}`, row.ms])));

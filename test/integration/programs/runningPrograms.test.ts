@@ -14,6 +14,7 @@ it('the headline of a server without clients is not about the wait of its launch
 
 it('calls that wait for a library are listed by line', async () => {
   const { report } = startRunning('client.mjs');
-  const expected = /^2 calls of load have waited (up to )?… at client.mjs:8 for Node.js or a library.$/;
+  const expected =
+    /^2 calls of load have waited (up to )?… at client.mjs:8 for Node.js or a library\. Meanwhile, a message to \S+ got no reply\.$/;
   await vi.waitFor(() => expect(waits(report(), false)).toEqual([expect.stringMatching(expected)]), patiently);
 });

@@ -32,11 +32,9 @@ function withTarget({ message }: Found, target: TranslatableText, basis: Basis):
 function withCall(trace: Trace, found: Found, wait: WaitIndex, wholeNs: Nanoseconds): Found {
   const call = callOfWait(trace, wait);
   const parts = call && fitParts(call, ['queuedNs', 'connectingNs', 'sentNs', 'answeredNs'], wholeNs);
-  if (parts === null || describeParts(parts) === null) {
-    const queue = describeQueue(trace, wait);
-    const message = queue === null ? found.message : translatableText('{0} It waited {1}.', found.message, queue);
-    return { ...found, message: withExplanation(trace, message, wait) };
-  }
+  const queue = describeQueue(trace, wait);
+  const plain = queue === null ? found.message : translatableText('{0} It waited {1}.', found.message, queue);
+  if (parts === null || describeParts(parts) === null) return { ...found, message: withExplanation(trace, plain, wait) };
   const message = withTarget(found, describeCallWait(trace, parts), parts.basis);
   if (parts.queuedNs + parts.connectingNs <= parts.sentNs + parts.answeredNs) return { ...found, message };
   if (parts.connectingNs > parts.queuedNs) return { ...found, message, suggestion: adviceForConnecting };
