@@ -3,8 +3,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { withTimersOfPackages } from '../../src/analysis/beneath/explainWait.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { translatableText } from '../../src/model/texts/translatableText.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
@@ -27,4 +30,7 @@ it('knows the package from the source or from a stack, but not from a name with 
   const lines = trace.sources.facts.flatMap(({ calledPackage }, at) => (calledPackage ? `${trace.sources.line[at]} ${calledPackage}` : []));
   expect(lines).toEqual(['2 @a/kit', '4 @a/kit']);
   expect(observationsOf(trace, 'timerSet')).toMatchObject([{ ms: 60000 }]);
+  expect(translateText(withTimersOfPackages(trace, translatableText('Open.'), 0))).toMatch(
+    /^Open. In packages, a timer of 1 min.* has not fired/,
+  );
 });

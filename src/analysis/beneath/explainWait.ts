@@ -2,7 +2,7 @@
 
 import { functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { endOfWait, isForCalls, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
@@ -41,13 +41,27 @@ export function explainWait(trace: Trace, wait: WaitIndex, atNs: number = Infini
   const [facts, name] = [[...failures, ...others], isBeneathUser(trace, wait) ? packageOfWait(trace, wait) : ''];
   const where = name === '' ? null : translatableText('The wait is in the package {0}.', name);
   if (facts.length === 0) return where;
-  const list = facts.reduce((all, each) => translatableText('{0}; {1}', all, each));
+  const list = joinFacts(facts);
   return where === null ? translatableText('Meanwhile, {0}.', list) : translatableText('{0} Meanwhile, {1}.', where, list);
 }
 
 export function withExplanation(trace: Trace, message: TranslatableText, wait: WaitIndex, atNs: number = Infinity): TranslatableText {
   const explanation = explainWait(trace, wait, atNs);
   return explanation === null ? message : translatableText('{0} {1}', message, explanation);
+}
+
+/** For an open handle. No record says which timers are for it, so these are of all packages in its thread. `left/` has the refusals. */
+export function withTimersOfPackages(trace: Trace, message: TranslatableText, thread: ThreadIndex): TranslatableText {
+  const { tasks } = trace;
+  const started = new Set<TaskIndex>();
+  for (let task = 0; task < tasks.count; task++)
+    if (tasks.thread[task] === thread && tasks.kind[task] === taskCode.timer) started.add(task);
+  const facts = describeTimers(trace, { thread, fromNs: 0, toNs: Infinity, wait: -1, started });
+  return facts.length === 0 ? message : translatableText('{0} In packages, {1}.', message, joinFacts(facts));
+}
+
+function joinFacts(facts: readonly TranslatableText[]): TranslatableText {
+  return facts.reduce((all, each) => translatableText('{0}; {1}', all, each));
 }
 
 /** Of the user's functions that were called back, the one that has failed first. */
@@ -70,7 +84,7 @@ function describeTimers(trace: Trace, { started, toNs, wait }: Work): readonly T
   const firedNs = (timer: TaskIndex): number => trace.slices.startNs.at(lastSlice[timer]);
   const timers = [...started]
     .filter((task) => kind[task] === taskCode.timer && source[task] === 0 && createdNs.at(task) <= toNs)
-    .filter((timer) => delayOf(timer) > 0 || (packageOfWait(trace, wait) !== '' && source[parent[timer]] === 0))
+    .filter((timer) => delayOf(timer) > 0 || (wait >= 0 && packageOfWait(trace, wait) !== '' && source[parent[timer]] === 0))
     .sort((a, b) => createdNs.at(a) - createdNs.at(b));
   const fired = timers
     .filter((timer) => firedNs(timer) <= toNs)

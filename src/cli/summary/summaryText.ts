@@ -62,11 +62,12 @@ function excerptLines({ excerpt }: Summary): readonly string[] {
   return [`The following covers ${range}, and more of threads with few records:`];
 }
 
-function exitText({ ended, durationNs, imported, runs, isSimulated }: Summary, colors: Colors): string {
+function exitText({ ended, durationNs, imported, runs, isSimulated, excerpt }: Summary, colors: Colors): string {
   const duration = formatDuration(durationNs);
   if (imported !== undefined) return `Imported, with a length of ${duration}`;
   if (runs !== undefined) return printable(describeRuns(runs, durationNs));
   if (isSimulated && typeof ended?.code !== 'number') return `Simulated ${duration}`;
+  if (ended === null && excerpt !== null && excerpt.toNs < excerpt.runNs) return `A part of a run of ${formatDuration(excerpt.runNs)}`;
   if (ended === null) return `No exit status after ${duration}: still running, or the launcher was killed`;
   return `${colors[hasEndedWell(ended) ? 'good' : 'bad'](printable(describeExit(ended)))} after ${duration}`;
 }

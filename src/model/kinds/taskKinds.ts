@@ -20,7 +20,7 @@ const rows = {
   'async function': { label: 'async function', role: 'function', waits: 'for its turn in the queue' },
   'async generator': { label: 'async generator', role: 'function', waits: 'for its turn in the queue' },
   /** A reaction: the callback of then, catch or finally, or an await in code that is not instrumented. */
-  promise: { label: 'promise', role: 'job', waits: 'for its turn in the queue' },
+  promise: { label: 'promise', role: 'job', waits: 'for the promise before it' },
   timer: { label: 'timer', role: 'callback', waits: 'for its timer' },
   interval: { label: 'interval', role: 'callback', waits: 'for its next interval' },
   immediate: { label: 'setImmediate', role: 'callback', waits: 'for the next event loop iteration' },

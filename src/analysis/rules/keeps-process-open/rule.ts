@@ -8,6 +8,7 @@ import { eventAt, isDeparture } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { aggregateModes, codeOf, eventKinds, outcomes, taskKinds } from '../../../model/vocabulary.ts';
+import { withTimersOfPackages } from '../../beneath/explainWait.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import { type Finding, findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -62,8 +63,10 @@ function isInCluster({ threads }: Trace, thread: ThreadIndex): boolean {
   return (threads[thread].node?.start ?? -1) >= 0;
 }
 
-function describeStop({ threads }: Trace, { thread, overdue, handles }: Stop): Found {
-  const [{ kind, location }] = handles;
+function describeStop(trace: Trace, { thread, overdue, handles }: Stop): Found {
+  const [{ kind, location, packageName }] = handles;
+  const message = stopText(overdue, listOf(handles));
+  const { threads } = trace;
   return {
     id: findingId('open', location, kind),
     severity: overdue === null || overdue === 'work' ? 'information' : 'warning',
@@ -71,7 +74,7 @@ function describeStop({ threads }: Trace, { thread, overdue, handles }: Stop): F
     location,
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(threads[thread], threads[thread].eventCount) }],
-    message: stopText(overdue, listOf(handles)),
+    message: packageName ? withTimersOfPackages(trace, message, thread) : message,
     related: handles.flatMap(placesOf).slice(1),
   };
 }

@@ -5,7 +5,7 @@ import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type ValueIndex } from '../../model/trace/values.ts';
 import { observationsOf } from '../observations.ts';
-import type { ValueLog } from '../values/valueLog.ts';
+import type { ValueLog } from './valueLog.ts';
 
 /** Less may be a cache, or the work in progress. */
 const minGrowthBytes = 16e6;
