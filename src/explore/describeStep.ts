@@ -4,7 +4,7 @@ import type { DecidingEvent } from '../model/schedule/report.ts';
 import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
-import { type SourceLocation, shortLocation } from '../model/trace/sourceLocation.ts';
+import { shortLocation } from '../model/trace/sourceLocation.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
 export function describeScheduleStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
@@ -26,18 +26,11 @@ export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered
   const name = isNumbered
     ? translatableText('call {0} of {1}', { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) }, site.api)
     : site.api;
-  const call = withPackage(site.call);
+  const call = shortLocation(site.call);
   if (site.userCode === null || site.userCode.file === site.call.file) return translatableText('{0} ({1})', name, call);
   const userCode = shortLocation(site.userCode);
   if (site.isIndirect) return translatableText('{0} ({1}, caused by {2})', name, call, userCode);
   return translatableText('{0} ({1}, called from {2})', name, call, userCode);
-}
-
-/** `nedb/persistence.js:200` */
-function withPackage(location: SourceLocation): string {
-  const parts = location.file.split('/node_modules/');
-  const name = parts.length > 1 ? /^(@[^/]+\/)?[^/]+\//.exec(parts.at(-1)!)?.[0] : undefined;
-  return (name ?? '') + shortLocation(location);
 }
 
 /** Whether only their numbers distinguish the two steps. */

@@ -60,6 +60,8 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   await w.answer('may come from another machine');
   await press('Run Again with Variables');
   await w.answer('may come from another machine');
+  await press('Look Deeper');
+  await w.answer('may come from another machine');
   await press('Compare…');
   await w.answer('Select the run to compare with');
   await page.locator('.timeline').press('Shift+M');

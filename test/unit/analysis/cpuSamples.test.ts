@@ -159,7 +159,7 @@ it.each([
 
 /** A size is in MB, and a negative one follows a major collection. */
 it.each([
-  ['keeps growing', [20, 50, -70, 110, 140, 170, -180, 210, 230], 'the heap kept growing: from 20.0 MB to 230 MB in 4.00 s. To see which'],
+  ['keeps growing', [20, 50, -70, 110, 140, 170, -180, 210, 230], 'the heap kept growing: from 20.0 MB to 230 MB in 4.00 s.'],
   ['stays after a load', [20, 90, -160, 200, 201, 202, -203, 204, 205], undefined],
   ['fills with garbage after a load', [20, -100, 130, 160, 190, 220, 250, 280, 310], undefined],
   ['loses its garbage', [20, 50, 80, 110, 140, 170, 200, 230, -25], undefined],
