@@ -57,10 +57,10 @@ async function expectRoomInMessages(name: string, width: number, height: number)
   await timeline.getByRole('button', { name: 'Timeline', exact: true }).click();
 }
 
-async function runAgain(): Promise<void> {
+async function runAgain(shown = '.status .counts'): Promise<void> {
   await timeline.getByRole('button', { name: 'Run Again', exact: true }).click();
   await poll(async () => timeline.isDetached()).toBe(true);
-  timeline = await workbench.timeline('.status .counts');
+  timeline = await workbench.timeline(shown);
 }
 
 /** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */
@@ -99,13 +99,20 @@ it('has the next step in sight, source code of 100 columns, and as much room for
   await expectRoomInMessages('room-messages', 700, 350);
 });
 
-it('keeps the zoom, the width of the details and its maximized size for the next run', async () => {
+it('keeps the zoom, the width of the details and its maximized size for the next run', async ({ onTestFinished }) => {
   const before = await sizeOf('.panel');
   await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
   await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+  onTestFinished(async () => {
+    rmSync(keepFile, { force: true });
+    await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
+    await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
+    await poll(() => sizeOf('.panel')).toEqual(before);
+  });
   await expectPicture('.timeline', 600, 600);
-  // The first run was kept waiting. The zoom is near the start of a short one, so that the next run has this time too.
+  const startMs = performance.now();
   await runAgain();
+  const zoomedRunMs = performance.now() - startMs;
   await timeline.locator('.timeline').press('0');
   await poll(visibleRange).toMatch(/^0 s/);
   await timeline.locator('.timeline').hover({ position: { x: 50, y: 50 } });
@@ -114,11 +121,13 @@ it('keeps the zoom, the width of the details and its maximized size for the next
   // The page hands its view over at most ten times a second.
   await timeline.evaluate(() => new Promise((done) => setTimeout(done, 200)));
   const arranged = [await sizeOf('.panel'), await visibleRange()];
-  await runAgain();
+  // The next run is kept until it is longer than this one, so it contains the zoomed range at any speed.
+  writeFileSync(keepFile, '');
+  await runAgain('.recording');
+  await workbench.page.waitForTimeout(zoomedRunMs);
+  rmSync(keepFile);
+  await timeline.locator('.status .counts').waitFor();
   await poll(async () => [await sizeOf('.panel'), await visibleRange()]).toEqual(arranged);
-  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
-  await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
-  await poll(() => sizeOf('.panel')).toEqual(before);
 });
 
 it('keeps the zoom on the way to a tab and back, and has 500 × 220 pixels in both views of a small window', async ({ onTestFinished }) => {
