@@ -3,14 +3,15 @@
 import { isPortId } from '../../model/schedule/innerNodes.ts';
 import type { SimulatedNode } from './stage.ts';
 
-export type NodeEvidence = Pick<SimulatedNode, 'id' | 'name' | 'isServer' | 'hasRun' | 'stateFields'>;
+export type NodeEvidence = Pick<SimulatedNode, 'id' | 'name' | 'declaredName' | 'isServer' | 'hasRun' | 'stateFields'>;
 
 /** Adds the nodes of one run to those of a search, by their ids. */
 export function addNodes(known: Map<string, NodeEvidence>, nodes: readonly NodeEvidence[]): void {
-  for (const { id, name, isServer, hasRun, stateFields } of nodes) {
+  for (const { id, name, declaredName, isServer, hasRun, stateFields } of nodes) {
     const before = known.get(id);
     const fields = new Set([...(before?.stateFields ?? []), ...stateFields]);
-    if (hasRun) known.set(id, { id, name, hasRun, ...before, isServer: isServer || before?.isServer === true, stateFields: fields });
+    if (hasRun)
+      known.set(id, { id, name, declaredName, hasRun, ...before, isServer: isServer || before?.isServer === true, stateFields: fields });
   }
 }
 
@@ -23,5 +24,10 @@ export function namesWithout(field: string, nodes: readonly NodeEvidence[]): rea
   if (holders.length === 0) return [];
   const countsChildren = holders.some(({ isServer }) => !isServer);
   const expected = nodes.filter(({ id, isServer, hasRun }) => hasRun && !isPortId(id) && (isServer || (countsChildren && id !== 'main')));
-  return expected.filter(({ stateFields }) => !stateFields.has(field)).map(({ name }) => name);
+  return expected.filter((node) => !node.stateFields.has(field) && !isDeclaredClient(node)).map(({ name }) => name);
+}
+
+/** A main program whose annotations give it a name but no state. It may listen too, to find free ports or as a proxy. */
+function isDeclaredClient({ id, declaredName, stateFields }: NodeEvidence): boolean {
+  return id === 'main' && declaredName !== '' && stateFields.size === 0;
 }

@@ -51,10 +51,21 @@ it.each([
   ['worker', 'primary, backup, helper'],
 ])('if only the %s has shown a field, a pass names %s', (seenIn, named) => {
   const nodes = Object.entries({ main: false, primary: true, backup: true, worker: false, helper: false }).map(([id, isServer]) => {
-    return { id, name: id, isServer, hasRun: true, stateFields: new Set(id === seenIn ? ['role'] : []) };
+    return { id, name: id, declaredName: '', isServer, hasRun: true, stateFields: new Set(id === seenIn ? ['role'] : []) };
   });
   const doubts = doubtsOf(checksOf('at most one role=leader'), { ...passed, nodes });
   expect(doubts).toMatchObject([{ values: ['role', named] }]);
+});
+
+it.each([
+  ['client', [], 'backup'],
+  ['', [], 'main, backup'],
+  ['server', ['term'], 'main, backup'],
+])('if the main program listens, declares the name %j and has the state %j, a pass names %s', (declaredName, fields, named) => {
+  const nodes = Object.entries({ main: fields, primary: ['role'], backup: [] }).map(([id, own]) => {
+    return { id, name: id, declaredName, isServer: true, hasRun: true, stateFields: new Set(own) };
+  });
+  expect(doubtsOf(checksOf('at most one role=leader'), { ...passed, nodes })).toMatchObject([{ values: ['role', named] }]);
 });
 
 it('two leaders without a term violate "per term" only if the field exists', () => {
