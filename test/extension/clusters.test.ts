@@ -211,6 +211,17 @@ describe('a simulated cluster', () => {
     ).toEqual(['takeover-failing', 'takeover-passing']);
   });
 
+  it('is searched with the number of runs that its project in a subfolder has set', async () => {
+    const own = { 'takeover/.vscode/settings.json': '{"traceConcurrency.explore.runs":7}' };
+    const w = openWindow({ files: { ...files, ...own }, settings: { clusters: [cluster] } });
+    void w.execute('breakCluster');
+    await chooseCluster(w);
+    const search = await w.nextProcess();
+    expect(search.args.join(' ')).toContain('--runs 7 ');
+    search.end(undefined, 2);
+    await w.prompt('explore ended with 2');
+  });
+
   it('can be the current file, with the invariants beside it, and its search shows its progress and can be canceled', async () => {
     const w = openWindow({ files: { ...files, 'takeover/invariants.js': '' }, settings: { 'explore.runs': 10 } });
     await w.edit('takeover/takeover.cjs');

@@ -63,6 +63,16 @@ describe('a debug configuration', () => {
     expect(w.debug.sessions).toEqual([]);
   });
 
+  it.each([
+    ['app/contract.ts', 'app/main.ts'],
+    ['test/calls.ts', 'test/calls.ts'],
+  ])('for %s of a project in a subfolder runs %s', async (open, program) => {
+    const configurations = [{ program: `\${workspaceFolder}/app/main.ts`, traceConcurrency: true }];
+    const w = openWindow({ files: { [`rpc/${open}`]: '', 'rpc/.vscode/launch.json': JSON.stringify({ configurations }) } });
+    await w.edit(`rpc/${open}`);
+    expect((await resolve(w, { type: 'trace-concurrency' })).program).toBe(w.path(`rpc/${program}`));
+  });
+
   it('is made for the active file if there is no launch.json', async () => {
     const w = openWindow({ settings: { arguments: ['a'] } });
     await w.edit('slow.ts');

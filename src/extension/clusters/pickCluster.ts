@@ -1,15 +1,14 @@
 // Lets the user pick a saved cluster, or one that was found or entered, which is then saved.
 
-import { readFileSync } from 'node:fs';
-import { join, posix, relative, resolve } from 'node:path';
+import { posix, relative, resolve } from 'node:path';
 import * as vscode from 'vscode';
-import { attempt } from '../../model/attempt.ts';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
 import { findPackages, readScripts } from '../programs/npmScripts.ts';
 import { settingsSection } from '../settings.ts';
+import { settingOfProject } from '../subproject.ts';
 import { type ClusterConfiguration, clustersOfCompounds, clustersOfScripts, parseClusters } from './findClusters.ts';
 
 interface ClusterItem extends vscode.QuickPickItem {
@@ -50,12 +49,9 @@ export function hasSavedCluster({ folder, cwd }: Program): boolean {
   return folder !== undefined && savedClusters(folder).some((cluster) => resolve(pathOf(folder.uri), cluster.cwd ?? '') === cwd);
 }
 
-/** VS Code ignores the settings of a project in a subfolder, as a template is. `cwd`: its path within the workspace folder. */
+/** `cwd`: the path of the project within the workspace folder. */
 function clustersOfProject(project: string, cwd: string): readonly ClusterConfiguration[] {
-  const saved: unknown = attempt(
-    () => JSON.parse(readFileSync(join(project, '.vscode/settings.json'), 'utf8'))[`${settingsSection}.clusters`],
-  );
-  return parseClusters(saved).map((cluster) => ({ ...cluster, cwd: posix.join(cwd, cluster.cwd ?? '') }));
+  return parseClusters(settingOfProject(project, 'clusters')).map((cluster) => ({ ...cluster, cwd: posix.join(cwd, cluster.cwd ?? '') }));
 }
 
 function savedClusters(folder: vscode.WorkspaceFolder): readonly ClusterConfiguration[] {

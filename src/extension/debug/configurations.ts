@@ -12,6 +12,7 @@ import { currentFile } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings } from '../settings.ts';
+import { launchBeside } from '../subproject.ts';
 import { debugTag, noDebugTag } from './debugRuns.ts';
 import { hasRecordedTerminal } from './debugTerminals.ts';
 import { readLaunchOptions } from './launchOptions.ts';
@@ -106,8 +107,11 @@ function configuredEnvironment({ envFile, env }: vscode.DebugConfiguration): Rec
 /** Without a launch.json, `config` has no request. */
 async function resolveOwnType(_folder: unknown, config: vscode.DebugConfiguration): Promise<vscode.DebugConfiguration | undefined> {
   if (config.request !== undefined) return { ...config, type: 'node', traceConcurrency: config.traceConcurrency || true };
-  const generated = await configurationFor(undefined);
-  return generated && { ...config, ...generated };
+  const file = await currentFile(undefined);
+  if (file === null) return undefined;
+  const launch = launchBeside(pathOf(file));
+  const generated = await configurationFor(launch === undefined ? file : vscode.Uri.file(launch.program));
+  return generated && { ...config, ...generated, ...launch };
 }
 
 /** Uses the same settings as Run Current File. Shows a message and returns undefined if the file can't be run. */

@@ -9,6 +9,7 @@ import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { mayRun } from '../explore/launchSearch.ts';
 import { changeChoices, choicesOf } from '../fields/programChoices.ts';
+import { asCount } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOf, programOfFile } from '../program.ts';
 import { readRunAt } from '../readRun.ts';
@@ -16,6 +17,7 @@ import { programToRepeat, showNoCommand } from '../runs/runAgain.ts';
 import { choicesOfRun, itemOf, readOverview } from '../runs/runAgainMenu.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readSettings, withRealPaths } from '../settings.ts';
+import { settingOfProject } from '../subproject.ts';
 import type { Search } from './clusterResult.ts';
 
 interface Subject {
@@ -97,7 +99,8 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   await memory.update(`expectations ${key}`, expectations);
   if (hasFaults) await memory.update(`faults ${key}`, kinds);
   const checks = { invariants: picked.some(({ origin }) => origin === 'file') ? file : null, expectations };
-  return { program, checks, kinds, seed: 0, runs: readSettings(program.folder?.uri).exploreRuns };
+  const runs = asCount(settingOfProject(program.cwd, 'explore.runs')) || readSettings(program.folder?.uri).exploreRuns;
+  return { program, checks, kinds, seed: 0, runs };
 }
 
 /** Lists each form once: as it is if the nodes have its variables, and else with a question for their names. */
