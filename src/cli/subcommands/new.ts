@@ -47,7 +47,7 @@ async function createFromTemplate(parsed: ParsedOptions, installation: Installat
   const steps = [
     `cd ${quote(showPath(project))}`,
     ...(parsed.flags.has('no-install') ? ['npm install'] : []),
-    'npm start',
+    template.start.startsWith('app/') ? 'npm run dev' : 'npm start',
     'npm test',
     `${thisCommand()} run --html timeline.html ${template.start}`,
   ];

@@ -24,4 +24,5 @@ try {
 } finally {
   api.close();
   if (server.connected) server.disconnect();
+  server.unref(); // It stops by itself, so the client does not wait for it.
 }

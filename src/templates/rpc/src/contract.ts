@@ -60,9 +60,9 @@ export interface CallOptions {
 /** The service as its callers see it. */
 export type Client<C extends Contract> = {
   readonly [Name in keyof C]: C[Name] extends StreamMethod
-    ? (input: z.infer<C[Name]['input']>, options?: CallOptions) => AsyncIterable<z.infer<C[Name]['items']>>
+    ? (input: z.input<C[Name]['input']>, options?: CallOptions) => AsyncIterable<z.infer<C[Name]['items']>>
     : C[Name] extends CallMethod
-      ? (input: z.infer<C[Name]['input']>, options?: CallOptions) => Promise<z.infer<C[Name]['output']>>
+      ? (input: z.input<C[Name]['input']>, options?: CallOptions) => Promise<z.infer<C[Name]['output']>>
       : never;
 };
 

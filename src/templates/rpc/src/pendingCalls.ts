@@ -86,6 +86,8 @@ export class PendingCalls {
     if (message.kind === 'item') return call?.request.receiveItem?.(message.item);
     if (message.kind === 'error' && call !== undefined && this.#tryAgain(call, message.code)) return;
     this.#confirm(message.id);
+    // The server only confirms a cancellation, as after `break` in a stream.
+    if (call === undefined && message.kind === 'error' && message.code === 'cancelled') return;
     // The answer may have crossed a cancellation, or is too late.
     if (call === undefined) return mark('late answer ignored');
     if (message.kind === 'error') return this.#fail(call, new RpcError(message.code, message.message));

@@ -2,8 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { z } from 'zod';
+import { connect } from '../src/client.ts';
 import { RpcError } from '../src/contract.ts';
 import { encode } from '../src/protocol.ts';
+import { serve } from '../src/server.ts';
 import { connectRaw, frame } from './support/rawClient.ts';
 import { startClient, startServer, startWrongServer } from './support/service.ts';
 
@@ -25,6 +28,15 @@ test('calls overtake each other on one connection', async (t) => {
   await client.read('lets the others finish, the last one first');
   await Promise.all(calls);
   assert.deepEqual(order, ['c', 'b', 'a']);
+});
+
+test('a caller can leave out a field that has a default', async (t) => {
+  const contract = { double: { input: z.object({ amount: z.int().default(2) }), output: z.int() } };
+  const server = await serve(contract, { double: async ({ amount }) => 2 * amount }, { heartbeatMs: 60_000 });
+  t.after(() => server.stop(0));
+  const client = connect(contract, { port: server.port });
+  t.after(() => client.close());
+  assert.equal(await client.double({}), 4);
 });
 
 test('a method can have neither input nor output', async (t) => {

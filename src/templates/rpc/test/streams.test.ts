@@ -1,6 +1,7 @@
 // Methods that answer with many items.
 
 import assert from 'node:assert/strict';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { test } from 'node:test';
 import { RpcError } from '../src/contract.ts';
 import { startClient, startNetwork, startServer } from './support/service.ts';
@@ -28,6 +29,17 @@ test('a reader that leaves early ends the method on the server', async (t) => {
   });
   for await (const _number of startClient(t, server.port).count(0)) break;
   await ended.promise;
+});
+
+test('a reader that leaves early causes no mark of a late answer', async (t) => {
+  const marks: unknown[] = [];
+  const collect = (annotation: unknown) => marks.push(Object(annotation).mark);
+  subscribe('trace-concurrency', collect);
+  t.after(() => unsubscribe('trace-concurrency', collect));
+  const client = startClient(t, (await startServer(t)).port);
+  for await (const _number of client.count(100_000)) break;
+  for (const text of ['follows the cancellation', 'follows its confirmation']) await client.read(text);
+  assert.deepEqual(marks.filter(Boolean), []);
 });
 
 test('an error after some items arrives after these items', async (t) => {
