@@ -77,7 +77,7 @@ describe('values, states and instances', () => {
     const w = await afterOwnRun({ stateFields: ['Runner.phase'] }, 'peer.js', 'instances');
     w.page.send({ kind: 'runAgainWith' });
     const { items } = await w.answer('Run Again: peer.js', ['Runner', 'handovers']);
-    expect(items.slice(2, 5).map(({ label, description, picked }) => [label, description, picked])).toEqual([
+    expect(items.slice(3, 6).map(({ label, description, picked }) => [label, description, picked])).toEqual([
       ['Runner', 'instances are nodes', false],
       ['Runner.phase', 'state of a node', true],
       ['handovers', 'state of a node, changed in this run', false],
