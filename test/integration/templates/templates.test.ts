@@ -184,14 +184,16 @@ describe.each(tested)('template $id', (template) => {
 
     if (id in appPictures) traces('draws its app with named messages', () => checkAppPicture(appPictures[id], project, commandLine));
 
-    traces('has an app that passes a short search for faults', async () => {
-      const invariants = files.some(({ path }) => path === 'invariants.ts') ? ['--invariants', 'invariants.ts'] : [];
-      const search = ['explore', '--json', '--faults', 'all', '--runs', '4', ...invariants, template.start];
-      const { stdout } = await inProject(process.execPath, commandLine, ...search).catch((error: { stdout: string }) => error);
-      // `fetch` does read this clock, which is not simulated.
-      const doubts = id === 'fetch' ? [{ values: ['performance.eventLoopUtilization'] }] : [];
-      expect(JSON.parse(stdout), stdout).toMatchObject({ kind: 'noFailure', runs: 4, unconfirmed: 0, doubts });
-    });
+    // Windows has no search for faults.
+    if (process.platform !== 'win32')
+      traces('has an app that passes a short search for faults', async () => {
+        const invariants = files.some(({ path }) => path === 'invariants.ts') ? ['--invariants', 'invariants.ts'] : [];
+        const search = ['explore', '--json', '--faults', 'all', '--runs', '4', ...invariants, template.start];
+        const { stdout } = await inProject(process.execPath, commandLine, ...search).catch((error: { stdout: string }) => error);
+        // `fetch` does read this clock, which is not simulated.
+        const doubts = id === 'fetch' ? [{ values: ['performance.eventLoopUtilization'] }] : [];
+        expect(JSON.parse(stdout), stdout).toMatchObject({ kind: 'noFailure', runs: 4, unconfirmed: 0, doubts });
+      });
   }
 
   if (files.some(({ path, content }) => path === 'README.md' && /^```[jt]s$/m.test(content))) {
