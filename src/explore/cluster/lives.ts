@@ -112,11 +112,13 @@ export class Lives {
   /** To be called before each turn. */
   noteInputs(node: SimulatedNode, inputs: readonly Input[]): void {
     const child = this.#children.get(node);
-    if (child === undefined || child.hasListened) return;
-    child.hasListened = node.isListening || node.lives > 1;
+    if (child === undefined) return;
+    child.hasListened ||= node.isListening || node.lives > 1;
     const pipes = pipesOf(node);
     const isFromParent = (input: Input): boolean => 'id' in input && (input.id === pipes.channel || input.id === pipes.descriptors[0]?.[1]);
-    if (!child.hasListened) child.setup.push(...inputs.filter(isFromParent));
+    // A pipe that the parent has closed is closed in the next life too.
+    const isKept = (input: Input): boolean => !child.hasListened || (input.kind === 'end' && !child.setup.includes(input));
+    child.setup.push(...inputs.filter(isFromParent).filter(isKept));
   }
 
   /** Its line has closed. A command can go on with another process, as `npm start` does after `prestart`. */

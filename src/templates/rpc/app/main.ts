@@ -24,5 +24,4 @@ try {
 } finally {
   api.close();
   if (server.connected) server.disconnect();
-  server.unref(); // It stops by itself, so the client does not wait for it.
 }
