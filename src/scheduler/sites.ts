@@ -90,6 +90,12 @@ export class Sites {
     return scripts.find(({ kind, path }) => kind === 'user' || path.startsWith('node:internal/modules/'))?.kind === 'node';
   }
 
+  /** The line of the user's code that is `depth` calls above the innermost one, or else the outermost. */
+  findUserCode(depth: number): SourceLocation | null {
+    const frames = this.#captureFrames().filter((frame) => this.#scriptOf(frame)?.kind === 'user');
+    return this.#locate(frames[depth] ?? frames.at(-1));
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }

@@ -6,7 +6,7 @@ import { inspect } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import type { Place } from '../../model/schedule/lockstep.ts';
 import { intercept } from '../../tracer/base/patch.ts';
-import { readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
+import { depthOf, readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
 import type { Methods } from '../internals.ts';
 import type { Workers } from './workers.ts';
 import type { World } from './world.ts';
@@ -18,7 +18,9 @@ export function observeProgram(world: World): void {
   subscribe('trace-concurrency', (value) => {
     const { step, node, state } = readAnnotation(value);
     if (step === 'name') line.tell({ kind: 'name', name: node });
-    else if (step === 'down' || state !== undefined) line.tell({ kind: 'state', node, fields: state ?? null, place: world.place });
+    if (step !== 'down' && state === undefined) return;
+    const { place } = world;
+    line.tell({ kind: 'state', node, fields: state ?? null, place: place && (world.sites.findUserCode(depthOf(value)) ?? place) });
   });
   link.onState = (fields, node, names) => line.tell({ kind: 'state', node, fields, names, place: world.place });
   process.prependListener('exit', () => {

@@ -6,13 +6,12 @@ import { dataProperty } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
-import { malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
+import { depthOf, malformed, maxStateFields, type Published, readAnnotation } from './readAnnotation.ts';
 import type { StateChange } from './stateFollower.ts';
 
 const { assign, create, keys } = Object;
 const { stringify } = JSON;
 const maxStates = 10_000;
-const maxDepth = 8;
 const maxStateLength = 4000;
 /** With more, the repetition could cause the next gap. Each state is then repeated when it is published again. */
 const maxRepeatedStates = 100;
@@ -90,8 +89,7 @@ function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: num
     const published = readAnnotation(value);
     const timeMs = dataProperty(value, 'timeMs');
     ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
-    const wantedDepth = dataProperty(value, 'depth');
-    depth = typeof wantedDepth === 'number' && wantedDepth > 0 && wantedDepth <= maxDepth ? Math.floor(wantedDepth) : 0;
+    depth = depthOf(value);
     if (published.step === 'name' && ownName !== '' && published.node !== ownName)
       return record(malformed('a thread has one name; further nodes need "node" in each value'), 0);
     if (published.step === 'name') ownName = published.node;

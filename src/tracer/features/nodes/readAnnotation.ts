@@ -20,6 +20,7 @@ export interface Published {
 
 const { types } = util;
 const maxTextLength = 100;
+const maxDepth = 8;
 export const maxStateFields = 16;
 const steps = ['state', 'send', 'receive', 'dropped', 'down', 'partition', 'mark', 'title', 'intended'];
 const { keys, create } = Object;
@@ -68,6 +69,12 @@ export function readAnnotation(value: unknown): Published {
   return node !== '' && keys(value).length === 1
     ? make('name')
     : malformed('expected node, state, send, receive, dropped, down, partition or mark');
+}
+
+/** How many helpers of the program lie between the annotation and the line that it stands for. */
+export function depthOf(value: unknown): number {
+  const depth = dataProperty(value, 'depth');
+  return typeof depth === 'number' && depth > 0 && depth <= maxDepth ? Math.floor(depth) : 0;
 }
 
 export function malformed(text: string): Published {
