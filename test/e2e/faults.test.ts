@@ -4,6 +4,8 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
+import { planContest } from '../../src/explore/cluster/contest.ts';
+import { Knowledge } from '../../src/explore/cluster/planFaults.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { type Fault, foreverMs } from '../../src/model/schedule/faults.ts';
 import { transports } from '../../src/model/vocabulary.ts';
@@ -111,6 +113,17 @@ it('a client that waits for a lost answer does not finish @variant', async () =>
     isEnding: true,
   });
   expect([result.failure?.kind, story[1]]).toEqual(['hang', 'the faults are over, but node (main) does not finish.']);
+});
+
+it('a tie gives two chiefs, its faults repeat that, and the story names the caller of the helper that publishes', async () => {
+  const checks = { expectations: ['at most one role=chief'] };
+  await withSession(starts('chiefs.cjs', '7001', '7002', '7003'), { checks }, async (session) => {
+    const baseline = await session.run({ seed: 0, faults: [] }, usualRules);
+    const tie = await session.run(planContest(12, ['partition'], new Knowledge(baseline, usualRules.durationMs, false)), usualRules);
+    const again = await session.run(tie.plan, usualRules, { isExplained: true });
+    expect([baseline.failure, again.history]).toEqual([null, tie.history]);
+    expect(translateText(session.tell(again).at(-1).text)).toMatch(/\(chiefs\.cjs:24\) violates.*received yes.*received yes/);
+  });
 });
 
 function project() {

@@ -1,6 +1,6 @@
 // Gives one thread at a time the turn, and carries out what it asks for.
 
-import { type FaultPlan, type RunRules, truncateEvent } from '../../model/schedule/faults.ts';
+import { type RunRules, truncateEvent } from '../../model/schedule/faults.ts';
 import { instanceRulesOf } from '../../model/schedule/instanceRules.ts';
 import type { Effect, Place, Question, Start, Turn } from '../../model/schedule/lockstep.ts';
 import { type Machine, NotSimulatedError, type RealEnding, type ThreadLine } from '../../model/schedule/machine.ts';
@@ -8,6 +8,7 @@ import { maskText } from '../../model/texts/secrets.ts';
 import { findFailedTest } from '../failedTest.ts';
 import { Addresses, formatAddress, targetOf } from './addresses.ts';
 import { Connections, farEnd } from './connections.ts';
+import { type ContestPlan, stageContest } from './contest.ts';
 import { isReachable, sendDatagram } from './datagrams.ts';
 import { fatalNamesOf, Injector, plannedNamesOf } from './injector.ts';
 import { InnerMessages } from './innerMessages.ts';
@@ -17,7 +18,7 @@ import { type LifeListener, Lives } from './lives.ts';
 import { type Message, type SimulatedNode, Stage } from './stage.ts';
 
 export interface RunSetup {
-  readonly plan: FaultPlan;
+  readonly plan: ContestPlan;
   readonly rules: RunRules;
   readonly invariants: readonly CheckedInvariant[];
   /** Gets what a node prints. */
@@ -59,7 +60,9 @@ export class Coordinator implements LifeListener {
     this.lives = new Lives(this.stage, this.addresses, this.connections, this);
     this.injector = new Injector(this.stage, this.lives);
     this.judge = new Judge(this.stage, invariants, rules.failOn);
+    const advanceContest = stageContest(plan, this.stage, this.injector);
     this.stage.onOccurrence = (occurrence) => {
+      advanceContest(occurrence);
       this.judge.causes.onOccurrence(occurrence);
       this.injector.onOccurrence(occurrence);
     };

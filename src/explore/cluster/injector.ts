@@ -27,7 +27,8 @@ export interface AppliedFault {
 /** Of an event: how often it has occurred, and on which transports. */
 export interface EventCount {
   count: number;
-  isBetweenPeers?: boolean | undefined;
+  /** The ids of the servers that have had it as a change, or have sent it to a server. */
+  readonly senders: Set<string>;
   readonly transports: Set<Message['transport']>;
 }
 
@@ -113,9 +114,9 @@ export class Injector {
   }
 
   #count(event: string, { message, sender, receiver }: Occurrence): number {
-    const entry = entryOf(this.events, event, (): EventCount => ({ count: 0, transports: new Set<Message['transport']>() }));
+    const entry = entryOf(this.events, event, (): EventCount => ({ count: 0, senders: new Set(), transports: new Set() }));
     if (message !== undefined) entry.transports.add(message.transport);
-    if (sender.isPeer && receiver.isPeer) entry.isBetweenPeers = true;
+    if (sender.isPeer && receiver.isPeer) entry.senders.add(sender.id);
     return ++entry.count;
   }
 
@@ -208,6 +209,12 @@ export class Injector {
     const one = who === 'sender' || who === 'notSender' ? occurrence?.sender : who === 'all' ? undefined : occurrence?.receiver;
     return nodes.filter((node) => (who === 'sender' || who === 'receiver' ? node === one : node !== one && node.isPeer));
   }
+}
+
+/** Lets a fault of nodes last at most this long. */
+export function shorten(applied: AppliedFault, ms: number): void {
+  applied.fault = { ...applied.fault, ms: Math.min(applied.fault.ms, ms) };
+  applied.end!.dueMs = applied.atMs + applied.fault.ms;
 }
 
 /** The names of the messages to which these faults are tied. */

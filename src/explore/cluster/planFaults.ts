@@ -26,6 +26,8 @@ export class Knowledge {
   readonly events: Map<string, EventCount> = new Map();
   readonly timersMs: number[];
   readonly servers: readonly string[];
+  /** The states that only some servers reach without faults, or else the messages that only some send, in their order. */
+  readonly privileges: readonly string[];
   /** Those that are tied to a time begin before this one. */
   readonly untilMs: number;
   readonly maxFaultMs: number;
@@ -48,6 +50,11 @@ export class Knowledge {
     this.#canKill = nodes.some(({ host }) => host.launch?.kind !== 'main');
     this.#canCrash = nodes.some(({ host, process }) => host.isServer && process.launch?.kind !== 'main');
     this.learn(baseline);
+    const ofSome = [...this.events].flatMap(([event, { senders }]) =>
+      senders.size > 0 && senders.size < this.servers.length ? event : [],
+    );
+    const states = ofSome.filter((event) => event.startsWith('state '));
+    this.privileges = states.length > 0 ? states : ofSome.filter((event) => event.startsWith('send '));
     const hasOnlyCalls = nodes.every(({ host }) => host === nodes[0]) && this.eventsFor('delay').length === 0;
     this.#canCut = this.servers.length > 1 && !hasOnlyCalls;
   }

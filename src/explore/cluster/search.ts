@@ -2,12 +2,12 @@
 
 import { entryOf } from '../../model/entryOf.ts';
 import { type FaultKind, failureKinds, messageFaults } from '../../model/kinds/faultKinds.ts';
-import type { Fault, FaultPlan, RunRules } from '../../model/schedule/faults.ts';
+import type { Fault, RunRules } from '../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import type { ExplorationProgress } from '../../model/schedule/report.ts';
 import { removeUnneeded } from '../removeUnneeded.ts';
 import { checksumsOf, describeEntry, findDifference, signatureOf } from './compareRuns.ts';
-import { planContest, planLead } from './contest.ts';
+import { type ContestPlan, planContest } from './contest.ts';
 import { addNodes, type NodeEvidence } from './nodeEvidence.ts';
 import { Knowledge, planFaults } from './planFaults.ts';
 import type { ClusterRun } from './simulation.ts';
@@ -25,7 +25,7 @@ export interface SearchOptions {
   readonly isTimeUp: () => boolean;
   readonly onProgress: (progress: ExplorationProgress) => void;
   /** Several calls may be pending. Rejects if the search is canceled. */
-  readonly run: (plan: FaultPlan, rules: RunRules) => Promise<ClusterRun>;
+  readonly run: (plan: ContestPlan, rules: RunRules) => Promise<ClusterRun>;
   /** Throws if the run without faults shows that the search makes no sense. */
   readonly checkBaseline: (baseline: ClusterRun) => Promise<void>;
 }
@@ -80,10 +80,9 @@ export class FaultSearch {
       throw new NotSimulatedError(`none of these faults can hit the program: ${explainRefusal(kinds, baseline)}`);
     for (let next = 1; this.failing === undefined && next < (maxRuns ?? Number.POSITIVE_INFINITY) && !isTimeUp(); next += roundSize) {
       const count = Math.min(roundSize, (maxRuns ?? Number.POSITIVE_INFINITY) - next);
-      const canContest = this.kinds.includes('pause') && this.kinds.includes('partition');
-      const leads = Array.from({ length: count }, (_, at) => (canContest ? planLead(seed + next + at, knowledge) : undefined));
-      const plans = leads.map((lead, at) => lead ?? planFaults(seed + next + at, this.kinds, knowledge));
-      for (const run of await this.#runRound(plans, leads)) knowledge.learn(run);
+      const seeds = Array.from({ length: count }, (_, at) => seed + next + at);
+      const plans = seeds.map((each) => planContest(each, this.kinds, knowledge) ?? planFaults(each, this.kinds, knowledge));
+      for (const run of await this.#runRound(plans)) knowledge.learn(run);
     }
     if (this.failing !== undefined && !this.isShrunk) await this.#shrink();
   }
@@ -110,18 +109,15 @@ export class FaultSearch {
     return first;
   }
 
-  /** Returns the runs in the order of their plans. Of several that fail, the first counts. A contest replaces the plan after its lead. */
-  async #runRound(plans: readonly FaultPlan[], leads: readonly (FaultPlan | undefined)[]): Promise<readonly ClusterRun[]> {
+  /** Returns the runs in the order of their plans. Of several that fail, the first counts. */
+  async #runRound(plans: readonly ContestPlan[]): Promise<readonly ClusterRun[]> {
     const { run, jobs, isTimeUp } = this.#options;
     const runs: ClusterRun[] = [];
-    const started: Promise<ClusterRun>[] = [];
     let [next, failingAt] = [0, Number.POSITIVE_INFINITY];
     const work = async (): Promise<void> => {
       while (next < Math.min(plans.length, failingAt) && !isTimeUp()) {
         const at = next++;
-        const contest = leads[at - 1] && planContest(await started[at - 1]!);
-        started[at] = run(contest ?? plans[at]!, this.rules);
-        const result = await started[at];
+        const result = await run(plans[at]!, this.rules);
         runs[at] = result;
         this.#count(result);
         if (result.failure === null || at > failingAt) continue;

@@ -2,7 +2,7 @@
 
 import { type Fault, foreverMs } from '../../model/schedule/faults.ts';
 import type { StepAction, StepState } from '../../model/schedule/steps.ts';
-import type { AppliedFault } from './injector.ts';
+import { shorten } from './injector.ts';
 import type { ClusterRun, Simulation } from './simulation.ts';
 import type { Copy, Message } from './stage.ts';
 import { distinctNames, type NameOf } from './tellFailure.ts';
@@ -143,7 +143,7 @@ export class StepByStep {
     if (node === undefined) return `there is no node ${name}`;
     if (kind === 'heal') {
       const open = injector.applied.filter(({ nodes, end }) => nodes.includes(node) && end?.dueMs === Number.POSITIVE_INFINITY);
-      for (const applied of open) endNow(applied, stage.nowMs);
+      for (const applied of open) shorten(applied, stage.nowMs - applied.atMs);
       return open.length > 0 ? null : `${node.name} has no fault`;
     }
     if (node.launch?.kind === 'main' || node.status !== 'up' || (kind !== 'pause' && !node.isServer))
@@ -165,10 +165,4 @@ export class StepByStep {
     await this.#pass(foreverMs / 1e4, () => this.#count > before);
     await this.#pass(reactionMs);
   }
-}
-
-function endNow(applied: AppliedFault, nowMs: number): void {
-  const ms = nowMs - applied.atMs;
-  applied.fault = { ...applied.fault, ms };
-  applied.end!.dueMs = applied.atMs + ms;
 }

@@ -1,6 +1,7 @@
 // Simulated clusters repeat themselves, also on a busy machine. The search finds planted bugs, and passes the correct programs.
 //
-// FAULT_RUNS sets the number of runs of each search, and FAULT_ONLY a part: `same`, `commit` or `raft`.
+// FAULT_RUNS sets the number of runs of each search, and FAULT_ONLY a part: `same`, `commit`, `raft`, `vote` or `planted`.
+// The last takes hours and only measures, so it runs only if it is named. FAULT_BUGS is a pattern for the names of its bugs.
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
@@ -19,8 +20,12 @@ import {
   withSession,
 } from '../../support/simulatedRuns.ts';
 import { attempt, commandLine, type SoakResult } from '../soak.ts';
+import { bugs } from '../templates/plantedBugs/raft.ts';
+import { searchRaft } from './searchRaft.ts';
 
 const runs = process.env.FAULT_RUNS ?? '1000';
+const plantedRuns = Number(process.env.FAULT_RUNS ?? 100);
+const seeds = [1000, 2000, 3000, 4000, 5000];
 const repeats = 20;
 const transports = ['tcp', 'unix', 'tls', 'http', 'http2', 'websocket', 'grpc', 'udp', 'ipc', 'ports'];
 /** Two of the changes in the README of the template. */
@@ -86,4 +91,14 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   const raft = ['--invariants=invariants.ts', ...raftServers, ...raftClients];
   for (const [name, change] of isChosen('raft') ? [...Object.entries(raftVariants), ['correct'] as const] : [])
     yield await attempt(`raft, ${name}`, () => search(raftTemplate, raft, change !== undefined, change));
+  const [doubleVote, ...others] = bugs;
+  const missed = `not found in ${plantedRuns} runs`;
+  for (const seed of isChosen('vote') ? seeds : [])
+    yield await attempt(
+      `${doubleVote.name}, seed ${seed}`,
+      async () => (await searchRaft(doubleVote, seed, plantedRuns)) ?? assert.fail(missed),
+    );
+  if (process.env.FAULT_ONLY !== 'planted') return;
+  for (const bug of others.filter(({ name }) => name.match(process.env.FAULT_BUGS ?? '')))
+    yield await attempt(bug.name, async () => (await searchRaft(bug, seeds[0], plantedRuns)) ?? missed);
 }

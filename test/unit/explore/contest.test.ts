@@ -1,50 +1,50 @@
-// The two runs that make two nodes act at once, and the messages that the story names.
+// What a contest is about, and how its faults pass from one server to the next.
 
 import { expect, it } from 'vitest';
-import { ChangeCauses } from '../../../src/explore/cluster/changeCauses.ts';
-import { planContest, planLead } from '../../../src/explore/cluster/contest.ts';
+import { planContest, stageContest } from '../../../src/explore/cluster/contest.ts';
+import { Injector } from '../../../src/explore/cluster/injector.ts';
+import { Knowledge } from '../../../src/explore/cluster/planFaults.ts';
+import { SimulatedNode, Stage } from '../../../src/explore/cluster/stage.ts';
 
-const [a, b] = ['a', 'b'].map((id) => {
-  const node = { id, isPeer: true, status: 'up' };
-  return Object.assign(node, { actor: node });
+const nodes = [...'abc'].map((id, position) => new SimulatedNode(id, id, null, { kind: 'start', position }));
+
+function knowing(sendersByEvent) {
+  const events = Object.entries(sendersByEvent).map(([event, ids]) => [event, { senders: new Set(ids), transports: [] }]);
+  return new Knowledge({ nodes, events, endMs: 5000, timersMs: [] }, 30_000, false);
+}
+
+it('a privilege is a state of only some servers, or else such a message', () => {
+  const events = { 'state role=idle': 'abc', 'send GET': '', 'send ask': 'a', 'receive ask': 'a', 'send beat': 'abc' };
+  expect(knowing(events).privileges).toEqual(['send ask']);
+  expect(knowing({ ...events, 'state role=chief': 'a' }).privileges).toEqual(['state role=chief']);
 });
-const events = new Map([
-  ['send GET', { count: 1 }],
-  ['send beat', { count: 90, isBetweenPeers: true }],
-  ['send ask', { count: 2, isBetweenPeers: true }],
-  ['state role=chief', { count: 1 }],
-]);
-const knowledge = { events, servers: ['a', 'b', 'c'], maxFaultMs: 4000 };
 
-it('a node pauses at the rarest message between servers, until its rival has sent the same', () => {
-  const plan = planLead(12, knowledge);
-  const contestAt = (atMs) => {
-    const sends = [{ sender: a }, { sender: b, message: { atMs } }];
-    return planContest({
-      plan,
-      events,
-      applied: [{ fault: plan.faults[0], atMs: 100, nodes: [a] }],
-      occurrences: new Map([['send ask', sends]]),
-    });
+it('a contest needs a privilege, and uses only the kinds that were asked for', () => {
+  const kindsOf = (...args) => {
+    const turns = Array.from({ length: 60 }, (_, seed) => planContest(seed, ...args)?.contest.turns ?? []).flat();
+    return [...new Set(turns.flatMap(({ faults }) => faults.map(({ kind }) => kind)))];
   };
-  expect(contestAt(300).faults).toMatchObject([
-    { kind: 'pause', when: { event: 'send ask', nth: 1 }, ms: 208 },
-    { kind: 'partition', when: { event: 'send ask', nth: 2 }, peers: ['a'] },
-    { kind: 'partition', when: { event: 'state role=chief', nth: 1 }, who: 'sender' },
-  ]);
-  expect([contestAt(5000), planLead(13, knowledge)]).toEqual([undefined, undefined]);
+  expect(kindsOf(['partition', 'crash'], knowing({ 'send ask': 'a' }))).toEqual(['partition', 'crash']);
+  expect(kindsOf(['crash'], knowing({ 'send ask': 'a' }))).toEqual([]);
+  expect(kindsOf(['partition'], knowing({ 'send ask': 'abc' }))).toEqual([]);
 });
 
-it('each rival has the message of the turn in which it has changed', () => {
-  const causes = new ChangeCauses();
-  for (const [receiver, name] of [
-    [a, 'vote'],
-    [a, 'beat'],
-    [b, 'vote'],
-  ]) {
-    causes.startTurn();
-    if (name === 'vote') causes.onOccurrence({ receiver, change: { text: 'role = chief' } });
-    causes.onOccurrence({ receiver, isReceipt: true, message: { name } });
+it('a server is cut off until its successor is', async () => {
+  const stage = new Stage({}, 0);
+  const { agenda } = stage;
+  stage.nodes.push(...nodes);
+  const injector = new Injector(stage, {});
+  const turn = { faults: [{ kind: 'partition', afterMs: 50 }], healsMs: 50 };
+  const advance = stageContest({ contest: { event: 'send beat', turns: [turn, turn], ms: 1000 } }, stage, injector);
+  for (const [at, position] of [0, 0, 1, 2].entries())
+    agenda.at(100 * at, () => advance({ events: ['send beat'], sender: nodes[position] }));
+  for (let lane = agenda.next(); lane !== undefined; lane = agenda.next()) {
+    agenda.nowMs = lane.items[0].dueMs;
+    lane.items.shift().run();
+    await injector.applyDue();
   }
-  expect(causes.ofRivals(b).map(({ receipt }) => `${receipt.receiver.id} ${receipt.message.name}`)).toEqual(['a vote', 'b vote']);
+  expect(injector.applied.map(({ fault }) => fault)).toEqual([
+    { kind: 'partition', when: { atMs: 50 }, who: ['a'], ms: 201 },
+    { kind: 'partition', when: { atMs: 250 }, who: ['b'], ms: 1000 },
+  ]);
 });
