@@ -4,7 +4,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
-import { planContest } from '../../src/explore/cluster/contest.ts';
+import { planContest } from '../../src/explore/cluster/planContest.ts';
 import { Knowledge } from '../../src/explore/cluster/planFaults.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { type Fault, foreverMs } from '../../src/model/schedule/faults.ts';

@@ -1,8 +1,9 @@
 // What a contest is about, and how its faults pass from one server to the next.
 
 import { expect, it } from 'vitest';
-import { planContest, stageContest } from '../../../src/explore/cluster/contest.ts';
+import { stageContest } from '../../../src/explore/cluster/contest.ts';
 import { Injector } from '../../../src/explore/cluster/injector.ts';
+import { planContest } from '../../../src/explore/cluster/planContest.ts';
 import { Knowledge } from '../../../src/explore/cluster/planFaults.ts';
 import { SimulatedNode, Stage } from '../../../src/explore/cluster/stage.ts';
 
