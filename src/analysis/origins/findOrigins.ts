@@ -48,7 +48,7 @@ export function findOrigins(
 
 /** A constant matters only if it is the value in question, or an operand of it. */
 function isIdleConstant({ kind, node }: SliceStep): boolean {
-  return kind === 'constant' && (node.indirections > 0 || node.distance > 2);
+  return kind === 'constant' && (node.indirections > 0 || node.distance > 1);
 }
 
 /** The best first. Of the steps that say the same about one line, only the first one found remains. */

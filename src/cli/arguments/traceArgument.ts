@@ -11,7 +11,7 @@ import { printNotice } from '../terminal/warnings.ts';
 /** Without an argument, it takes the latest trace and says so. @throws UsageError if there is none, or more than one argument */
 export function traceArgument(positionals: readonly string[]): string {
   const [trace = findLatestTrace(tracesFolderName), ...more] = positionals;
-  if (trace === undefined) throw new UsageError('expected a .ctrace file or the folder of a run');
+  if (trace === undefined) throw new UsageError(`expected a .ctrace file or the folder of a run, found none in ${tracesFolderName}`);
   if (positionals.length === 0) printNotice(`reading the latest trace, ${trace}`);
   if (more.length > 0) throw new UsageError(`expected one trace, found ${positionals.length}: ${positionals.join(' ')}`);
   return locateTrace(trace);

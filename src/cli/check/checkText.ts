@@ -57,7 +57,11 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...waitingSection(report, false, style),
     ...waitingSection(report, true, style),
     ...leftSection(report, style),
-    ...pathSection(isHang(report) ? [] : criticalPath, `Critical path${extentOfPath(report)}`, style),
+    ...pathSection(
+      isHang(report) || findings[0]?.rule === 'keeps-process-open' ? [] : criticalPath,
+      `Critical path${extentOfPath(report)}`,
+      style,
+    ),
     ...textSection(predictions, style),
     ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(

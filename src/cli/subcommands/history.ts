@@ -29,7 +29,7 @@ export const historySubcommand: Subcommand = {
   options: { json: 'flag' },
   run({ positionals, flags }) {
     if (positionals.length > 2 || /^\d*$|\.ctrace$/.test(positionals.at(-1) ?? ''))
-      throw new UsageError(`expected a trace and FILE:LINE, found ${positionals.join(' ') || 'nothing'}`);
+      throw new UsageError(`expected FILE:LINE or a table, found ${positionals.join(' ') || 'nothing'}`);
     const named = traceArgument(positionals.slice(0, -1));
     const path = isProcessId(named) ? runArgument([named]).folder : named;
     const run = readRunUntilNow(path);

@@ -7,10 +7,11 @@ import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { findLatestTrace } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import { innermostPackageOf } from '../../model/packageName.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isInPackageFolder } from '../../model/userCode.ts';
-import type { CheckReport } from '../check/checkReport.ts';
+import { type CheckReport, isHang } from '../check/checkReport.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, showPath, type TextStyle } from '../terminal/style.ts';
 
@@ -43,18 +44,32 @@ export function runArgumentsOf({ header }: Trace): readonly string[] | undefined
 /** `given`: the arguments of `run` that repeat the run, if `--deep` can be added to them. */
 export function findNextStep(trace: Trace, report: CheckReport, path: string, given: readonly string[] | undefined): NextStep | undefined {
   const log = valueLogOf(trace);
-  if (log !== null) return askAboutFinding(log, report, path) ?? askAboutOutput(log, path);
+  if (log !== null && report.memoryGrowth !== undefined) return askAboutFinding(log, report, path);
+  if (log !== null) return askAboutHang(log, report, path) ?? askAboutFinding(log, report, path) ?? askAboutOutput(log, path);
   if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
     return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
   return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
 }
 
+/** The last test of a package that has had a new result is often where it has left its usual path. */
+function askAboutHang(log: ValueLog, report: CheckReport, path: string): NextStep | undefined {
+  if (!isHang(report)) return undefined;
+  const names = report.findings[0]!.related.flatMap(({ place }) => innermostPackageOf(place.file) ?? []);
+  const files = new Set(log.files.filter((file) => names.includes(innermostPackageOf(file) ?? '')));
+  let last = -1;
+  for (const [spot, { use, file }] of log.recorded.spots.entries()) {
+    const rows = use === 'tested' && files.has(file) ? log.rowsOfSpot(spot) : [];
+    last = Math.max(last, rows.find((row) => log.previewOf(row) !== log.previewOf(rows[0]!)) ?? -1);
+  }
+  return last < 0 ? undefined : { label: 'Next', command: commandOn(path, 'why', `@${last}`) };
+}
+
 function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path: string): NextStep | undefined {
   const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
   const place = [...inPackages, first?.place].find((each) => each && runsOfLine(log, each.file, each.line).length > 0);
   if (!place) return undefined;
-  return { label: 'Cause', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
+  return { label: 'Next', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
 }
 
 function askAboutOutput(log: ValueLog, path: string): NextStep | undefined {

@@ -188,7 +188,10 @@ describe('the command line', () => {
     [['run', '--'], 'run: expected a command to run, found nothing (see "trace-concurrency run --help")'],
     [['run', '--qiet', 'a.ts'], 'run: unknown option --qiet; did you mean --quiet? (see "trace-concurrency run --help")'],
     [['run', '--level', 'all', 'a.ts'], 'run: unknown level "all", expected one of auto, full, watch (see "trace-concurrency run --help")'],
-    [['info'], 'info: expected a .ctrace file or the folder of a run (see "trace-concurrency info --help")'],
+    [
+      ['info'],
+      'info: expected a .ctrace file or the folder of a run, found none in .trace-concurrency (see "trace-concurrency info --help")',
+    ],
     [['info', 'a', 'b'], 'info: expected one trace, found 2: a b (see "trace-concurrency info --help")'],
     [
       ['export', 'a'],

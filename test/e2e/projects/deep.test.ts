@@ -98,3 +98,17 @@ it('reports no stall, which the probes may have caused', async () => {
   expect(findings).toEqual([]);
   expect(missing).toContainEqual(expect.stringContaining('Stalls of the event loop were not checked'));
 });
+
+it('leads from a hang to the test at which a package has left its usual path', async () => {
+  const cwd = writeProject({
+    'node_modules/jobs/index.js': `exports.run = (job) => new Promise((resolve) => {
+        if (job.isCanceled) return;
+        if (job) resolve();
+      });`,
+    'app.cjs': `const { run } = require('jobs');
+      async function main() { await Promise.all([false, true, false].map(async (isCanceled) => await run({ isCanceled }))); }
+      main();`,
+  });
+  const next = lastLine((await runCliHere(cwd, 'run', '--deep', 'app.cjs')).stderr);
+  expect((await runCliHere(cwd, 'why', /@\d+/.exec(next)[0])).stdout).toMatch(/^jobs\/index.js:2, .*job.isCanceled = true/);
+});

@@ -1,5 +1,6 @@
 // Finds the anomalies in a slice, and ranks them by what the trace proves.
 
+import { isInPackage } from '../../../model/userCode.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import type { Slice } from '../slice/backwardSlice.ts';
 import type { Anomaly } from './anomaly.ts';
@@ -45,8 +46,11 @@ export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): reado
       });
   const byLine = Map.groupBy(anomalies.sort(byProof), ({ other }) => `${log.spotOf(other.row).line} ${log.spotOf(other.row).file}`);
   const best = Array.from(byLine.values(), ([first]) => first);
-  // Beside a proven anomaly, an order that can be intended would only distract.
-  return best.filter(({ rank }) => rank <= best[0].rank + 1);
+  const isOfPackage = (row: number): boolean => isInPackage(log.spotOf(row).file, log.trace.header.includedPaths);
+  // Beside a proven anomaly, an order that can be intended would only distract. So would the bookkeeping of a package.
+  return best.filter(
+    ({ rank, other }, at) => at === 0 || (rank <= best[0].rank + 1 && !(best[0].type === 'lostUpdate' && isOfPackage(other.row))),
+  );
 }
 
 /** An anomaly in the value itself proves more than one in what has only chosen a place or a branch. */

@@ -2,6 +2,7 @@
 
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
+import { placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { conditionOf } from './reads.ts';
@@ -43,11 +44,13 @@ function calleeAt(log: ValueLog, last: ValueIndex): ValueIndex {
   const { use, callFirst, callee } = log.spotOf(last);
   const operands = use === 'argument' ? log.outermost([...log.operandsOf(last, callFirst), last]) : [last];
   const { role, use: firstUse, siblings, index } = log.spotOf(operands[0]);
-  if (role === 'variable' && firstUse === 'operand' && log.shapeOf(operands[0]) === 'function') return operands[0];
+  const isVariable = role === 'variable' && firstUse === 'operand' && log.shapeOf(operands[0]) === 'function';
   const key = callee || siblings.find((each) => each.role === 'call' && each.holder === index)?.key;
-  if (firstUse !== 'holder' || !key) return -1;
-  const change = writersOf(log).lastChange({ owner: log.objectOf(operands[0]), key: `.${key}` }, last);
-  // A module sets its methods once, while it loads.
+  const field = firstUse === 'holder' && key ? { owner: log.objectOf(operands[0]), key: `.${key}` } : null;
+  const place = isVariable ? placeAt(log, operands[0]) : field;
+  const change = place && writersOf(log).lastChange(place, last);
+  // A module sets its functions once, while it loads.
   const isCallback = change?.kind === 'set' && log.functionOf(log.rows.frame[change.row]).name !== topLevelName;
+  if (isVariable) return isCallback ? operands[0] : -1;
   return isCallback && log.shapeOf(change.value) === 'function' ? change.row : -1;
 }

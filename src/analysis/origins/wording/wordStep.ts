@@ -31,6 +31,12 @@ export function wordStep(log: ValueLog, step: SliceStep): Origin {
   return { kind, message: sentenceOf(log, step), from, to, related: [...relatedOf(log, step), ...listed], ...span };
 }
 
+/** In `a[f()] += x`, the read of the field has no row. */
+function lacksOldValue(log: ValueLog, { from, operands }: StepOf<'computed'>): boolean {
+  const { role, holder, first, name } = log.spotOf(from);
+  return role === 'setField' && holder >= first && operands.length > 0 && !operands.some((row) => log.spotOf(row).name === name);
+}
+
 function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
   const { from, node, kind, to = node.subject } = step;
   const [start, place, call] = [was(log, to), at(log, from), callAt(log, from)];
@@ -87,6 +93,8 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
     case 'woken':
       return translatableText('{0} The wait for it was ended by {1} at {2}.', start, call, place);
     case 'computed':
+      if (lacksOldValue(log, step))
+        return translatableText('{0} It was computed at {1} from its old value and {2}.', start, place, listValues(log, step.operands));
       return step.operands.length === 0
         ? translatableText('{0} It comes from the code at {1}, in {2}.', start, place, call)
         : translatableText('{0} It was computed at {1} from {2}.', start, place, listValues(log, step.operands));
