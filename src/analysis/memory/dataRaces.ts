@@ -52,7 +52,7 @@ export function findDataRaces(trace: Trace): readonly Race[] {
   const undecided = [...doubtful].filter((each) => !races.has(each));
   for (const sources of undecided.slice(0, maxNamedDoubts)) {
     const places = sources.split(',').map((source) => placeOfSource(trace, Number(source)) ?? 'a call without a known line');
-    skip(`between ${places.join(' and ')}, because their order or their exact bytes are unknown`);
+    skip(`between ${places.join(' and ')}, because their order or their exact bytes are unknown, as when a function gets a whole array`);
   }
   if (undecided.length > maxNamedDoubts) skip(`for ${undecided.length - maxNamedDoubts} more of these pairs`);
   return [...races.values()];

@@ -13,7 +13,7 @@ const runningActor = new AsyncLocalStorage<string>();
 const crashed = new Set<string>();
 
 /** The actor whose code is running. All other code is one node. */
-const currentNode = (): string => runningActor.getStore() ?? 'outside';
+export const currentNode = (): string => runningActor.getStore() ?? 'outside';
 
 export function beginAs(actor: Actor<unknown>, environment: Environment): Promise<Life> {
   if (!trace.hasSubscribers) return actor.begin(environment);

@@ -1,6 +1,7 @@
 // An actor system: starts actors and supervisors, and finds actors by name. With workers, it uses more than one core.
 
 import type { Actor } from './actor.ts';
+import { currentNode, signal } from './annotations.ts';
 import { type Clock, systemClock } from './clock.ts';
 import { checkName } from './names.ts';
 import type { SpawnOptions } from './options.ts';
@@ -60,12 +61,14 @@ export function createSystem({
       refuseAfterStop();
       checkName(options.name);
       await tree.addRoot(tree.spawn(actor, options));
+      signal(options.name, currentNode(), 'started');
       return registry.reference(options.name);
     },
     async supervise(name, spec) {
       refuseAfterStop();
       const references = referencesTo(spec.children, registry);
       await tree.addRoot(tree.supervise(name, spec));
+      signal(name, currentNode(), 'started');
       return references;
     },
     find: (name) => registry.reference(name),
