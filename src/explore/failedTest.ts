@@ -1,6 +1,7 @@
 // Finds the first failed test in the output of a test runner, with its assertion and its line.
 
 import type { Place } from '../model/schedule/lockstep.ts';
+import { isInPackageFolder } from '../model/userCode.ts';
 import { errorLine, failedTestLine, joinMessage, linesOf } from './run.ts';
 
 export interface FailedTest {
@@ -34,6 +35,6 @@ export function findFailedTest(output: string, root: string): { readonly test?: 
 function placeIn(frame: string, root: string): Place {
   const relative = frame.replace(`file://${encodeURI(root)}/`, '').replace(`${root}/`, '');
   const [, file, line, column] = /(?:^|[ (])([^ (/:][^ (:]*\.[cm]?[jt]sx?):(\d+):(\d+)\)?(?: \{)?$/.exec(relative) ?? [];
-  if (file === undefined || file.includes('node_modules/') || frame.startsWith('test at ')) return null;
+  if (file === undefined || isInPackageFolder(file) || frame.startsWith('test at ')) return null;
   return { file: `./${file}`, line: Number(line), column: Number(column) };
 }

@@ -2,6 +2,7 @@
 
 import { visitClocks } from '../analysis/clocks/allClocks.ts';
 import { type CrossThreadEdges, causeInOrder, findCrossThreadEdges } from '../analysis/clocks/crossThreadEdges.ts';
+import { PriorityQueue } from '../model/columns/priorityQueue.ts';
 import type { EventIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { adjacentEvent, eventAt, sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -79,13 +80,13 @@ function clockOfOthers(trace: Trace, clock: Uint32Array, own: number): string {
   return entries.join();
 }
 
-/** A binary heap of threads by the time of their next event. */
+/** The threads, by the time of their next event. */
 class ThreadQueue {
   readonly #trace: Trace;
   readonly #next: number[];
   /** By thread: the time of its next event. */
   readonly #nextNs: Float64Array;
-  readonly #heap: number[] = [];
+  readonly #queue = new PriorityQueue<ThreadIndex>((a, b) => (this.#nextNs[a] - this.#nextNs[b] || a - b) < 0);
   /** The event that the last call of {@link take} removed. */
   taken = -1;
 
@@ -98,51 +99,16 @@ class ThreadQueue {
 
   /** Removes the earliest remaining event and returns its thread; −1 if no event remains. */
   take(): number {
-    const heap = this.#heap;
-    const thread = heap[0];
+    const thread = this.#queue.take();
     if (thread === undefined) return -1;
     this.taken = this.#next[thread];
     this.#next[thread] = adjacentEvent(this.#trace, this.taken, 1);
     this.#nextNs[thread] = this.#trace.events.timeNs.at(this.#next[thread]);
-    if (this.#next[thread] < 0) {
-      const last = heap.pop()!;
-      if (heap.length > 0) heap[0] = last;
-    }
-    this.#sink();
+    this.#insert(thread);
     return thread;
   }
 
   #insert(thread: ThreadIndex): void {
-    if (this.#next[thread] < 0) return;
-    const heap = this.#heap;
-    let at = heap.length;
-    heap.push(thread);
-    for (let up = (at - 1) >> 1; at > 0 && this.#before(heap[at], heap[up]); up = (at - 1) >> 1) {
-      this.#swap(at, up);
-      at = up;
-    }
-  }
-
-  #sink(): void {
-    const heap = this.#heap;
-    for (let at = 0; ; ) {
-      let earliest = at;
-      for (let child = 2 * at + 1; child <= 2 * at + 2; child++) {
-        if (child < heap.length && this.#before(heap[child], heap[earliest])) earliest = child;
-      }
-      if (earliest === at) return;
-      this.#swap(at, earliest);
-      at = earliest;
-    }
-  }
-
-  #before(a: number, b: number): boolean {
-    const difference = this.#nextNs[a] - this.#nextNs[b];
-    return difference < 0 || (difference === 0 && a < b);
-  }
-
-  #swap(a: number, b: number): void {
-    const heap = this.#heap;
-    [heap[a], heap[b]] = [heap[b], heap[a]];
+    if (this.#next[thread] >= 0) this.#queue.add(thread);
   }
 }

@@ -6,6 +6,7 @@
 //                  b ··· 700 ms ···  ├─ end                    b ··· 700 ms ···├─ end, 100 ms earlier
 
 import { taskCode } from '../../model/codes.ts';
+import { PriorityQueue } from '../../model/columns/priorityQueue.ts';
 import type { SliceIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { runOf, runsOf } from '../../model/trace/runs.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -20,7 +21,6 @@ import { unpolledFrom } from '../blocks/busyTurns.ts';
 import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { mayBeInContact, partWithContacts } from '../runContacts.ts';
-import { BlockQueue } from './blockQueue.ts';
 import { lastPointOfRun, threadOfLastRun } from './criticalPath.ts';
 import { dependenciesOf } from './dependencies.ts';
 import { waiterOf } from './waiters.ts';
@@ -128,7 +128,7 @@ function simulate(trace: Trace, { delays, code }: Speedup): (points: readonly Po
   const startNs = new Float64Array(slices.count).fill(Number.NaN);
   const fulfilled = new Uint32Array(slices.count);
   const idleFromNs = new Float64Array(threads.length);
-  const queue = new BlockQueue(readyNs);
+  const queue = new PriorityQueue<number>((a, b) => (readyNs[a] - readyNs[b] || a - b) < 0);
   const timeOf = ({ block, atNs }: Point): Nanoseconds => startNs[block] + lengthOf(slices.startNs.at(block), atNs, code.get(block));
   const latestOf = (points: readonly Point[]): Nanoseconds => points.reduce((latest, point) => Math.max(latest, timeOf(point)), 0);
   const release = (block: SliceIndex): void => {

@@ -4,6 +4,7 @@ import { basename, resolve } from 'node:path';
 import { chooseNode } from '../../host/nodes/nodeVersion.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
+import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { readCatalog, type Template } from '../../scaffold/catalog.ts';
 import { createProject } from '../../scaffold/createProject.ts';
@@ -45,7 +46,7 @@ async function createFromTemplate(parsed: ParsedOptions, installation: Installat
   process.stdout.write(`Created ${project}\n`);
   if (!parsed.flags.has('no-install') && !(await install(project))) return;
   const steps = [
-    `cd ${quote(showPath(project))}`,
+    `cd ${quoteForShell(showPath(project))}`,
     ...(parsed.flags.has('no-install') ? ['npm install'] : []),
     template.start.startsWith('app/') ? 'npm run dev' : 'npm start',
     'npm test',
@@ -58,7 +59,7 @@ async function createFromTemplate(parsed: ParsedOptions, installation: Installat
 /** How to start this command line again: by its name if it was started so, else by its file. */
 function thisCommand(): string {
   const file = process.argv[1] ?? '';
-  return basename(file) === 'trace-concurrency' ? 'trace-concurrency' : `node ${quote(resolve(file))}`;
+  return basename(file) === 'trace-concurrency' ? 'trace-concurrency' : `node ${quoteForShell(resolve(file))}`;
 }
 
 /** npm runs the project in the Node.js on the PATH, which is not always the one that runs this command. */
@@ -68,10 +69,6 @@ function warnAboutNode(): void {
   } catch (error) {
     process.stderr.write(`\nThe project needs another Node.js on your PATH. ${(error as Error).message}.\n`);
   }
-}
-
-function quote(path: string): string {
-  return /^[\w./\\:~-]+$/.test(path) ? path : `"${path}"`;
 }
 
 function findTemplate(templates: readonly Template[], id: string): Template {

@@ -65,10 +65,6 @@ export function durationOf(intervals: Intervals, item: number): Nanoseconds {
   return endOf(intervals, item) - intervals.start.at(item);
 }
 
-export function totalWeight(track: Track): Nanoseconds {
-  return track.weightBefore[track.blockStart.length];
-}
-
 /**
  * Weight of the part of a track before `at`; an item that spans `at` counts partly.
  * Requires items that don't overlap and whose weight is their duration. O(log items).

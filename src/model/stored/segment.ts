@@ -27,14 +27,6 @@ export interface Frame {
   readonly startNs?: number | undefined;
 }
 
-export interface ParsedFrames {
-  readonly frames: readonly Frame[];
-  /** Size of the incomplete frame at the end, in bytes. The caller keeps these bytes and prepends them to the next ones. */
-  readonly incompleteBytes: number;
-  /** Whether the end of the segment was reached: the last frame is open, or zeros follow it. `incompleteBytes` then includes the zeros. */
-  readonly isEnd: boolean;
-}
-
 export interface FrameHeader {
   readonly payloadBytes: number;
   readonly records: number;
@@ -76,25 +68,6 @@ export function readFrameHeader(bytes: Uint8Array, at: number): FrameHeader | nu
   const count = readU32(bytes, at + 4);
   if (payloadBytes === 0) return null;
   return { payloadBytes, records: count & ~openFrame, isOpen: (count & openFrame) !== 0 };
-}
-
-/**
- * Splits `bytes` into frames. They must start at the first byte of a frame. Keeps no state: the caller stores the incomplete frame.
- * O(frames).
- */
-export function readFrames(bytes: Uint8Array): ParsedFrames {
-  const frames: Frame[] = [];
-  let at = 0;
-  while (bytes.length - at >= frameHeaderBytes) {
-    const header = readFrameHeader(bytes, at);
-    if (header === null) return { frames, incompleteBytes: bytes.length - at, isEnd: true };
-    const end = at + frameHeaderBytes + header.payloadBytes;
-    if (end > bytes.length) break;
-    frames.push({ records: header.records, payload: bytes.subarray(at + frameHeaderBytes, end) });
-    if (header.isOpen) return { frames, incompleteBytes: 0, isEnd: true };
-    at = end;
-  }
-  return { frames, incompleteBytes: bytes.length - at, isEnd: false };
 }
 
 function writeU32(into: Uint8Array, at: number, value: number): void {

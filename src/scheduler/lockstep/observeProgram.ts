@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { inspect } from 'node:util';
 import { isMainThread } from 'node:worker_threads';
 import type { Place } from '../../model/schedule/lockstep.ts';
+import { isInPackageFolder } from '../../model/userCode.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { depthOf, readAnnotation } from '../../tracer/features/nodes/readAnnotation.ts';
 import type { Methods } from '../internals.ts';
@@ -49,7 +50,7 @@ function placeOf({ member, parts }: World, error: unknown): Place {
   for (const frame of String((error as Error | null)?.stack).split('\n')) {
     const [, file, line, column] = /^\s+at .*?([^(]*):(\d+):(\d+)\)?$/.exec(frame.replace(`file://${root}`, root)) ?? [];
     const at = file?.indexOf(`${root}/`) ?? -1;
-    if (at >= 0 && !file!.includes('/node_modules/'))
+    if (at >= 0 && !isInPackageFolder(file!))
       return { file: `.${file!.slice(at + root.length)}`, line: Number(line), column: Number(column) };
   }
   return parts.steps.running?.site.userCode ?? null;

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Intervals, type Track, totalWeight, weightUntil } from '../../../src/layout/tracks/track.ts';
+import { type Intervals, type Track, weightUntil } from '../../../src/layout/tracks/track.ts';
 import { walkTrack } from '../../../src/layout/tracks/walkTrack.ts';
 import { indexes } from '../../../src/model/columns/orderByTime.ts';
 import { Times } from '../../../src/model/trace/times.ts';
@@ -142,6 +142,6 @@ describe('weightUntil', () => {
       [0, 5],
       [10, 12],
     ]);
-    expect([weightUntil(track, 1e9), totalWeight(track)]).toEqual([7, 7]);
+    expect(weightUntil(track, 1e9)).toBe(7);
   });
 });

@@ -7,11 +7,11 @@ import {
   type Frame,
   frameHeaderBytes,
   openFrame,
-  readFrames,
   segmentHeader,
   segmentVersion,
   writeFrameHeader,
 } from '../../../src/model/stored/segment.ts';
+import { readFrames } from '../../support/readFrames.ts';
 
 function frameOf({ records, payload }: Frame): Uint8Array {
   const bytes = new Uint8Array(frameHeaderBytes + payload.length);

@@ -1,9 +1,10 @@
 // Records of a segment as lines of text: `name arguments`, without times.
 
-import { checkSegmentHeader, readFrames, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
+import { checkSegmentHeader, segmentHeaderBytes } from '../../../src/model/stored/segment.ts';
 import { recordLayouts } from '../../../src/model/wire/opcodes.ts';
 import { RecordReader } from '../../../src/model/wire/readRecords.ts';
 import type { Checkpoint, Records } from '../../../src/model/wire/records.ts';
+import { readFrames } from '../../support/readFrames.ts';
 
 export interface Line {
   readonly name: keyof Records;

@@ -9,6 +9,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { aggregateModes, codeOf, eventKinds, outcomes, taskKinds } from '../../../model/vocabulary.ts';
 import { withTimersOfPackages } from '../../beneath/explainWait.ts';
+import { busyTime } from '../../blocks/blocks.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import { type Finding, findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -141,21 +142,13 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   const doneNs = events.timeNs.at(work);
   const durationNs = events.timeNs.at(fired) - doneNs;
   if (durationNs < thresholds.minDelayNs.value || tasks.createdNs.at(timer) > doneNs) return null;
-  if (ranBetween(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
+  // A callback that only computes is work too, although it has no events.
+  if (busyTime(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
   const open = handlesOpenDuring(trace, thread, doneNs + durationNs / 2, doneNs + durationNs / 2);
   const own = sourceLocation(trace, tasks.source[timer]);
   const handle = open.find(({ location }) => (own === null ? open.length === 1 : location.file === own.file && location.line === own.line));
   if (handle === undefined || open.some(({ kind }) => kind !== 'timeout')) return null;
   return { timer, handle, durationNs, isClearable: own !== null, isForgotten: testsEndNs !== undefined || hasLostRace(trace, timer) };
-}
-
-/** A callback that only computes is work too, although it has no events. On a busy machine, it may have no stall either. */
-function ranBetween({ slices, tasks }: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds): Nanoseconds {
-  let totalNs = 0;
-  for (let slice = 0; slice < slices.count; slice++)
-    if (slices.depth[slice] === 0 && tasks.thread[slices.task[slice]] === thread)
-      totalNs += Math.max(0, Math.min(toNs, slices.endNs.at(slice)) - Math.max(fromNs, slices.startNs.at(slice)));
-  return totalNs;
 }
 
 /** −1 if there is none near the end of the thread. */

@@ -30,7 +30,7 @@ test('each message names its sender, and an actor in a worker gets it unchanged'
   assert.deepEqual(await here.ask({ kind: 'readOther', other: 'far', ...patience }, patience), ['hello']);
   assert.deepEqual(
     lines.filter((line) => line.startsWith('here')),
-    ['here → far: note', 'here → outside: read reply', 'here → far: read', 'here → outside: readOther reply'],
+    ['here → outside: started', 'here → far: note', 'here → outside: read reply', 'here → far: read', 'here → outside: readOther reply'],
   );
 });
 
