@@ -2,6 +2,7 @@
 // The files below a path of `--include` belong to no package.
 
 import { attempt } from './attempt.ts';
+import { functionCodes } from './codes.ts';
 import type { SourceIndex, TaskIndex } from './trace/indexes.ts';
 import type { Trace } from './trace/trace.ts';
 import { codeOf, taskKinds } from './vocabulary.ts';
@@ -49,6 +50,16 @@ function comparable(name: string): string {
 
 export function isUserSource({ header, sources, strings }: Trace, source: SourceIndex): boolean {
   return source > 0 && !isInPackage(strings[sources.file[source]!]!, header.includedPaths);
+}
+
+/** With `--deep`, the code of packages has sources too. */
+export function isDeepSource(trace: Trace, source: SourceIndex): boolean {
+  return trace.header.isDeep === true && source > 0 && !isUserSource(trace, source);
+}
+
+/** Whether the task is a call that a run without `--deep` has too. */
+export function isPlainCall(trace: Trace, task: TaskIndex): boolean {
+  return functionCodes.has(trace.tasks.kind[task]!) && !isDeepSource(trace, trace.tasks.source[task]!);
 }
 
 export function isUserTask(trace: Trace, task: TaskIndex): boolean {

@@ -82,7 +82,7 @@ export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLin
     isSimulated,
     polling: undefined,
     promises: new Promises(recorder, stallDetector),
-    stacks: new UserStacks(recorder, loading?.places),
+    stacks: new UserStacks(recorder, loading?.places, contract.isDeep),
     hasProgramHooks: () => isAttached || loading?.hasProgramHooks() === true,
   };
   return tracer;

@@ -2,6 +2,7 @@
 
 import { planProbe } from './locks/lockProbes.ts';
 import { calleeName, lastSegment } from './names.ts';
+import { calledPackageOf } from './packageCallbacks.ts';
 import { is, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
@@ -12,8 +13,8 @@ export function planKeptPromiseProbes(walk: Walk): void {
   for (const { node } of walk.tree.all('AwaitExpression')) for (const name of namesIn(unwrap(node.argument))) awaited.add(name);
   for (const [target, call] of awaited.size === 0 ? [] : walk.bindings.all) {
     if (!is(call, 'CallExpression') || !awaited.has(lastSegment(target)?.name ?? '') || walk.isLibrary(call)) continue;
-    const name = calleeName(call.callee);
-    if (!walk.knownFunctions.has(name)) planProbe(call, 'promiseKept', walk.edits.site('call', name, call), '', walk);
+    const [name, calledPackage = ''] = [calleeName(call.callee), calledPackageOf(call, walk.bindings)];
+    if (!walk.knownFunctions.has(name)) planProbe(call, 'promiseKept', walk.edits.site('call', name, call, { calledPackage }), '', walk);
   }
 }
 

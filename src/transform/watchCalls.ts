@@ -2,6 +2,7 @@
 
 import { planProbe } from './locks/lockProbes.ts';
 import { lastSegment } from './names.ts';
+import { calledPackageOf } from './packageCallbacks.ts';
 import { is, isFunction, type Node } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
@@ -9,8 +10,9 @@ export function planWatchProbes(walk: Walk): void {
   if (!/\bwatch\(/.test(walk.source)) return;
   for (const { node } of walk.tree.all('VariableDeclarator', 'ReturnStatement', 'ExpressionStatement')) {
     const value = unquotedValueOf(node);
-    if (value && startsWatching(value) && !walk.isLibrary(value))
-      planProbe(value, 'watchRequested', walk.edits.site('call', 'watch', value), '', walk);
+    if (!value || !startsWatching(value) || walk.isLibrary(value)) continue;
+    const calledPackage = calledPackageOf(value, walk.bindings) ?? '';
+    planProbe(value, 'watchRequested', walk.edits.site('call', 'watch', value, { calledPackage }), '', walk);
   }
 }
 

@@ -7,6 +7,7 @@ import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isDeepSource } from '../../model/userCode.ts';
 import { namesPause } from '../../model/words.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
 import { findWaitCauses } from '../blocks/waitCauses.ts';
@@ -20,11 +21,12 @@ export function endOfWait({ waits }: Trace, wait: WaitIndex): Nanoseconds {
   return Number.isNaN(waits.endNs.at(wait)) ? Number.POSITIVE_INFINITY : waits.endNs.at(wait);
 }
 
+const isFunction = ({ tasks }: Trace, task: TaskIndex): boolean => functionCodes.has(tasks.kind[task]);
+
 /** False for a wait for other functions of the user, for an event, and for a pause. */
-export function isLibraryWait(trace: Trace, wait: WaitIndex): boolean {
-  const { waits, tasks } = trace;
-  const isFunction = (task: TaskIndex): boolean => task >= 0 && functionCodes.has(tasks.kind[task]);
-  if (wait < 0 || !isFunction(waits.task[wait]) || isFunction(waits.awaited[wait])) return false;
+export function isLibraryWait(trace: Trace, wait: WaitIndex, isCall: typeof isFunction = isFunction): boolean {
+  const { waits } = trace;
+  if (wait < 0 || !isFunction(trace, waits.task[wait]) || isCall(trace, waits.awaited[wait])) return false;
   if (waits.reason[wait] !== reasonCode.await && waits.reason[wait] !== reasonCode['for await']) return false;
   const { event, role } = factsAt(trace, waits.source[wait]);
   return event === undefined && role !== 'pause';
@@ -41,11 +43,10 @@ export const longLibraryWaits: (trace: Trace) => readonly WaitIndex[] = oncePerT
 });
 
 /** Whether it is for several promises, of which one belongs to a function of the user. */
-export function isForCalls(trace: Trace, wait: WaitIndex): boolean {
+export function isForCalls(trace: Trace, wait: WaitIndex, isCall: typeof isFunction = isFunction): boolean {
   const { firstMember, memberTask } = trace.aggregates;
   const row = aggregateOfWait(trace, wait);
-  for (let member = firstMember[row]; member < firstMember[row + 1]; member++)
-    if (memberTask[member] >= 0 && functionCodes.has(trace.tasks.kind[memberTask[member]])) return true;
+  for (let member = firstMember[row]; member < firstMember[row + 1]; member++) if (isCall(trace, memberTask[member])) return true;
   return false;
 }
 
@@ -74,7 +75,8 @@ export function isSleep(trace: Trace, wait: WaitIndex): boolean {
   const timer = promise === null ? endingTimer(trace, wait) : timerOfPromise(trace, promise);
   // The timers of `node:timers/promises` have no source, like the timeouts of a library.
   const callee = factsAt(trace, trace.waits.source[wait]).awaitedName ?? '';
-  return timer >= 0 && (trace.tasks.source[timer] !== 0 || callee === 'setTimeout' || namesPause(callee));
+  const isForeign = isDeepSource(trace, trace.tasks.source[timer]) && !isDeepSource(trace, trace.waits.source[wait]);
+  return timer >= 0 && ((trace.tasks.source[timer] !== 0 && !isForeign) || callee === 'setTimeout' || namesPause(callee));
 }
 
 /** The timer that has ended a wait without any I/O or function of the user in between; otherwise −1. */

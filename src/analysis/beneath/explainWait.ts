@@ -1,9 +1,10 @@
 // Says in which package a call waits, and what has happened there meanwhile. Findings, details and tools all show this text.
 
-import { functionCodes, outcomeCode, taskCode } from '../../model/codes.ts';
+import { outcomeCode, taskCode } from '../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { endOfWait, isForCalls, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
@@ -32,7 +33,8 @@ export function factsOfWait(trace: Trace, wait: WaitIndex, atNs: number = Infini
 }
 
 export function isBeneathUser(trace: Trace, wait: WaitIndex): boolean {
-  return trace.waits.source[wait] > 0 && isLibraryWait(trace, wait) && !isForCalls(trace, wait) && !isSleep(trace, wait);
+  if (!(trace.waits.source[wait] > 0)) return false;
+  return isLibraryWait(trace, wait, isPlainCall) && !isForCalls(trace, wait, isPlainCall) && !isSleep(trace, wait);
 }
 
 /** Whole sentences; null if nothing is known. O(tasks that follow from the call + messages). */
@@ -66,8 +68,8 @@ function joinFacts(facts: readonly TranslatableText[]): TranslatableText {
 
 /** Of the user's functions that were called back, the one that has failed first. */
 function describeFailedCalls(trace: Trace, { started, toNs }: Work): readonly TranslatableText[] {
-  const { kind, outcome, settledNs, source } = trace.tasks;
-  const calls = [...started].filter((task) => functionCodes.has(kind[task]));
+  const { outcome, settledNs, source } = trace.tasks;
+  const calls = [...started].filter((task) => isPlainCall(trace, task));
   const failed = calls.filter((task) => outcome[task] === outcomeCode.rejected && settledNs.at(task) <= toNs);
   const count = failed.filter((task) => source[task] === source[failed[0]]).length;
   if (count === 0) return [];
@@ -79,12 +81,12 @@ const delaysOf = oncePerTrace((trace) => new Map(observationsOf(trace, 'timerSet
 
 /** Only the timers that packages have set. */
 function describeTimers(trace: Trace, { started, toNs, wait }: Work): readonly TranslatableText[] {
-  const { kind, source, parent, createdNs, settledNs, lastSlice } = trace.tasks;
+  const { kind, parent, createdNs, settledNs, lastSlice } = trace.tasks;
   const delayOf = (timer: TaskIndex): number => (delaysOf(trace).get(`${parent[timer]} ${createdNs.at(timer)}`) ?? 0) * 1e6;
   const firedNs = (timer: TaskIndex): number => trace.slices.startNs.at(lastSlice[timer]);
   const timers = [...started]
-    .filter((task) => kind[task] === taskCode.timer && source[task] === 0 && createdNs.at(task) <= toNs)
-    .filter((timer) => delayOf(timer) > 0 || (wait >= 0 && packageOfWait(trace, wait) !== '' && source[parent[timer]] === 0))
+    .filter((task) => kind[task] === taskCode.timer && !isUserCall(trace, task) && createdNs.at(task) <= toNs)
+    .filter((timer) => delayOf(timer) > 0 || (wait >= 0 && packageOfWait(trace, wait) !== '' && !isUserCall(trace, parent[timer])))
     .sort((a, b) => createdNs.at(a) - createdNs.at(b));
   const fired = timers
     .filter((timer) => firedNs(timer) <= toNs)

@@ -5,6 +5,7 @@ import type { MessageIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../mode
 import { isRefusal } from '../../model/trace/refusals.ts';
 import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { eventKinds, type Transport, transports } from '../../model/vocabulary.ts';
 import { serviceWaitOf } from '../services/serviceWaits.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
@@ -53,7 +54,7 @@ export function describeSilence(trace: Trace, work: Work): readonly Translatable
   const silent = messagesDuring(trace, work, 'send').filter((row) => {
     const [sender, isToChild] = [events.task[send[row]], threads[threadAt(receive[row])]?.creator === work.thread];
     const isStarted = sender === waits.task[work.wait] || work.started.has(sender);
-    const isOwn = isStarted ? sendSocket[row] < 0 || isToChild : isPackage && isToChild && trace.tasks.source[sender] === 0;
+    const isOwn = isStarted ? sendSocket[row] < 0 || isToChild : isPackage && isToChild && !isUserCall(trace, sender);
     const lastReply = Math.max(replies.get(channelOf(sendSocket[row], receive[row])) ?? -1, replies.get(channelOf(0, -1)) ?? -1);
     return isOwn && lastReply < send[row] && isOverdue(trace, work.thread, events.timeNs.at(send[row]));
   });

@@ -8,6 +8,7 @@ import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 const keyOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}`;
@@ -33,7 +34,7 @@ export function workOfWait(trace: Trace, wait: WaitIndex, sinceNs: number): Read
   const isOwn = (task: TaskIndex): boolean =>
     tasks.createdNs.at(task) >= sinceNs &&
     tasks.createdNs.at(task) <= waits.startNs.at(wait) &&
-    (tasks.source[task] === 0 || (functionCodes.has(tasks.kind[task]) && tasks.isObserved[task] === 1));
+    (!isUserCall(trace, task) || (functionCodes.has(tasks.kind[task]) && tasks.isObserved[task] === 1));
   const found = new Set(childrenOf(trace)(waits.task[wait]).filter(isOwn));
   for (const task of found) for (const child of childrenOf(trace)(task)) found.add(child);
   return found;

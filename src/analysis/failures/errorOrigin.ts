@@ -5,7 +5,8 @@ import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexe
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, outcomes } from '../../model/vocabulary.ts';
+import { isDeepSource, isPlainCall, isUserSource } from '../../model/userCode.ts';
+import { aggregateModes, codeOf, outcomes } from '../../model/vocabulary.ts';
 import { callersOf } from './causalChain.ts';
 
 export interface ErrorOrigin {
@@ -27,7 +28,8 @@ const [fulfilled, rejected] = [codeOf(outcomes, 'fulfilled'), codeOf(outcomes, '
 export function findOrigin(trace: Trace, task: TaskIndex, place: number): ErrorOrigin {
   const location = sourceLocation(trace, place);
   if (task < 0) return { name: trace.strings[trace.sources.name[place]], location, task, isPassedOn: false };
-  return location === null ? originByWaits(trace, task) : originByPlace(trace, task, place, location);
+  const isFromPackage = !isUserSource(trace, place) && isPlainCall(trace, task) && trace.tasks.lastWait[task] >= 0;
+  return location === null || isFromPackage ? originByWaits(trace, task) : originByPlace(trace, task, place, location);
 }
 
 /** Of the tasks whose errors may have been passed on, only the one whose function contains the place has created this error. */
@@ -88,14 +90,17 @@ function originByWaits(trace: Trace, task: TaskIndex): ErrorOrigin {
   for (;;) {
     let wait = tasks.lastWait[current];
     while (wait >= 0 && waits.awaited[wait] >= 0 && tasks.outcome[waits.awaited[wait]] === fulfilled) wait = waits.previous[wait];
-    if (wait >= 0 && isRejectedBefore(trace, wait)) {
-      current = waits.awaited[wait];
+    const [failed] = wait < 0 ? [] : rejectedIn(trace, wait);
+    const isPassed = failed === waits.awaited[wait] || aggregateModes[trace.aggregates.mode[aggregateOfWait(trace, wait)]] === 'all';
+    if (failed !== undefined && isPassed && !isDeepSource(trace, tasks.source[failed])) {
+      current = failed;
       continue;
     }
     const definition = sourceLocation(trace, tasks.source[current]);
     // Either that error was handled, or the later `await` is in a `finally` block.
     for (let earlier = wait; earlier >= 0; earlier = waits.previous[earlier])
-      if (isRejectedBefore(trace, earlier)) return { name: '', location: definition, task: current, isPassedOn: false };
+      if (isRejectedBefore(trace, earlier) && !isDeepSource(trace, tasks.source[waits.awaited[earlier]]))
+        return { name: '', location: definition, task: current, isPassedOn: false };
     const location = (wait < 0 ? null : sourceLocation(trace, waits.source[wait])) ?? definition;
     return { name: strings[tasks.name[current]], location, task: current, isPassedOn: current !== task };
   }
@@ -112,7 +117,9 @@ const maxTasks = 200;
 function findThrower(trace: Trace, task: TaskIndex, place: SourceIndex): TaskIndex | undefined {
   const { tasks, sources, strings } = trace;
   const candidates = new Set([task]);
-  for (const each of candidates) if (candidates.size < maxTasks) for (const cause of rejectedBefore(trace, each)) candidates.add(cause);
+  for (const each of candidates)
+    for (const wait of candidates.size < maxTasks ? Array.from(waitsOf(trace, each).slice(-maxWaits)).reverse() : [])
+      for (const cause of rejectedIn(trace, wait)) candidates.add(cause);
   for (const frame of [place, ...(callersOf(trace).get(place) ?? [])]) {
     const name = strings[sources.name[frame]];
     const isInFrame = (each: TaskIndex): boolean =>
@@ -123,19 +130,15 @@ function findThrower(trace: Trace, task: TaskIndex, place: SourceIndex): TaskInd
   return undefined;
 }
 
-/** The last wait first. Of the members of one wait, the one that failed first comes first. */
-function rejectedBefore(trace: Trace, task: TaskIndex): readonly TaskIndex[] {
+/** Of the tasks that a wait was for, the one that failed first comes first. */
+function rejectedIn(trace: Trace, wait: WaitIndex): readonly TaskIndex[] {
   const { tasks, waits, aggregates } = trace;
   const hasFailed = (each: TaskIndex): boolean =>
-    tasks.outcome[each] === outcomeCode.rejected && tasks.settleEvent[each] < tasks.settleEvent[task];
-  return Array.from(waitsOf(trace, task).slice(-maxWaits))
-    .reverse()
-    .flatMap((wait) => {
-      const row = aggregateOfWait(trace, wait);
-      const length = row < 0 ? 0 : aggregates.firstMember[row + 1] - aggregates.firstMember[row];
-      const members = Array.from({ length }, (_, at) => aggregates.memberTask[aggregates.firstMember[row] + at]);
-      return [waits.awaited[wait], ...members].filter(hasFailed).sort((a, b) => tasks.settleEvent[a] - tasks.settleEvent[b]);
-    });
+    tasks.outcome[each] === outcomeCode.rejected && tasks.settleEvent[each] < tasks.settleEvent[waits.task[wait]];
+  const row = aggregateOfWait(trace, wait);
+  const length = row < 0 ? 0 : aggregates.firstMember[row + 1] - aggregates.firstMember[row];
+  const members = Array.from({ length }, (_, at) => aggregates.memberTask[aggregates.firstMember[row] + at]);
+  return [waits.awaited[wait], ...members].filter(hasFailed).sort((a, b) => tasks.settleEvent[a] - tasks.settleEvent[b]);
 }
 
 /** `run` for `Pool.run`; empty for functions that V8 knows no name of, such as `each(async …)`. */

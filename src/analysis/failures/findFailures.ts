@@ -10,11 +10,11 @@ import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/index
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent, visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isUserTask } from '../../model/userCode.ts';
+import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { isAlarm, taskCodesOf } from '../../model/vocabulary.ts';
 import { hasOwnTests } from '../activities/runningTests.ts';
 import { threadHas } from '../coverage.ts';
-import { type Evidence, type Finding, findingId } from '../findings/finding.ts';
+import { type Evidence, type Finding, findingId, relatedInPackage } from '../findings/finding.ts';
 import { hasSucceeded } from '../findings/provoked.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -99,7 +99,9 @@ function findHandledSince({ tasks, waits }: Trace): Float64Array {
 
 function describeFailure(trace: Trace, id: string, alike: readonly Occurrence[]): Failure {
   const { kind, name, location, event, task } = alike[0];
-  const passedOn = passedOnBy(trace, alike);
+  const place = trace.events.source[event];
+  const isMoved = !isUserSource(trace, place) && sourceLocation(trace, place)?.file !== location?.file;
+  const passedOn = [...relatedInPackage(trace, isMoved ? place : 0), ...passedOnBy(trace, alike)];
   const related = passedOn.concat(causalChain(trace, event, task, [location, ...passedOn.map((each) => each.location)]));
   const evidence = alike
     .flatMap((each): Evidence[] => [

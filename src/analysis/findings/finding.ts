@@ -1,6 +1,6 @@
 // Findings: problems in a run, with their source location and the rows of the trace that show them.
 
-import type { TextValue, TranslatableText } from '../../model/texts/translatableText.ts';
+import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -92,4 +92,8 @@ export function withoutRepeatedSuggestions<Listed extends { readonly rule: strin
 export function relatedAt(trace: Trace, source: SourceIndex, message: TranslatableText): Finding['related'] {
   const location = sourceLocation(trace, source);
   return location === null ? [] : [{ location, message }];
+}
+
+export function relatedInPackage(trace: Trace, source: SourceIndex = 0): Finding['related'] {
+  return relatedAt(trace, source, translatableText('It happened here, in a package'));
 }

@@ -2,10 +2,11 @@
 
 import { spanCode, taskCode } from '../../model/codes.ts';
 import { type HandleKind, handleKinds } from '../../model/kinds/handleKinds.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { atomicsTime } from '../account/atomicsTime.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
@@ -21,6 +22,7 @@ export interface OpenHandle {
   /** The remote port of a socket; otherwise empty. */
   readonly port: string;
   readonly packageName?: string;
+  readonly packageSource?: SourceIndex | undefined;
   readonly location: SourceLocation;
   readonly caller: SourceLocation | null;
   readonly sinceNs: Nanoseconds;
@@ -44,7 +46,7 @@ export function handlesOpenDuring(trace: Trace, thread: ThreadIndex, fromNs: Nan
       const { location, name, detail, caller, packageName = '' } = thing;
       const state = stateAt(thing, toNs);
       if (location === null || state?.step !== 'open' || state.timeNs > fromNs || state.timeNs < gapEnds(trace)[thread]) return [];
-      const origin = { location, packageName, caller: sourceLocation(trace, caller) };
+      const origin = { location, packageName, packageSource: state.packageSource, caller: sourceLocation(trace, caller) };
       return [{ kind: name as HandleKind, port: detail, ...origin, sinceNs: state.timeNs }];
     })
     .filter((handle) => handle.kind !== 'timeout' || !hasFired(trace, thread, handle, fromNs))
@@ -60,7 +62,7 @@ function hasFired(trace: Trace, thread: ThreadIndex, { location }: OpenHandle, a
   for (let task = 0; task < tasks.count; task++) {
     if (tasks.kind[task] !== taskCode.timer || tasks.thread[task] !== thread) continue;
     const isOver = slices.startNs.at(tasks.lastSlice[task]) <= atNs || tasks.settledNs.at(task) <= atNs;
-    if (!isOver && (tasks.source[task] === 0 || sources.line[tasks.source[task]] === location.line)) return false;
+    if (!isOver && (!isUserCall(trace, task) || sources.line[tasks.source[task]] === location.line)) return false;
   }
   return true;
 }

@@ -4,6 +4,7 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { PendingPromise } from '../../model/trace/pendingPromise.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isUserSource } from '../../model/userCode.ts';
 import { withExplanation } from '../beneath/explainWait.ts';
 import { relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
@@ -23,7 +24,9 @@ export const lateListenerAdvice: TranslatableText = translatableText(
 
 /** Adds the cause if it is known, and advice that fits what the call waits for. */
 export function withCause(trace: Trace, unsettled: Unsettled, plain: Found): Found {
-  const found = { ...plain, message: withExplanation(trace, plain.message, waitGraphOf(trace).waitOf(unsettled.waiting[0])) };
+  const waits = [unsettled.waiting[0], ...unsettled.behind].map((node) => waitGraphOf(trace).waitOf(node));
+  const own = trace.header.isDeep && waits.find((wait) => isUserSource(trace, trace.waits.source[wait]));
+  const found = { ...plain, message: withExplanation(trace, plain.message, own ?? waits[0]) };
   const cause =
     causeOf(trace, unsettled, found) ??
     describeSkipBehind(trace, unsettled.promise, found) ??

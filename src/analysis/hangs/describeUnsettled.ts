@@ -4,7 +4,7 @@ import { isLibraryDriver } from '../../model/kinds/drivers.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { findPendingPromise } from '../../model/trace/pendingPromise.ts';
-import { nameOfSource } from '../../model/trace/sourceLocation.ts';
+import { factsAt, nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { driverOf } from '../drivers.ts';
 import { relatedAt } from '../findings/finding.ts';
@@ -54,6 +54,9 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
   const source = creationElsewhere(trace, unsettled);
   if (source !== 0) return translatableText('the promise created at {0}', placeOf(trace, source));
   const call = returningCall(trace, unsettled);
+  const { calledPackage } = factsAt(trace, call);
+  if (calledPackage && /^(?:then|catch|finally)$/.test(nameOfSource(trace, call)))
+    return translatableText('the result of the call into the package {0} at {1}', calledPackage, placeOf(trace, call));
   return call === 0 ? null : translatableText('the promise that {0} returned at {1}', nameOfSource(trace, call), placeOf(trace, call));
 }
 

@@ -34,7 +34,7 @@ const titles: Readonly<Record<ThingKind, (thing: Thing) => TranslatableText>> = 
   stream: ({ name }) => translatableText('A stream ({0})', name || '?'),
   listeners: (thing) => translatableText('The listeners for {0}', eventOn(thing)),
   child: (thing) => translatableText('The child process {0}', programOf(thing)),
-  timer: ({ name }) => translatableText('A timer of {0}', name),
+  timer: ({ name }) => (name === 'timer' || name === 'interval' ? translatableText('A timer') : translatableText('A timer of {0}', name)),
   file: ({ name }) => translatableText('The file {0}', baseName(name)),
   lock: ({ name }) => translatableText('The lock of {0}', name),
   handles: ({ name, detail }) => translatableText('Handles: {0}', labelOf({ kind: name as HandleKind, port: detail })),

@@ -1,11 +1,12 @@
 // The callbacks that were never called, called twice, cut off or not awaited by a library, and the timers that are not those of Node.js.
 
-import { activityCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
+import { activityCode, spanCode, taskCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt, nameOfSource, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isDeepSource, isPlainCall } from '../../model/userCode.ts';
 import { endOfWait } from '../attribution/libraryWaits.ts';
 import { ownerAt, ownerOf } from '../attribution/owners.ts';
 import { exitCallOf } from '../exitCalls.ts';
@@ -91,7 +92,7 @@ function droppedPromises({ trace, timeOf, hasThings }: Moment): readonly Left[] 
   const returned = awaitedDirectly(trace);
   const bySource = new Map<SourceIndex, Calls>();
   for (let task = 0; task < tasks.count; task++) {
-    const source = tasks.source[task];
+    const source = isDeepSource(trace, tasks.source[task]) ? 0 : tasks.source[task];
     if (tasks.kind[task] !== taskCode['async function'] || !factsAt(trace, source).isPackageCallback || tasks.lastWait[task] < 0) continue;
     const [thread, startNs] = [tasks.thread[task], tasks.createdNs.at(task)];
     if (!hasThings(thread) || startNs > timeOf(thread) || (tasks.isObserved[task] === 1 && !returned.has(task))) continue;
@@ -127,8 +128,8 @@ function droppedPromises({ trace, timeOf, hasThings }: Moment): readonly Left[] 
 
 /** A callback after a text, as in `on('data', …)`, is a listener, even if the user's own code emits the event. */
 function isCalledAtOnce(trace: Trace, task: TaskIndex): boolean {
-  const { kind, parent, source } = trace.tasks;
-  return functionCodes.has(kind[parent[task]]) && factsAt(trace, source[task]).event === undefined;
+  const { parent, source } = trace.tasks;
+  return isPlainCall(trace, parent[task]) && factsAt(trace, source[task]).event === undefined;
 }
 
 /** The callbacks whose own promise the code that has passed them awaits, so that no promise of the library is in between. */

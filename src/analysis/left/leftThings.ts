@@ -4,8 +4,9 @@ import { type ThingStep, thingSteps } from '../../model/kinds/thingKinds.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { packageAt } from '../beneath/workBeneath.ts';
 import { exitCallOf } from '../exitCalls.ts';
-import { relatedAt } from '../findings/finding.ts';
+import { relatedAt, relatedInPackage } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
 import { eventOn, programOf } from '../things/describeThing.ts';
 import { maxUsualListeners, pileAt } from '../things/piledListeners.ts';
@@ -129,13 +130,15 @@ function presentListeners({ trace, timeOf }: Moment, lists: readonly Thing[]): r
     piles,
     ({ adds }) => sourceLocation(trace, adds[0].source),
     ({ thing }) => thing.detail,
-  ).map(([location, [{ thing, count, isMixed }]]) => ({
+  ).map(([location, [{ thing, count, isMixed, adds }]]) => ({
     ...entryOf(thing, location, count),
     kind: 'listeners',
     message: isMixed
       ? translatableText('{0} listeners for {1} are left, many of them added here.', { count }, eventOn(thing))
-      : translatableText('{0} listeners for {1} are left, added here.', { count }, eventOn(thing)),
-    related: relatedAt(trace, thing.caller, translatableText('Called from here')),
+      : packageAt(trace, location) === ''
+        ? translatableText('{0} listeners for {1} are left, added here.', { count }, eventOn(thing))
+        : translatableText('{0} listeners for {1} are left, added here by {2}.', { count }, eventOn(thing), packageAt(trace, location)),
+    related: [...relatedInPackage(trace, adds[0].packageSource), ...relatedAt(trace, thing.caller, translatableText('Called from here'))],
     isUnusual: count > maxUsualListeners,
   }));
 }

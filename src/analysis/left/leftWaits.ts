@@ -7,7 +7,7 @@ import type { SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isUserSource } from '../../model/userCode.ts';
+import { isDeepSource, isPlainCall, isUserSource } from '../../model/userCode.ts';
 import { isForCalls } from '../attribution/libraryWaits.ts';
 import { withExplanation } from '../beneath/explainWait.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
@@ -34,6 +34,10 @@ export function leftWaits(moment: Moment): readonly Left[] {
   for (const { task, wait } of unfinishedCalls(trace, moment.atNs)) {
     const source = wait < 0 ? 0 : waits.source[wait];
     if (source === 0 || !(waits.startNs.at(wait) <= timeOf(tasks.thread[task])) || !isInnermost(trace, wait)) continue;
+    const { threadId, exitCode } = trace.threads[tasks.thread[task]];
+    // The work in progress of a worker has ended with it.
+    const isGone = moment.atNs === Number.POSITIVE_INFINITY && threadId !== 0 && exitCode !== null;
+    if (isGone && !moment.hasLasted(tasks.thread[task], waits.startNs.at(wait))) continue;
     const alike = bySource.get(source);
     if (alike === undefined) bySource.set(source, { oldest: wait, count: 1 });
     else if (alike.count++ > 0 && compareAge(wait, alike.oldest) < 0) alike.oldest = wait;
@@ -46,9 +50,10 @@ function isInnermost(trace: Trace, wait: WaitIndex): boolean {
   const { waits, tasks } = trace;
   const [reason, awaited] = [waits.reason[wait], waits.awaited[wait]];
   if (!functionCodes.has(tasks.kind[waits.task[wait]]) || reason === reasonCode.debugger) return false;
-  if (awaited < 0 || !functionCodes.has(tasks.kind[awaited])) return !isForCalls(trace, wait);
+  if (!isPlainCall(trace, awaited)) return !isForCalls(trace, wait, isPlainCall);
+  const returned = waits.awaited[tasks.lastWait[awaited]];
   // A function that has returned a promise has no line at which it waits.
-  return waits.source[tasks.lastWait[awaited]] === 0 && waits.awaited[tasks.lastWait[awaited]] < 0;
+  return waits.source[tasks.lastWait[awaited]] === 0 && (returned < 0 || isDeepSource(trace, tasks.source[returned]));
 }
 
 function describe(moment: Moment, { oldest, count }: Alike): Left {
@@ -75,8 +80,9 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
   const ns = moment.timeOf(thread) - sinceNs;
   const who = describeCalls(name, count, moment.atNs === Number.POSITIVE_INFINITY && trace.threads[thread].isFinished ? null : ns);
   const plain = what === null ? translatableText('{0}.', who) : translatableText('{0} for {1}.', who, what);
-  const isUnusual = !isSleep && moment.hasLasted(thread, sinceNs) && !isBackgroundIn(trace, task, oldest, false, false);
-  const sentence = isUnusual ? withExplanation(trace, plain, oldest, moment.atNs) : plain;
+  const isLong = !isSleep && moment.hasLasted(thread, sinceNs);
+  const isUnusual = isLong && !isBackgroundIn(trace, task, oldest, false, false);
+  const sentence = isLong ? withExplanation(trace, plain, oldest, moment.atNs) : plain;
   const isElsewhere = promise !== null && placeOf(trace, promise.source) !== placeOf(trace, source);
   return {
     ...entry,

@@ -5,11 +5,13 @@ import { isAccess, type MemoryDoubt, maxMemorySteps } from '../../model/kinds/me
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { isDeepSource, isInPackage } from '../../model/userCode.ts';
 import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
 import { noteUnchecked } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { threadName } from '../threadNames.ts';
+import { valueLogOf } from '../values/valueLog.ts';
 import { type Conflict, findConflicts } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
 import { type ProcessMemory, type Step, sharedMemoryOf } from './sharedMemory.ts';
@@ -108,11 +110,16 @@ function findUnprobed({ tasks, values }: Trace, steps: readonly Step[]): Readonl
   return threads;
 }
 
-/** The threads that got memory of the recorded code, but whose own recorded code has neither used any nor passed it on. */
-function findUnseenUsers({ tasks }: Trace, { steps, originOf }: ProcessMemory): ReadonlySet<ThreadIndex> {
+/** The threads that got memory of the user's code, but whose own recorded code has neither used any nor passed it on. */
+function findUnseenUsers(trace: Trace, { steps, originOf }: ProcessMemory): ReadonlySet<ThreadIndex> {
+  const [{ tasks, header }, log] = [trace, valueLogOf(trace)];
+  const isUsersRow = (row: number): boolean => !isInPackage(log!.spotOf(row).file, header.includedPaths);
+  const isUsersView = ({ subject }: Step): boolean => !header.isDeep || log === null || log.rowsOfObject(subject).some(isUsersRow);
   const threadsOf = (some: readonly Step[]): Set<ThreadIndex> => new Set(some.map(({ task }) => tasks.thread[task]));
   const seen = steps.filter((each) => each.step === 'view' || (isAccess(each) && each.source !== 0));
-  const origins = new Set(seen.map(originOf));
+  const origins = new Set(
+    seen.filter((each) => (each.step === 'view' ? isUsersView(each) : !isDeepSource(trace, each.source))).map(originOf),
+  );
   const ofOwnMemory = steps.filter((each) => origins.has(originOf(each)));
   const passed = ofOwnMemory.filter(({ step }) => step === 'given' || step === 'sent');
   const known = threadsOf([...seen, ...passed]);

@@ -21,7 +21,7 @@ export function atUserLine(trace: Trace, found: Found): Found {
 
 /**
  * With `--deep`, the rules also see the code of packages, whose authors may intend a pattern. So it is only information, and is left out
- * unless it has happened within a call of the user. Advice is left out too, because the user can't follow it.
+ * unless it has happened within a call of the user. Rules of the severity `information` only advise, so they are silent there.
  */
 export function judgeInPackage(trace: Trace, rule: Rule, found: Found): readonly Found[] {
   const { location, severity, evidence } = found;

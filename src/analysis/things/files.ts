@@ -21,9 +21,10 @@ import { type Step, stepOf, type Thing } from './thing.ts';
 export const filesOf: (trace: Trace) => readonly Thing[] = oncePerTrace((trace) => {
   const { events, tasks, strings } = trace;
   const keyOf = (thread: number, path: string): string => `${machineOf(trace, thread)} ${path}`;
+  const open = { step: 'open', amount: 0 } as const;
   const files = new Map<string, { readonly path: string; readonly steps: Step[] }>();
-  for (const { task, path, timeNs, source, mode } of observationsOf(trace, 'fileOpened'))
-    entryOf(files, keyOf(tasks.thread[task], path), () => ({ path, steps: [] })).steps.push(stepOf('open', timeNs, task, source, mode));
+  for (const { path, mode: detail, ...row } of observationsOf(trace, 'fileOpened'))
+    entryOf(files, keyOf(tasks.thread[row.task], path), () => ({ path, steps: [] })).steps.push({ ...row, ...open, detail });
   for (let event = 0; event < events.count && files.size > 0; event++) {
     const mark = events.kind[event] === eventCode.mark ? events.detail[event] : -1;
     if (mark !== markCode['fs.read'] && mark !== markCode['fs.write']) continue;

@@ -7,6 +7,7 @@ import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLoc
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isDeepSource } from '../../model/userCode.ts';
 import { findAncestor } from '../ancestors.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -31,8 +32,8 @@ export const recordedThingsOf: (trace: Trace) => readonly Thing[] = oncePerTrace
         };
         things.set(row.thing, { ...fields, id: row.thing, thread, task, location: sourceLocation(trace, source), steps: [] });
       } else if (row.kind === 'thingStep') {
-        const { step, amount, detail } = row;
-        things.get(row.thing)?.steps.push({ step, timeNs, task: isState(step) ? -1 : task, source, amount, detail });
+        const { step, amount, detail, packageSource } = row;
+        things.get(row.thing)?.steps.push({ step, timeNs, task: isState(step) ? -1 : task, source, amount, detail, packageSource });
       } else {
         const [emitter, passed] = [things.get(row.emitter), things.get(row.thing)];
         if (emitter === undefined || passed === undefined) continue;
@@ -71,6 +72,7 @@ function groupOf(trace: Trace, rows: readonly Observation<'handleCreated' | 'han
   const behind = created === undefined ? 0 : sourceBehind(trace, created.task, created.timeNs);
   const call = created !== undefined && opened.handle === 'watcher' ? watchCallBehind(trace, created.task) : 0;
   const changes = rows.filter((row) => (row.kind === 'handlesOpen' ? !row.isCaller : row !== created));
+  const { packageSource } = opened;
   const thing: Thing = {
     kind: 'handles',
     thread: trace.tasks.thread[opened.task],
@@ -81,7 +83,7 @@ function groupOf(trace: Trace, rows: readonly Observation<'handleCreated' | 'han
     caller: opens.findLast(({ isCaller }) => isCaller)?.source ?? 0,
     task: rows[0].task,
     createdNs: rows[0].timeNs,
-    steps: changes.map(({ kind, timeNs }) => stepOf(kind === 'handlesOpen' ? 'open' : 'idle', timeNs)),
+    steps: changes.map(({ kind, timeNs }) => ({ ...stepOf(kind === 'handlesOpen' ? 'open' : 'idle', timeNs), packageSource })),
   };
   return [thing];
 }
@@ -101,7 +103,7 @@ function watchCallBehind(trace: Trace, task: TaskIndex): SourceIndex {
 }
 
 function nextCallInSlice(trace: Trace, task: TaskIndex, fromNs: Nanoseconds): SourceIndex {
-  const calls = callsByTask(trace).get(task) ?? [];
+  const calls = (callsByTask(trace).get(task) ?? []).filter(({ source }) => !isDeepSource(trace, source));
   const call = calls[countBefore(calls.length, (at) => calls[at].timeNs < fromNs)];
   if (call === undefined) return 0;
   const waits = waitsOf(trace, task);

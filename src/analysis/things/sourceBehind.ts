@@ -3,6 +3,7 @@
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { findAncestor } from '../ancestors.ts';
 import { awaitBehind } from '../blocks/awaitBehind.ts';
 import { observationsOf } from '../observations.ts';
@@ -18,6 +19,6 @@ export function sourceBehind(trace: Trace, task: TaskIndex, timeNs: Nanoseconds)
   const starts = startsOf(trace);
   const startOf = (own: TaskIndex): SourceIndex | undefined => starts.get(`${tasks.parent[own]} ${tasks.createdNs.at(own)}`);
   // What the user's own callback starts does not belong to the line that has scheduled that callback.
-  const first = starts.size === 0 ? -1 : findAncestor(trace, task, (at) => tasks.source[at] !== 0 || startOf(at) !== undefined);
+  const first = starts.size === 0 ? -1 : findAncestor(trace, task, (at) => isUserCall(trace, at) || startOf(at) !== undefined);
   return starts.get(`${task} ${timeNs}`) ?? (first < 0 ? undefined : startOf(first)) ?? waits.source[awaitBehind(trace, task, timeNs)] ?? 0;
 }

@@ -39,6 +39,8 @@ export interface Step {
   /** −1 for a state, which is read between callbacks. */
   readonly task: TaskIndex;
   readonly source: SourceIndex;
+  /** With `--deep`: the line of a package that has taken the step. */
+  readonly packageSource?: SourceIndex;
   readonly amount: number;
   readonly detail: string;
 }

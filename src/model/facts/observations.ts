@@ -38,7 +38,7 @@ const rows = {
   /** A handle was created without user code on the stack. */
   handleCreated: { group: 'number', handle: handleKinds as typeof handleKinds },
   /** Handles from the site have begun to keep the thread running. Repeated with `isCaller` for the caller of the site. */
-  handlesOpen: { group: 'number', handle: handleKinds as typeof handleKinds, remotePort: 'text', isCaller: 'flag' },
+  handlesOpen: { group: 'number', handle: handleKinds as typeof handleKinds, remotePort: 'text', isCaller: 'flag', packageSource: 'site' },
   /** No handle of the group keeps the thread running any more. */
   handlesReleased: { group: 'number', handle: handleKinds as typeof handleKinds },
   /** A server closed a TCP connection first. */
@@ -228,11 +228,11 @@ const rows = {
     createdNs: 'time',
   },
   /** The site has done something to a thing, or the thing has another state. `amount`: its bytes, objects or listeners. */
-  thingStep: { thing: 'number', step: thingSteps as typeof thingSteps, amount: 'number', detail: 'text' },
+  thingStep: { thing: 'number', step: thingSteps as typeof thingSteps, amount: 'number', detail: 'text', packageSource: 'site' },
   /** Some things of this class have no records, because there were too many. */
   thingsOmitted: { name: 'text' },
   /** The site is opening a file. The mark `fs.read` or `fs.write` follows when it is closed, and none if it can't be opened. */
-  fileOpened: { path: 'text', mode: fileModes as typeof fileModes },
+  fileOpened: { path: 'text', mode: fileModes as typeof fileModes, packageSource: 'site' },
   /** The site cancels the timer whose task ends at the same time. */
   timerCleared: {},
   /** The call of `setTimeout` or a similar function at the site, at `calledNs`, has started no timer of Node.js. */

@@ -108,6 +108,7 @@ function convertObservation(
         handle: handleKinds[value]!,
         remotePort: name,
         isCaller: last?.kind === kind && last.object === object,
+        packageSource: 0,
       });
     case 'connectionClosed':
     case 'connectionFailed':

@@ -71,7 +71,7 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   if (transformed === undefined || (format === 'commonjs' && hasTopLevelAwait(transformed.edits))) return undefined;
   for (const { name, line, column, reason } of transformed.skipped ?? []) {
     const place = map()?.find(line, column) ?? { file: path, line };
-    noteUninstrumented(`${name} at ${place.file}:${place.line}`, reason);
+    if (!isInPackage(path)) noteUninstrumented(`${name} at ${place.file}:${place.line}`, reason);
   }
   const { sources, edits: ownEdits } = groupSitesBySource(path, transformed, usedMap);
   if (usedMap !== undefined) sources.forEach(({ path: file }) => void recordIgnoredRules(file, undefined, defineSourceFile));

@@ -8,6 +8,7 @@ import { observationTypes } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
+import { isInPackage } from '../../model/userCode.ts';
 import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import type { RecordWriter } from '../../model/wire/recordWriter.ts';
 import type { Clock } from '../base/clock.ts';
@@ -62,6 +63,8 @@ export class Recorder extends TaskRecorder {
   readonly #segments: SegmentWriter;
   readonly #strings = new Map<string, number>();
   #sites = 0;
+  /** With `--deep`: the calls of `setTimeout` and the like in packages. Only a stack has the user's line for them. */
+  readonly packageCalls: Set<number> = new Set();
   #flushedAt: number;
   #hasEnded = false;
   #isMakingRoom = false;
@@ -169,6 +172,7 @@ export class Recorder extends TaskRecorder {
     this.begin(units).sourceFile(name, sites);
     const first = this.#sites + 1;
     this.#sites += sites.length;
+    if (isInPackage(path)) sites.forEach(({ builtin }, at) => void (builtin && this.packageCalls.add(first + at)));
     return first;
   }
 

@@ -1,5 +1,6 @@
 // Finds the user code that is on the stack, at a limited cost.
 
+import { isInPackage } from '../../model/userCode.ts';
 import { refuse } from '../base/refusals.ts';
 import { currentEvent } from '../base/topic.ts';
 import type { ErrorPlaces } from '../loading/errorPlaces.ts';
@@ -19,14 +20,16 @@ const costWithoutUserCode = 4;
 
 export class UserStacks {
   readonly #recorder: Recorder;
+  readonly #isDeep: boolean;
   readonly #budget = new StackBudget();
   readonly #byKey = new Shares('small', 200);
   /** Undefined if stacks can't be read. */
   readonly places: ErrorPlaces | undefined;
   readonly sites: ErrorSites;
 
-  constructor(recorder: Recorder, places: ErrorPlaces | undefined) {
+  constructor(recorder: Recorder, places: ErrorPlaces | undefined, isDeep = false) {
     this.#recorder = recorder;
+    this.#isDeep = isDeep;
     this.places = places;
     this.sites = new ErrorSites(recorder);
   }
@@ -52,6 +55,13 @@ export class UserStacks {
     const frames = this.capture(typeof share === 'string' ? this.#byKey.of(share) : share, depth + 1);
     return this.siteOf(frames?.[frames.length - 1]);
   };
+
+  /** With `--deep`: the line of a package that has caused the current event, if its stack was read; otherwise 0. */
+  packageSite(): number {
+    if (!this.#isDeep || !currentEvent.stack) return 0;
+    const frame = this.places?.callerAndCallees().through.find(({ script }) => isInPackage(script));
+    return this.#recorder.clock.keepingReading(() => this.siteOf(frame));
+  }
 
   /** 0 if unknown. May read a source map. The site is named after `call`, or else after its function. */
   siteOf(frame: Frame | undefined, call?: string): number {

@@ -5,6 +5,7 @@ import type { SliceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { OvertakenWork } from '../../../model/trace/promiseFacts.ts';
 import { adjacentEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { isDeepSource, isPlainCall, isUserCall } from '../../../model/userCode.ts';
 import { pointOfEvent, pointOfTask } from '../../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../../causes/localCauses.ts';
 
@@ -25,23 +26,23 @@ export function findTimeouts(trace: Trace): readonly Timeout[] {
   return promises.overtaken.flatMap((each): Timeout[] => {
     for (const block of localCauses(trace, pointOfEvent(trace, each.settleEvent), maxBlocks)) {
       const task = slices.task[block];
-      if (tasks.kind[task] === taskCode['async function'] && !onlyThrows(trace, task, each.work)) break;
+      if (tasks.kind[task] === taskCode['async function'] && isPlainCall(trace, task) && !onlyThrows(trace, task, each.work)) break;
       if (!isTimerBlock(trace, block)) continue;
       const startBlock = each.creator < 0 ? -1 : (pointOfTask(trace, each.creator, each.subscribedNs)?.block ?? -1);
       const isItsOwn = startBlock >= 0 && pointOfEvent(trace, tasks.createEvent[task])?.block === startBlock;
-      return isItsOwn
-        ? [{ ...each, work: each.work < 0 ? wrappedCall(trace, task, each) : each.work, timer: task, block, startBlock }]
-        : [];
+      // A package may race its own functions for any purpose.
+      const work = each.work < 0 || isDeepSource(trace, tasks.source[each.work]) ? wrappedCall(trace, task, each) : each.work;
+      return isItsOwn ? [{ ...each, work, timer: task, block, startBlock }] : [];
     }
     return [];
   });
 }
 
 /** The function that a library has called between the start of its timer and the race, if it has outlasted that; otherwise −1. */
-function wrappedCall({ tasks, events }: Trace, timer: TaskIndex, { subscribedNs, settleEvent }: OvertakenWork): TaskIndex {
-  const call = timer + 1;
-  const isWrapped =
-    tasks.source[timer] === 0 && tasks.kind[call] === taskCode['async function'] && tasks.parent[call] === tasks.parent[timer];
+function wrappedCall(trace: Trace, timer: TaskIndex, { subscribedNs, settleEvent }: OvertakenWork): TaskIndex {
+  const [{ tasks, events }, call] = [trace, timer + 1];
+  if (isUserCall(trace, timer) || !isPlainCall(trace, call)) return -1;
+  const isWrapped = tasks.kind[call] === taskCode['async function'] && tasks.parent[call] === tasks.parent[timer];
   return isWrapped && tasks.createdNs.at(call) <= subscribedNs && !(tasks.settledNs.at(call) <= events.timeNs.at(settleEvent)) ? call : -1;
 }
 

@@ -7,11 +7,12 @@ import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocati
 import { eventAt, isDeparture } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { isDeepSource } from '../../../model/userCode.ts';
 import { aggregateModes, codeOf, eventKinds, outcomes, taskKinds } from '../../../model/vocabulary.ts';
 import { withTimersOfPackages } from '../../beneath/explainWait.ts';
 import { busyTime } from '../../blocks/blocks.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
-import { type Finding, findingId } from '../../findings/finding.ts';
+import { type Finding, findingId, relatedInPackage } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { labelOf } from '../../handles/describeHandle.ts';
 import type { OpenHandle } from '../../handles/openHandles.ts';
@@ -55,7 +56,7 @@ export const keepsProcessOpen: Rule = {
       // The commands of a cluster are meant to run until it is stopped.
       .filter(({ thread, overdue }) => (overdue !== null && overdue !== 'work') || !isInCluster(trace, thread))
       .map((stop) => describeStop(trace, stop))
-      .concat(findLingering(trace).map(describeLingering));
+      .concat(findLingering(trace).map((each) => describeLingering(trace, each)));
     return Array.from(Map.groupBy(found, ({ id }) => id).values(), (alike) => ({ ...alike[0], count: alike.length }));
   },
 };
@@ -76,7 +77,7 @@ function describeStop(trace: Trace, { thread, overdue, handles }: Stop): Found {
     count: 1,
     evidence: [{ kind: 'event', index: eventAt(threads[thread], threads[thread].eventCount) }],
     message: packageName ? withTimersOfPackages(trace, message, thread) : message,
-    related: handles.flatMap(placesOf).slice(1),
+    related: handles.flatMap((handle) => placesOf(trace, handle)).slice(1),
   };
 }
 
@@ -96,13 +97,13 @@ function listOf(handles: readonly OpenHandle[]): TranslatableText {
   return translatableText('{0}, {1} and {2}', first, second, rest);
 }
 
-function placesOf(handle: OpenHandle): Finding['related'] {
-  const { location, caller } = handle;
-  const own = { location, message: translatableText('Also open: {0}', labelOf(handle)) };
-  return caller === null ? [own] : [own, { location: caller, message: translatableText('Called from here') }];
+function placesOf(trace: Trace, handle: OpenHandle): Finding['related'] {
+  const { location, caller, packageSource } = handle;
+  const own = [{ location, message: translatableText('Also open: {0}', labelOf(handle)) }, ...relatedInPackage(trace, packageSource)];
+  return caller === null ? own : [...own, { location: caller, message: translatableText('Called from here') }];
 }
 
-function describeLingering({ timer, handle, durationNs, isClearable, isForgotten }: Lingering): Found {
+function describeLingering(trace: Trace, { timer, handle, durationNs, isClearable, isForgotten }: Lingering): Found {
   return {
     id: findingId('lingering', handle.location, ''),
     severity: isForgotten ? 'warning' : 'information',
@@ -114,7 +115,7 @@ function describeLingering({ timer, handle, durationNs, isClearable, isForgotten
     suggestion: isClearable
       ? translatableText('Call clearTimeout when the timeout is no longer needed.')
       : translatableText('Cancel the timeout when it is no longer needed. The functions of timers/promises take a signal for that.'),
-    related: placesOf(handle).slice(1),
+    related: placesOf(trace, handle).slice(1),
   };
 }
 
@@ -145,7 +146,7 @@ function lingeringIn(trace: Trace, thread: ThreadIndex): Lingering | null {
   // A callback that only computes is work too, although it has no events.
   if (busyTime(trace, thread, doneNs, doneNs + durationNs) > durationNs / 2) return null;
   const open = handlesOpenDuring(trace, thread, doneNs + durationNs / 2, doneNs + durationNs / 2);
-  const own = sourceLocation(trace, tasks.source[timer]);
+  const own = isDeepSource(trace, tasks.source[timer]) ? null : sourceLocation(trace, tasks.source[timer]);
   const handle = open.find(({ location }) => (own === null ? open.length === 1 : location.file === own.file && location.line === own.line));
   if (handle === undefined || open.some(({ kind }) => kind !== 'timeout')) return null;
   return { timer, handle, durationNs, isClearable: own !== null, isForgotten: testsEndNs !== undefined || hasLostRace(trace, timer) };

@@ -5,7 +5,7 @@ import { translatableText } from '../../../model/texts/translatableText.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { ownerAt } from '../../attribution/owners.ts';
-import { findingId } from '../../findings/finding.ts';
+import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { eventOn } from '../../things/describeThing.ts';
 import { type Pile, pileAt } from '../../things/piledListeners.ts';
@@ -72,6 +72,6 @@ function describe(trace: Trace, { thing, count, adds }: Pile): Found {
       eventOn(thing),
     ),
     evidence: adds.map(({ task }) => ({ kind: 'task', index: task })),
-    related: [],
+    related: relatedInPackage(trace, adds[0].packageSource),
   };
 }

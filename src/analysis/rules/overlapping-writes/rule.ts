@@ -3,7 +3,7 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { findingId } from '../../findings/finding.ts';
+import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { lineOfStep, type Overlap, overlapsOf } from '../../things/files.ts';
 import { mergeAlike } from '../../waitGraph/describeWaits.ts';
@@ -25,6 +25,7 @@ function describe(trace: Trace, { file, opens: [first, second] }: Overlap): read
   const [other, location] = [lineOfStep(trace, first), lineOfStep(trace, second)];
   if (location === null) return [];
   const isElsewhere = other !== null && (other.file !== location.file || other.line !== location.line);
+  const previous = isElsewhere ? [{ location: other, message: translatableText('The previous write started here') }] : [];
   return [
     {
       id: findingId('overlappingWrites', location, ''),
@@ -37,7 +38,7 @@ function describe(trace: Trace, { file, opens: [first, second] }: Overlap): read
         baseName(file.name),
       ),
       evidence: [second, first].map(({ task }) => ({ kind: 'task', index: task })),
-      related: isElsewhere ? [{ location: other, message: translatableText('The previous write started here') }] : [],
+      related: [...relatedInPackage(trace, second.packageSource), ...previous],
     },
   ];
 }

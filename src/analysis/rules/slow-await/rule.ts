@@ -6,14 +6,16 @@ import type { Basis } from '../../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { programThreadOf, programThreadsOf, runLengthOf, runOf, runStartOf } from '../../../model/trace/runs.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { isDeepSource, isUserSource } from '../../../model/userCode.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
 import { factsOfWait, isBeneathUser } from '../../beneath/explainWait.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
-import { findingId } from '../../findings/finding.ts';
+import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
 import type { WaitChain } from '../../path/pathSteps.ts';
@@ -73,10 +75,13 @@ function findExplainedWait(trace: Trace): readonly Found[] {
   const { waits, tasks } = trace;
   let [wait, ns] = [-1, longWaitNs];
   for (let at = 0; at < waits.count; at++)
-    if (waits.endNs.at(at) - waits.startNs.at(at) > ns && isBeneathUser(trace, at)) [wait, ns] = [at, waitLength(trace, at)];
+    if (waits.endNs.at(at) - waits.startNs.at(at) > ns && isUserSource(trace, waits.source[at]) && isBeneathUser(trace, at))
+      [wait, ns] = [at, waitLength(trace, at)];
   if (wait < 0) return [];
   const run = programThreadOf(trace, tasks.thread[waits.task[wait]]);
-  if (ns < runLengthOf(trace, run) / 2 || hasTests(trace, run) || Object.values(factsOfWait(trace, wait)).flat().length === 0) return [];
+  // With `--deep`, most of the run can be the work of the tracer.
+  const isMinor = !trace.header.isDeep && ns < runLengthOf(trace, run) / 2;
+  if (isMinor || hasTests(trace, run) || Object.values(factsOfWait(trace, wait)).flat().length === 0) return [];
   const found = findingOf(trace, { chain: { wait, outer: null }, cause: wait, ns }, translatableText('The run'), runLengthOf(trace, run));
   return [{ ...withWaitTarget(trace, found), suggestion: null }];
 }
@@ -171,7 +176,10 @@ function findingOf(
   const site = sourceLocation(trace, source)!;
   const location = linesBelow === 0 ? site : { file: site.file, line: site.line + linesBelow, column: 1 };
   const backOff = reasonOfBackOff(trace, waits.task[cause]);
-  const related: Found['related'][number][] = [];
+  const call = waits.awaited[chain.wait];
+  const inPackage = isDeepSource(trace, trace.tasks.source[call]) ? waitsOf(trace, call) : [];
+  const slowest = inPackage.find((wait) => waitLength(trace, wait) > waitLength(trace, chain.wait) / 2) ?? -1;
+  const related: Found['related'][number][] = [...relatedInPackage(trace, waits.source[slowest])];
   for (let inner = chain; inner.outer !== null && related.length < maxChain; inner = inner.outer) {
     const [waiter, awaited] = [waiterOf(trace, inner.outer.wait).name, waiterOf(trace, inner.wait).name];
     if (waiter === awaited && taskKinds[trace.tasks.kind[waits.task[inner.outer.wait]]] === 'promise') continue;

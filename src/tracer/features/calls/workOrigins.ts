@@ -27,7 +27,7 @@ export const workOrigins: Feature = {
       return site !== 0;
     };
     resources.onInit('the origins of work', laterWork, (_asyncId, _type, _resource, _trigger, site) => {
-      if (stacksLeft > 0 && site === 0) stacksLeft = record() ? stacksLeft - 1 : 0;
+      if (stacksLeft > 0 && (site === 0 || recorder.packageCalls.has(site))) stacksLeft = record() ? stacksLeft - 1 : 0;
     });
     return {
       callStarted: record,

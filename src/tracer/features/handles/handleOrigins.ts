@@ -35,7 +35,8 @@ export const openHandles: Feature = {
         handles.add('connection', server, handle);
       else handles.add(kindsOfHandles[type]!, capture(type), handle);
     });
-    resources.onInit(name, ['Timeout'], (_asyncId, _type, timer, _trigger, site) => {
+    resources.onInit(name, ['Timeout'], (_asyncId, _type, timer, _trigger, probed) => {
+      const site = tracer.recorder.packageCalls.has(probed) ? 0 : probed;
       const kind = (timer as Timer)._repeat === null ? 'timeout' : 'interval';
       const isShort = kind === 'timeout' && (timer as Timer)._idleTimeout < minTimeoutMs;
       if (site !== 0) handles.add(kind, site, timer, isShort);

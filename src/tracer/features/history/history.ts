@@ -84,7 +84,7 @@ export class History implements Watch {
     if (!this.#isDescribed) this.#describe(subject!, '', resource.createdNs ?? 0);
     this.#events++;
     if (this.#state !== closed) resource.held = subject;
-    recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail });
+    recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail, packageSource: stacks.packageSite() });
   }
 
   /** `emitter` is about to pass the subject to the listener from `frame`. */
@@ -122,7 +122,7 @@ export class History implements Watch {
   #recordState(state: ResourceState): void {
     const { step, amount } = state;
     if (step !== this.#state.step || (step === 'count' && amount !== this.#state.amount))
-      this.#tracer.recorder.observe('thingStep', 0, { thing: this.#resource.id, step, amount, detail: '' }, true);
+      this.#tracer.recorder.observe('thingStep', 0, { thing: this.#resource.id, step, amount, detail: '', packageSource: 0 }, true);
     this.#state = state;
   }
 }

@@ -40,13 +40,13 @@ export const fileAccesses: Feature = {
 class FileAccessMarks {
   readonly #recorder: Recorder;
   readonly #foreignFolders: readonly string[];
-  readonly #currentSite: () => number;
+  readonly #stacks: Tracer['stacks'];
+  readonly #share = new Share();
   #marks = 0;
   #opens = 0;
 
   constructor({ recorder, stacks, contract }: Tracer) {
-    const share = new Share();
-    this.#currentSite = () => stacks.currentSite(share);
+    this.#stacks = stacks;
     this.#recorder = recorder;
     const ownFolders = [contract.folder, contract.cache, dirname(contract.preload), process.env[schedulerVariable] || contract.folder];
     this.#foreignFolders = [...ownFolders.map((folder) => folder + sep), ...foreignFolders];
@@ -59,7 +59,8 @@ class FileAccessMarks {
     if (this.#marks >= maxMarks || this.#opens >= 2 * maxMarks) return refuse('files') ?? false;
     if (!this.#recorder.hasFullDetail) return true;
     this.#opens++;
-    this.#recorder.observe('fileOpened', this.#currentSite(), { path: maskUrls(file), mode });
+    const site = this.#stacks.currentSite(this.#share);
+    this.#recorder.observe('fileOpened', site, { path: maskUrls(file), mode, packageSource: this.#stacks.packageSite() });
     return true;
   }
 
