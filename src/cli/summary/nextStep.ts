@@ -65,7 +65,8 @@ function askAboutHang(log: ValueLog, report: CheckReport, path: string): NextSte
   return last < 0 ? undefined : { label: 'Next', command: commandOn(path, 'why', `@${last}`) };
 }
 
-function askAboutFinding(log: ValueLog, { findings: [first] }: CheckReport, path: string): NextStep | undefined {
+function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckReport, path: string): NextStep | undefined {
+  const first = findings[0] ?? (memoryGrowth === undefined ? undefined : left[0]);
   const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
   const place = [...inPackages, first?.place].find((each) => each && runsOfLine(log, each.file, each.line).length > 0);
   if (!place) return undefined;
