@@ -5,6 +5,7 @@ import { Client } from '../src/client.ts';
 import type { ServerId } from '../src/core/messages.ts';
 import type { StoreHistory } from '../test/support/linearizabilityOfStore.ts';
 import type { Cluster } from './cluster.ts';
+import { giveUpMs } from './patience.ts';
 
 export interface Scene {
   readonly cluster: Cluster;
@@ -14,8 +15,6 @@ export interface Scene {
 
 const key = 'counter';
 const incrementEveryMs = 20;
-/** Long enough for the timeouts to double five times. */
-const giveUpMs = 120_000;
 
 export function connect({ cluster }: Scene): Client {
   return new Client({
