@@ -1,7 +1,8 @@
 // The one command with which a report ends. A plain run leads to `run --deep`, and a run with values to `why`.
 
 import { resolve } from 'node:path';
-import { isOutput, runsOfLine } from '../../analysis/origins/findRows.ts';
+import { askWhy } from '../../analysis/origins/askWhy.ts';
+import { isOutput } from '../../analysis/origins/findRows.ts';
 import { rowBehind } from '../../analysis/values/flows.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
@@ -68,7 +69,7 @@ function askAboutHang(log: ValueLog, report: CheckReport, path: string): NextSte
 function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckReport, path: string): NextStep | undefined {
   const first = findings[0] ?? (memoryGrowth === undefined ? undefined : left[0]);
   const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
-  const place = [...inPackages, first?.place].find((each) => each && runsOfLine(log, each.file, each.line).length > 0);
+  const place = [...inPackages, first?.place].find((each) => each && askWhy(log, { kind: 'line', ...each })?.origins.length);
   if (!place) return undefined;
   return { label: 'Next', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
 }

@@ -112,3 +112,20 @@ it('leads from a hang to the test at which a package has left its usual path', a
   const next = lastLine((await runCliHere(cwd, 'run', '--deep', 'app.cjs')).stderr);
   expect((await runCliHere(cwd, 'why', /@\d+/.exec(next)[0])).stdout).toMatch(/^jobs\/index.js:2, .*job.isCanceled = true/);
 });
+
+it('why names a default value, an old value, and the last of a chain of callbacks', async () => {
+  const source = `const options = {}, bills = { a: 1 }, keyOf = () => 'a'; options.size = undefined;
+    const { size = 7 } = options;
+    console.log('size', size);
+    bills[keyOf()] += size;
+    console.log('bill', bills.a);
+    let last = 0;
+    function step(at, done) { last = at; setImmediate(at < 3 ? step : done, at + 1, done); }
+    async function main() { await new Promise((done) => step(1, done)); console.log('last', last); }
+    main();`;
+  const { cwd, trace } = await recordSource('steps.mjs', source, ['--deep']);
+  const why = async (text) => (await runCliHere(cwd, 'why', trace, '--output', text)).stdout;
+  expect(await why('size')).toContain('It comes from the code at steps.mjs:2');
+  expect(await why('bill')).toContain('from its old value and size = 7');
+  expect(await why('last')).toMatch(/step\(3, [^)]*\) ran last = 3/);
+});

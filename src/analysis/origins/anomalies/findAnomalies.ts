@@ -13,6 +13,7 @@ import {
   findOvertaken,
   isAtomicUpdate,
 } from './orderings.ts';
+import { pairOf } from './rivals.ts';
 
 /** Far enough from any value, a large program has calls that share something. So an order that can be intended counts only nearby. */
 const maxIntendedDistance = 8;
@@ -25,7 +26,10 @@ export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): reado
   const checks = new Map<number, number>();
   const mayCheck = (row: number): boolean =>
     checks.set(log.rows.spot[row], (checks.get(log.rows.spot[row]) ?? 0) + 1).get(log.rows.spot[row])! <= maxChecksPerSpot;
+  const isOfPackage = (row: number): boolean => isInPackage(log.spotOf(row).file, log.trace.header.includedPaths);
   const add = (found: Found, { node, read, isRecorded }: Pick<Anomaly, 'node' | 'read' | 'isRecorded'>): void => {
+    // The callbacks of a package share its state by design, and it is often unknown which call they work for.
+    if (found !== undefined && found.rank > 0 && isOfPackage(found.other.row) && !pairOf(log, read.row, found.other.row)?.areAsync) return;
     if (found !== undefined && (found.rank < 2 || node.distance <= maxIntendedDistance))
       anomalies.push({ ...found, node, read, isRecorded });
   };
@@ -46,7 +50,6 @@ export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): reado
       });
   const byLine = Map.groupBy(anomalies.sort(byProof), ({ other }) => `${log.spotOf(other.row).line} ${log.spotOf(other.row).file}`);
   const best = Array.from(byLine.values(), ([first]) => first);
-  const isOfPackage = (row: number): boolean => isInPackage(log.spotOf(row).file, log.trace.header.includedPaths);
   // Beside a proven anomaly, an order that can be intended would only distract. So would the bookkeeping of a package.
   return best.filter(
     ({ rank, other }, at) => at === 0 || (rank <= best[0].rank + 1 && !(best[0].type === 'lostUpdate' && isOfPackage(other.row))),

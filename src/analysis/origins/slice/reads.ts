@@ -29,7 +29,14 @@ export function followPlace(log: ValueLog, { row, subject }: Criterion, place: P
   if (writer.kind !== 'unknown') slicer.read(readOfPlace(log, row, place, writer.kind === 'recorded' ? writer.change : undefined));
   if (writer.kind === 'none') return false;
   if (writer.kind === 'moved') return followMoved(log, row, place, writer.change, slicer);
-  if (writer.kind === 'outside') slicer.step({ type: 'outsideWrite', kind: 'outside', from: row, to: row, change: writer.change });
+  // As in `const { list = [] } = options`.
+  const isDefault =
+    writer.kind === 'outside' &&
+    log.spotOf(row).memberKey !== '' &&
+    log.spotOf(row).use !== 'member' &&
+    log.previewOf(writer.change.value) === 'undefined';
+  if (isDefault) slicer.step({ type: 'literal', kind: 'constant', from: row });
+  else if (writer.kind === 'outside') slicer.step({ type: 'outsideWrite', kind: 'outside', from: row, to: row, change: writer.change });
   if (writer.kind === 'unknown') {
     const isEqual = log.isSame(writer.change?.value ?? row, row);
     slicer.step({ ...writer, type: 'doubt', from: row, to: row, isMinor: isEqual });

@@ -127,7 +127,12 @@ function namesOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Story['c
         turn: () =>
           Array.from(spans.name).filter((name, at) => name === spans.name[span] && spans.startNs.at(at) <= spans.startNs.at(span)).length,
       };
-    const named = branches[side].filter((frame) => log.parametersOf(frame).length > 0 && /[\w$]$/.test(log.functionOf(frame).name));
+    // A call that has returned stands for its callbacks only beside another call of its function.
+    const others = new Set(branches[1 - side].map((frame) => log.functionOf(frame)));
+    const isAtWork = (frame: number): boolean => log.frames.last[frame] >= each || others.has(log.functionOf(frame));
+    const named = branches[side]
+      .filter(isAtWork)
+      .filter((frame) => log.parametersOf(frame).length > 0 && /[\w$]$/.test(log.functionOf(frame).name));
     const frame = named.find((call) => !labels[1 - side].includes(callLabel(log, call))) ?? named[0] ?? log.rows.frame[each];
     const first = log.frames.first[frame];
     return { name: nameOfFrame(log, frame), turn: () => log.rowsOfSpot(log.rows.spot[first]).indexOf(first) + 1 };

@@ -65,7 +65,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
     case 'argument':
       return from === node.row
         ? translatableText('{0} Code without records has passed it to {1}.', start, log.functionOf(log.rows.frame[from]).name)
-        : translatableText('{0} It is an argument of {1}, which {2} has called or passed on.', start, callAt(log, node.row), place);
+        : translatableText('{0} It is an argument of {1}. The code at {2} has led to that call.', start, callAt(log, node.row), place);
     case 'result':
       return resultSentence(log, to, from);
     case 'hot':
