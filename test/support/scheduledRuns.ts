@@ -10,20 +10,27 @@ const conformanceFolder = join(root, 'test/programs/conformance');
 export const conformancePrograms: readonly string[] = readdirSync(conformanceFolder).filter((name) => name.endsWith('.mjs'));
 
 /** Passes the program to `use`, and cleans up afterwards. `a.mjs + b.mjs` runs both in one process. */
-export async function withConformanceProgram<Result>(
+export function withConformanceProgram<Result>(
   name: string,
   node: string,
   use: (command: ScheduledCommand) => Promise<Result>,
 ): Promise<Result> {
+  const args = name.includes(' + ') ? ['../together.cjs', ...name.split(' + ')] : [name];
+  return withScheduledCommand({ command: [node, ...args], cwd: conformanceFolder }, use);
+}
+
+export async function withScheduledCommand<Result>(
+  request: { readonly command: readonly string[]; readonly cwd: string; readonly scheduler?: string },
+  use: (command: ScheduledCommand) => Promise<Result>,
+): Promise<Result> {
   const command = new ScheduledCommand({
     kind: 'command',
-    command: name.includes(' + ') ? [node, '../together.cjs', ...name.split(' + ')] : [node, name],
-    cwd: conformanceFolder,
     environment: process.env,
     preload: join(root, 'dist/preload.cjs'),
     scheduler: join(root, 'dist/scheduler.cjs'),
     isInPlace: true,
     signal: new AbortController().signal,
+    ...request,
   });
   command.limitMs = 120_000;
   try {

@@ -249,8 +249,10 @@ function replace(owner: object, name: PropertyKey, create: (current: Method) => 
   const prototype: unknown = getOwnPropertyDescriptor(value, 'prototype')?.value;
   if (property !== undefined && dataProperty(prototype, 'constructor') === current)
     defineProperty(prototype as object, 'constructor', { value });
+  // The global object of a `node:vm` context loses the attributes that a definition does not repeat.
+  const { configurable = true, writable = property === undefined } = property ?? {};
   if (property?.set !== undefined) apply(property.set, owner, [value]);
-  else defineProperty(owner, name, property === undefined ? { value, configurable: true, writable: true } : { value });
+  else defineProperty(owner, name, { value, configurable, writable });
   return value;
 }
 

@@ -1,0 +1,58 @@
+// Under the scheduler, the tests of each runner pass and replay with a DOM, fake timers and supertest.
+
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { findDivergence } from '../../../src/explore/divergence.ts';
+import { siteOf, userSteps } from '../../../src/model/schedule/schedule.ts';
+import { ensureRunners } from '../../support/runners/packages.ts';
+import { withScheduledCommand } from '../../support/scheduledRuns.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+
+const tests = `const assert = require('node:assert');
+it('has a DOM', () => new Promise((done) => window.setTimeout(done, 10, window.document.body.tagName)));
+it('fakes timers', async () => {
+  fake.useFakeTimers();
+  const from = Date.now();
+  const fired = new Promise((done) => setTimeout(() => done(Date.now() - from), 1000));
+  await fake.advanceTimersByTimeAsync(1000);
+  fake.useRealTimers();
+  assert.equal(await fired, 1000);
+});
+globalThis.TextEncoder ??= require('node:util').TextEncoder;
+const request = require('supertest');
+it('serves', () => request((_, response) => response.end('hello')).get('/').expect('hello'));`;
+
+const windows = { jsdom: "new (require('jsdom').JSDOM)().window", 'happy-dom': "new (require('happy-dom').Window)()" };
+const sinon = `{ ${[
+  "useFakeTimers() { this.clock = require('@sinonjs/fake-timers').install({ toFake: ['Date', 'setTimeout'] }); }",
+  'advanceTimersByTimeAsync(ms) { return this.clock.tickAsync(ms); }',
+  'useRealTimers() { this.clock.uninstall(); }',
+]} }`;
+const mock = `{ ${[
+  "useFakeTimers: () => mock.timers.enable({ apis: ['Date', 'setTimeout'] })",
+  'advanceTimersByTimeAsync: (ms) => mock.timers.tick(ms)',
+  'useRealTimers: () => mock.timers.reset()',
+]} }`;
+
+const setups = Object.entries(windows).flatMap(([dom, window]) => [
+  ['Jest', dom, `node_modules/jest/bin/jest.js --env=${dom === 'jsdom' ? dom : '@happy-dom/jest-environment'}`, 'fake = jest'],
+  ['Vitest', dom, `node_modules/vitest/vitest.mjs run --globals --testTimeout=0 --environment=${dom}`, 'fake = vi'],
+  ['Mocha', dom, 'node_modules/mocha/bin/mocha.js a.test.js', `fake = ${sinon}, window = ${window}`],
+  ['node:test', dom, '--test', `{ it, mock } = require('node:test'), fake = ${mock}, window = ${window}`],
+]);
+
+it.each(setups)('%s with %s', async (_runner, _dom, args, constants) => {
+  const cwd = makeFolder({ 'package.json': '{}', 'a.test.js': `const ${constants}; ${tests}` });
+  symlinkSync(join(ensureRunners('current'), 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  await withScheduledCommand({ command: [process.execPath, ...args.split(' ')], cwd }, async (command) => {
+    const { ended, output, schedule } = await command.run({ seed: 1, delays: {}, random: { share: 0.5, minMs: 0.1, maxMs: 3 } }, true);
+    expect(ended, output).toBe(0);
+    const steps = schedule.threads.flatMap((thread) => userSteps(thread).map(({ id, kind }) => [kind, siteOf(thread, id)?.userCode?.line]));
+    expect(steps).toContainEqual(['timer', 2]);
+    // supertest starts in `then`, without a line of the test on its stack.
+    expect(steps.map(([kind]) => kind)).toContain('connection');
+    const replay = await command.replay(schedule);
+    expect([replay.ended, findDivergence(schedule, replay.schedule)], replay.output).toEqual([0, null]);
+  });
+});
