@@ -22,7 +22,9 @@ export function eventOf(thread: ThreadSchedule, step: StepId, text: Translatable
 export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
   const site = siteOf(thread, id);
   if (site === undefined || site.call === null) return translatableText('an operation of Node.js');
-  if (site.isBackground) return translatableText('{0} of the test runner', site.api);
+  const ofRunner = translatableText('{0} of the test runner', site.api);
+  if (site.isBackground)
+    return site.userCode === null || site.isIndirect ? ofRunner : translatableText('{0} ({1})', ofRunner, shortLocation(site.userCode));
   const name = isNumbered
     ? translatableText('call {0} of {1}', { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) }, site.api)
     : site.api;

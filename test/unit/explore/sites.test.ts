@@ -62,6 +62,15 @@ it('an operation that Node.js continues with belongs to the outermost function o
   ]);
 });
 
+it('a turn of fake timers has the line that has asked for it, and jsdom is no part of Jest', () => {
+  const turn = ['setImmediate node:timers:1', 'tickAsync /app/node_modules/vitest/timers.js:7', main(3)];
+  const dom = ['setTimeout node:timers:2', 'start /app/node_modules/jest-environment-jsdom/node_modules/jsdom/Window.js:5', main(4)];
+  expect(describeChain(turn, dom)).toEqual([
+    'setImmediate of the test runner (app.js:3)',
+    'setTimeout (jsdom/Window.js:5, called from app.js:4)',
+  ]);
+});
+
 it('the operations of a test runner and of the module loader are not those of the program', () => {
   const runner = [writeFile, 'report /app/node_modules/mocha/runner.js:7'];
   const loader = [readFile, 'getSource node:internal/modules/esm/load:1', main(3)];
