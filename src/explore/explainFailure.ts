@@ -5,6 +5,7 @@ import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
 import { describeAlike, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
+import { explainTick } from './explainTick.ts';
 import type { Run } from './run.ts';
 import { type Delay, delaysOf, isPause } from './shrink.ts';
 
@@ -13,6 +14,8 @@ const maxListedDelays = 5;
 /** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
 export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureExplanation {
   const delays = describeDelays(failing.schedule, passing.schedule);
+  const tick = explainTick(failing.schedule, passing.schedule);
+  if (tick !== null) return { ...tick, delays };
   const joined = samples.length === 0 ? null : findJoinedChunk(failing, passing, samples);
   if (joined !== null) {
     const operation = describeOperation(joined.thread, joined.step.id);

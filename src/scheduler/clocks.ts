@@ -17,6 +17,8 @@ const fixedHrtimeMs = 1e6;
 
 /** Installed before a test runner can keep the originals, but unchanged until {@link start}. */
 export class Clocks {
+  /** The time of the program's `Date` and calendars. */
+  readDate = (): number => this.#now();
   #started: { readonly time: VirtualTime; readonly random: Random; readonly wallClock: WallClock; readonly uptimeMs: number } | undefined;
   readonly #realUptimeMs = performance.now.bind(performance);
   /** The time of `process.hrtime` at uptime 0. */
@@ -58,12 +60,12 @@ export class Clocks {
 
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
     const RealDate = globals.Date;
-    intercept(RealDate, 'now', () => this.#now());
+    intercept(RealDate, 'now', () => this.readDate());
     interceptNew(globals, 'Date', (target, args, newTarget) =>
-      Reflect.construct(target, args.length > 0 ? args : [this.#now()], newTarget),
+      Reflect.construct(target, args.length > 0 ? args : [this.readDate()], newTarget),
     );
     intercept(globals, 'Date', () => new RealDate(this.#now()).toString());
-    replaceCalendars(globals, () => this.#now());
+    replaceCalendars(globals, () => this.readDate());
     intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }
 

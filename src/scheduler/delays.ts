@@ -4,6 +4,7 @@ import type { Plan } from '../model/schedule/contract.ts';
 import { createRandom, hashText, logUniform } from '../model/schedule/random.ts';
 import type { Delays } from '../model/schedule/schedule.ts';
 import { maxPauseMs, stepTraits } from '../model/schedule/stepKinds.ts';
+import { tickMs } from '../model/schedule/ticks.ts';
 import type { Arrival, Latencies, Operation } from './operations.ts';
 import type { Site } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
@@ -45,9 +46,19 @@ export class DelayPlan implements Latencies {
     return this.#delayOf(id, site, maxPauseMs);
   }
 
+  /** A line gets fewer random ticks the more often it reads the clock, so that they don't add up in a loop. */
+  tickBefore(id: string, { count }: Site): number {
+    const { seed, random } = this.#plan;
+    const isChosen = random !== undefined && createRandom(`${seed} ${this.#log.name} ${id}`)() < 0.5 / count;
+    return this.#apply(id, isChosen || id in this.#given ? tickMs : 0);
+  }
+
   #delayOf(id: string, site: Site, maxMs: number): number {
     if (site.isBackground) return 0;
-    const delayMs = this.#given[id] ?? Math.min(this.#randomDelay(id), maxMs);
+    return this.#apply(id, this.#given[id] ?? Math.min(this.#randomDelay(id), maxMs));
+  }
+
+  #apply(id: string, delayMs: number): number {
     if (delayMs === 0) return 0;
     this.#sumMs += delayMs;
     this.#log.write(['delay', id, delayMs]);

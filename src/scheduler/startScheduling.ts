@@ -23,6 +23,7 @@ import { Timers } from './loop/timers.ts';
 import { Operations } from './operations.ts';
 import { replaceRequestTimeouts } from './otherClocks/requestTimeouts.ts';
 import type { Project } from './project.ts';
+import { createDateReader } from './readings.ts';
 import type { Scripts } from './scripts.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
@@ -60,6 +61,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const { time, wallClock, operations, steps, timers } = parts;
   log.write(['start', wallClock.epochMs]);
   clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
+  clocks.readDate = createDateReader(parts, sites);
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
   const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
@@ -88,9 +90,12 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   syncBuiltinESMExports();
 
   const poolWait = new PoolWait(operations);
+  const loopbackWait = new PoolWait(operations);
   loop.start({
     decide(hasWaited) {
       checkModules();
+      const wait = loopbackWait.decide(sockets.findAwaited());
+      if (wait !== undefined) return wait;
       sockets.findExternal();
       return poolWait.decide() ?? (replay ?? phases).decide(hasWaited);
     },
@@ -118,7 +123,7 @@ function createParts(
   sites: Sites,
   recorded: ThreadSchedule | undefined,
   notify: () => void,
-): LoopParts {
+): LoopParts & { readonly delays: DelayPlan } {
   const time = new VirtualTime();
   const wallClock = new WallClock(time, parent?.aheadMs, recorded);
   const delays = new DelayPlan(contract.plan, log);

@@ -9,7 +9,6 @@ import {
   parseScheduleFile,
   type ScheduleFile,
   scheduleExtension,
-  scheduleFileVersion,
   versionFor,
 } from '../../model/schedule/scheduleFile.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
@@ -53,7 +52,7 @@ export function restoreFolderOf(path: string): void {
 export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsaved<ClusterScheduleFile>): void {
   const masked = maskCommand(failure.command);
   const command = failure.isProgram ? masked : outlineCommand(masked);
-  const file = { version: 'faults' in failure ? versionFor(failure) : scheduleFileVersion, runId: makeRunId(), ...failure, command };
+  const file = { version: versionFor(failure), runId: makeRunId(), ...failure, command };
   restoreFolderOf(path);
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = openCacheFolder(process.env);

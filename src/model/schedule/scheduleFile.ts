@@ -8,9 +8,10 @@ import { describeInvalidJson, withoutByteOrderMark } from '../texts/jsonFile.ts'
 import { type FaultPlan, type RunRules, roles } from './faults.ts';
 import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
+import { readingsOfTick } from './ticks.ts';
 
-/** Version 1 has the steps of threads. The later ones have the faults of a simulated cluster instead; see docs/format.md. */
-export const scheduleFileVersion = 1;
+/** Versions 1 and 8 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
+export const scheduleFileVersion = 8;
 export const clusterScheduleVersion = 7;
 const clusterVersions: readonly unknown[] = [2, 3, 4, 5, 6, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
@@ -189,8 +190,11 @@ export function problemOfFault(value: unknown): string | null {
   return fault(value, 'the fault');
 }
 
-/** The lowest version that has these rules, so that earlier releases can replay what they understand. */
-export function versionFor({ rules, fields }: Pick<ClusterScheduleFile, 'rules' | 'fields'>): number {
+/** The lowest version that has these rules or ticks, so that earlier releases can replay what they understand. */
+export function versionFor(schedule: Schedule | Pick<ClusterScheduleFile, 'rules' | 'fields'>): number {
+  if ('threads' in schedule)
+    return schedule.threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick)) ? scheduleFileVersion : 1;
+  const { rules, fields } = schedule;
   return fields.instances !== undefined ? clusterScheduleVersion : rules.namesByShape ? 5 : 4;
 }
 
@@ -201,8 +205,8 @@ export function isOfCluster(schedule: ScheduleFile | ClusterScheduleFile): sched
 /** @param name - of the file, for errors. @throws TraceFormatError */
 export function parseScheduleFile(json: string, name: string): ScheduleFile | ClusterScheduleFile {
   const value = parseJson(json, name) as Partial<ScheduleFile> | null;
-  if (typeof value?.version === 'number' && value.version > clusterScheduleVersion) {
-    throw new TraceFormatError('TRACE_VERSION_NEWER', `${name}: expected version ${clusterScheduleVersion}, found ${value.version}`);
+  if (typeof value?.version === 'number' && value.version > scheduleFileVersion) {
+    throw new TraceFormatError('TRACE_VERSION_NEWER', `${name}: expected version ${scheduleFileVersion}, found ${value.version}`);
   }
   const problem = (clusterVersions.includes(value?.version) ? clusterFile : file)(value, '');
   if (problem !== null) throw new TraceFormatError('TRACE_DAMAGED', `${name}: ${problem}; run "explore" again`);

@@ -1,6 +1,6 @@
-// Waits for the thread pool before each step, so that its speed does not affect the order.
+// Waits for the thread pool or the loopback interface before each step, so that its speed does not affect the order.
 
-import type { Operations } from '../operations.ts';
+import type { Operation, Operations } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
 import type { Decision } from './decision.ts';
 
@@ -19,14 +19,13 @@ export class PoolWait {
   }
 
   /** Returns undefined if there is nothing to wait for. */
-  decide(): Decision | undefined {
-    const { inPool } = this.#operations;
-    if (inPool.size > 0) {
+  decide(awaited: Set<Operation> = this.#operations.inPool): Decision | undefined {
+    if (awaited.size > 0) {
       this.#sinceMs ??= realMs();
       const ms = this.#sinceMs + this.#maxWaitMs - realMs();
       if (ms > 0) return { kind: 'wait', ms, keepsRunning: true };
-      for (const operation of inPool) this.#operations.markExternal(operation);
-      inPool.clear();
+      for (const operation of awaited) this.#operations.markExternal(operation);
+      awaited.clear();
     }
     this.#sinceMs = undefined;
     return undefined;

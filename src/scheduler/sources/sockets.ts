@@ -12,6 +12,8 @@ interface Address {
 
 interface StreamHandle {
   readonly reading?: boolean;
+  readonly bytesRead?: number;
+  readonly bytesWritten?: number;
   getsockname?(address: Address): number;
   getpeername?(address: Address): number;
   setNoDelay?(isOn: boolean): number;
@@ -19,6 +21,7 @@ interface StreamHandle {
 
 /** Elsewhere, what is sent over the loopback interface may not have arrived when the call returns. */
 const isLoopbackImmediate = process.platform === 'linux';
+const ownAddress = /^(127\.|0\.0\.0\.0$|::1?$)/;
 
 export class Sockets {
   readonly #operations: Operations;
@@ -26,11 +29,18 @@ export class Sockets {
   readonly #unknown = new Map<StreamHandle, Operation>();
   /** The sockets of pending connection requests. */
   readonly #connecting = new Map<object, Operation>();
+  readonly #servers = new Set<StreamHandle>();
+  /** The sockets that have dialed one of these servers. */
+  readonly #dialed = new WeakSet<Operation>();
+  /** The open sockets whose other end is in this thread. */
+  readonly #local = new Map<StreamHandle, { readonly operation: Operation; readonly peer: StreamHandle }>();
+  readonly #shutDown = new WeakSet<StreamHandle>();
 
   constructor({ binding }: Internals, operations: Operations, resources: Resources) {
     this.#operations = operations;
     resources.onCreate((handle, { traits, operation }) => {
       if (traits.kind === 'data' && traits.source === 'peer') this.#unknown.set(handle, operation);
+      if (traits.kind === 'connection' && !isLoopbackImmediate) this.#servers.add(handle);
     });
     // An HTTP server would read its sockets in native code, without a callback. It also reads through JavaScript, as it does for TLS.
     intercept((binding('http_parser').HTTPParser as Methods).prototype as object, 'consume', () => undefined);
@@ -44,6 +54,8 @@ export class Sockets {
         const error = Reflect.apply(connect, handle, args);
         const socket = resources.get(handle)?.operation;
         if (!error && socket !== undefined) this.#connecting.set(args[0] as object, socket);
+        const isToSelf = ownAddress.test(String(args[1])) && this.#servers.values().some((server) => portOf(server) === args[2]);
+        if (isToSelf && socket !== undefined) this.#dialed.add(socket);
         return error;
       });
     }
@@ -54,10 +66,15 @@ export class Sockets {
       intercept(owner!, name, (close, handle, args) => {
         const operation = resources.get(handle)?.operation;
         if (operation !== undefined) operations.close(operation);
-        this.#unknown.delete(handle);
+        for (const handles of [this.#unknown, this.#servers, this.#local]) handles.delete(handle);
         return Reflect.apply(close, handle, args);
       });
     }
+    if (isLoopbackImmediate) return;
+    intercept(findOwner(tcp!, 'shutdown')!, 'shutdown', (shutdown, handle, args) => {
+      this.#shutDown.add(handle);
+      return Reflect.apply(shutdown, handle, args);
+    });
   }
 
   /** Returns the socket of a connection request that has completed. */
@@ -67,27 +84,51 @@ export class Sockets {
     return socket;
   }
 
+  /** The sockets for which a connection, bytes or an end from this thread are still on their way. */
+  findAwaited(): Set<Operation> {
+    if (isLoopbackImmediate) return new Set();
+    this.#pairEnds();
+    const unaccepted = [...this.#unknown].filter(([handle]) => portsOf(handle) !== undefined).map(([, operation]) => operation);
+    const awaited = [...this.#connecting.values(), ...unaccepted].filter((socket) => this.#dialed.has(socket));
+    for (const [handle, { operation, peer }] of this.#local) {
+      if (handle.reading !== true || operation.hasEnded) continue;
+      if (!this.#local.has(peer) || this.#shutDown.has(peer) || handle.bytesRead! < peer.bytesWritten!) awaited.push(operation);
+    }
+    return new Set(awaited.filter(({ isExternal }) => !isExternal));
+  }
+
   /** Call this when everything that the thread has sent to itself has arrived. */
   findExternal(): void {
     for (const socket of this.#connecting.values()) this.#operations.markExternal(socket);
-    if (this.#unknown.size === 0) return;
-    const ends = new Map([...this.#unknown.keys()].map((handle) => [handle, portsOf(handle)]));
-    const localEnds = new Set([...ends.values()].map((ports) => ports?.toReversed().join()));
+    this.#pairEnds();
     for (const [handle, operation] of this.#unknown) {
-      const ports = ends.get(handle);
-      if (ports === undefined && handle.reading !== true) continue;
+      if (portsOf(handle) === undefined && handle.reading !== true) continue;
       this.#unknown.delete(handle);
+      this.#operations.markExternal(operation);
+    }
+  }
+
+  #pairEnds(): void {
+    const byPorts = new Map(this.#unknown.keys().map((handle) => [portsOf(handle)?.join(), handle]));
+    for (const [handle, operation] of this.#unknown) {
+      const peer = byPorts.get(portsOf(handle)?.toReversed().join() ?? '');
+      if (peer === undefined) continue;
+      this.#unknown.delete(handle);
+      this.#local.set(handle, { operation, peer });
       // Nagle's algorithm would hold data back in real time.
-      if (ports !== undefined && isLoopbackImmediate && localEnds.has(ports.join())) handle.setNoDelay?.(true);
-      else this.#operations.markExternal(operation);
+      handle.setNoDelay?.(true);
     }
   }
 }
 
+function portOf(handle: StreamHandle): number | undefined {
+  const local: Address = {};
+  handle.getsockname?.(local);
+  return local.port;
+}
+
 /** The local and the remote port; undefined for a pipe, or a socket that is not connected. */
 function portsOf(handle: StreamHandle): readonly (number | undefined)[] | undefined {
-  const [local, remote]: Address[] = [{}, {}];
-  if (handle.getpeername?.(remote!) !== 0) return undefined;
-  handle.getsockname?.(local!);
-  return [local!.port, remote!.port];
+  const remote: Address = {};
+  return handle.getpeername?.(remote) === 0 ? [portOf(handle), remote.port] : undefined;
 }

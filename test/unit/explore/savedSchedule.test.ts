@@ -18,6 +18,6 @@ it.each([
 
 it('saves a schedule whose folder is gone', () => {
   const cwd = makeFolder();
-  saveFailure(join(cwd, 'gone/a.json'), { cwd, command: ['app.js'], isProgram: true } as never);
+  saveFailure(join(cwd, 'gone/a.json'), { cwd, command: ['app.js'], isProgram: true, threads: [] } as never);
   expect(existsSync(join(cwd, 'gone/a.json'))).toBe(true);
 });
