@@ -94,7 +94,8 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   loop.start({
     decide(hasWaited) {
       checkModules();
-      const wait = loopbackWait.decide(sockets.findAwaited());
+      // Only a skipped wait could overtake loopback. TLS, whose ends of streams are not seen here, always takes real time.
+      const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
       if (wait !== undefined) return wait;
       sockets.findExternal();
       return poolWait.decide() ?? (replay ?? phases).decide(hasWaited);

@@ -54,7 +54,7 @@ export class Sockets {
         const error = Reflect.apply(connect, handle, args);
         const socket = resources.get(handle)?.operation;
         if (!error && socket !== undefined) this.#connecting.set(args[0] as object, socket);
-        const isToSelf = ownAddress.test(String(args[1])) && this.#servers.values().some((server) => portOf(server) === args[2]);
+        const isToSelf = ownAddress.test(String(args[1])) && [...this.#servers].some((server) => portOf(server) === args[2]);
         if (isToSelf && socket !== undefined) this.#dialed.add(socket);
         return error;
       });
@@ -109,7 +109,7 @@ export class Sockets {
   }
 
   #pairEnds(): void {
-    const byPorts = new Map(this.#unknown.keys().map((handle) => [portsOf(handle)?.join(), handle]));
+    const byPorts = new Map([...this.#unknown.keys()].map((handle) => [portsOf(handle)?.join(), handle]));
     for (const [handle, operation] of this.#unknown) {
       const peer = byPorts.get(portsOf(handle)?.toReversed().join() ?? '');
       if (peer === undefined) continue;
