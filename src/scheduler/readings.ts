@@ -6,7 +6,7 @@ import type { LoopParts } from './loop/phases.ts';
 import type { Sites } from './sites.ts';
 
 /** Each reading costs a stack, and a loop that waits for the clock has very many. */
-const maxReadingsPerStep = 1000;
+const maxReadings = { ofStep: 1000, ofThread: 10_000 };
 
 /** Returns the program's `Date.now`. */
 export function createDateReader(
@@ -15,10 +15,11 @@ export function createDateReader(
 ): () => number {
   let previous: { readonly id: string; readonly dateMs: number } | undefined;
   let current = { step: steps.running, readings: 0 };
+  let total = 0;
   return () => {
     if (current.step !== steps.running) current = { step: steps.running, readings: 0 };
     let dateMs = wallClock.now();
-    const site = ++current.readings > maxReadingsPerStep ? undefined : sites.current('Date', undefined);
+    const site = ++current.readings > maxReadings.ofStep || ++total > maxReadings.ofThread ? undefined : sites.current('Date', undefined);
     if (!site?.userCode || site.isBackground) return dateMs;
     const id = `${site.key}.${++site.count}`;
     const pauseMs = previous?.dateMs === dateMs ? delays.tickBefore(tickId(previous.id, id), site) : 0;
