@@ -114,10 +114,10 @@ it('leads from a hang to the test at which a package has left its usual path', a
 });
 
 it('why names a default value, an old value, and the last of a chain of callbacks', async () => {
-  const source = `const options = {}, bills = { a: 1 }, keyOf = () => 'a'; options.size = undefined;
-    const { size = 7 } = options;
-    console.log('size', size);
-    bills[keyOf()] += size;
+  const source = `const options = {}, bills = { a: 1 }, keyOf = () => 'a'; options.fee = undefined;
+    const { fee = 7 } = options;
+    console.log('fee', fee);
+    bills[keyOf()] += fee;
     console.log('bill', bills.a);
     let last = 0;
     function step(at, done) { last = at; setImmediate(at < 3 ? step : done, at + 1, done); }
@@ -125,7 +125,7 @@ it('why names a default value, an old value, and the last of a chain of callback
     main();`;
   const { cwd, trace } = await recordSource('steps.mjs', source, ['--deep']);
   const why = async (text) => (await runCliHere(cwd, 'why', trace, '--output', text)).stdout;
-  expect(await why('size')).toContain('It comes from the code at steps.mjs:2');
-  expect(await why('bill')).toContain('from its old value and size = 7');
+  expect(await why('fee')).toContain('It comes from the code at steps.mjs:2');
+  expect(await why('bill')).toContain('from its old value and fee = 7');
   expect(await why('last')).toMatch(/step\(3, [^)]*\) ran last = 3/);
 });
