@@ -173,8 +173,9 @@ async function keepFailure(found: ExplainedFailure, usualErrors: readonly string
   const { cwd } = request;
   const failure = failing.failure!;
   saveRun(failing, translateText(story.sentence), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
-  if (request.recordsTimelines) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
-  const timelines = request.recordsTimelines
+  const records = request.recordsTimelines && !request.signal.aborted;
+  if (records) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
+  const timelines = records
     ? await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal)
     : null;
   const output = failing.output.slice(-keptOutput);

@@ -81,5 +81,6 @@ export function withTimeLimit(caller: Lifeline | null, timeoutMs: number): Lifel
 
 /** Returns a lifeline that is cut when the signal aborts. */
 export function lifelineOf(signal: AbortSignal): Lifeline {
-  return { cut: new Promise((cut) => signal.addEventListener('abort', () => cut())), isCut: async () => signal.aborted, release() {} };
+  const cut = signal.aborted ? Promise.resolve() : new Promise<void>((done) => signal.addEventListener('abort', () => done()));
+  return { cut, isCut: async () => signal.aborted, release() {} };
 }
