@@ -1,6 +1,6 @@
 // Finds the two steps whose order decides between passing and failing.
 
-import { isBackground, type Step, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
+import { isBackground, type Step, siteOf, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
 import type { Run } from './run.ts';
 
 export interface DecidingPair {
@@ -12,25 +12,23 @@ export interface DecidingPair {
   readonly passing: ThreadSchedule;
 }
 
-const maxCandidates = 10_000;
+export const maxCandidates = 10_000;
 
 /**
  * Returns the earliest pair that the two runs have in different orders, and whose order agrees with the outcome of all `samples`. Other
  * processes can swap more pairs by chance. Null if there is none.
  */
 export function findDecidingPair(failingRun: Run, passingRun: Run, samples: readonly Run[]): DecidingPair | null {
-  // Of the background steps, only the timeout of a test can be the reason.
+  // Of the other background steps, only the timeout of a test can be the reason.
   const includesTimeouts = /timed? ?out/i.test(failingRun.failure!.error);
   const threads = failingRun.schedule.threads.toSorted((a, b) => Object.keys(b.delays).length - Object.keys(a.delays).length);
   for (const failing of threads) {
     const threadOf = (run: Run): ThreadSchedule | undefined => run.schedule.threads.find(({ name }) => name === failing.name);
     const passing = threadOf(passingRun);
     if (passing === undefined) continue;
-    const relevant = (thread: ThreadSchedule): readonly Step[] =>
-      thread.steps.filter((step) => !isBackground(thread, step) || (includesTimeouts && step.kind === 'timer'));
     const orders = samples.map((run) => ({ hasFailed: run.failure !== null, positions: positionsOf(threadOf(run)?.steps ?? []) }));
     let count = 0;
-    for (const [first, second] of swappedPairs(relevant(failing), relevant(passing))) {
+    for (const [first, second] of swappedPairs(namedSteps(failing, includesTimeouts), namedSteps(passing, includesTimeouts))) {
       if (++count > maxCandidates) break;
       if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.lineage, second.lineage) !== !hasFailed))
         return { first, second, failing, passing };
@@ -59,7 +57,19 @@ export function findJoinedChunk(
   return null;
 }
 
-function positionsOf(steps: readonly Step[]): ReadonlyMap<string, number> {
+/** The steps that a report can name: the user's, and those that a test runner takes for a line of the user. */
+export function namedSteps(thread: ThreadSchedule, includesTimeouts = false): readonly Step[] {
+  const isOfUser = (step: Step): boolean => !isBackground(thread, step) || Boolean(siteOf(thread, step.id)?.userCode);
+  return thread.steps.filter((step) => isOfUser(step) || (includesTimeouts && step.kind === 'timer'));
+}
+
+/** Equal for the steps of all operations that one line has started. */
+export function lineOf(thread: ThreadSchedule, { id }: Step): string {
+  const place = siteOf(thread, id)?.userCode ?? siteOf(thread, id)?.call;
+  return `${place?.file}:${place?.line}`;
+}
+
+export function positionsOf(steps: readonly Step[]): ReadonlyMap<string, number> {
   return new Map(steps.map(({ lineage }, index) => [lineage, index]));
 }
 
@@ -70,7 +80,7 @@ function isBefore(positions: ReadonlyMap<string, number>, a: string, b: string):
 }
 
 /** Pairs of a step that has only run in `a` so far, and one that has only run in `b`. */
-function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
+export function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
   const [onlyInA, onlyInB] = [new Map<string, Step>(), new Map<string, Step>()];
   for (let index = 0; index < Math.max(a.length, b.length); index++) {
     const [ofA, ofB] = [a[index], b[index]];

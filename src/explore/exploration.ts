@@ -7,8 +7,8 @@ import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
-import { delaysOf, planOf, Shrinker } from './shrink.ts';
-import { planFor } from './strategies.ts';
+import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
+import { aimDelays, planFor } from './strategies.ts';
 
 export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
@@ -19,6 +19,8 @@ export interface SearchOptions {
   /** Returns whether the time for shrinking is up, which starts with this call. */
   readonly startShrinking: () => () => boolean;
   readonly onProgress: (progress: ExplorationProgress) => void;
+  /** Called when a failure has happened twice, and when its two events are known. Further runs can still refute both. */
+  readonly onFailure?: (failure: ExplainedFailure) => void;
 }
 
 export interface ExplainedFailure {
@@ -33,7 +35,7 @@ export interface ExplainedFailure {
 const maxRunsWithoutPass = 24;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
 const maxUnshrinkable = 3;
-/** How often the failing and the passing run are replayed before they are reported. Chance passes this test once in 64 times. */
+/** How often the failing and the passing run are replayed for the final report. Chance passes this test once in 64 times. */
 const verifications = 3;
 /** How often both runs are repeated from their plans before the report names the seed, or the delays. Chance passes once in 4ⁿ times. */
 const repeats = { ofSeed: 5, ofDelays: 2 };
@@ -56,6 +58,8 @@ export class Exploration {
   readonly #options: SearchOptions;
   readonly #orders = new Set<number>();
   #jobs: number;
+  #aims: Delay[] = [];
+  #seedCount = 0;
   #unshrinkable = 0;
   #hasFailed = false;
 
@@ -84,6 +88,7 @@ export class Exploration {
 
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
+    this.#aims = aimDelays(this.baseline!);
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found !== undefined && (await this.#investigate(found.seed, found.run, this.baseline!))) return;
@@ -110,8 +115,9 @@ export class Exploration {
     let started = this.runs;
     const work = async (): Promise<void> => {
       while (changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const seed = this.#options.seed + started++;
-        const run = this.#count(await this.#run(planFor(seed, baseline.schedule), false));
+        const aim = started++ % 2 === 1 ? this.#aims.shift() : undefined;
+        const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
+        const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), false));
         if (differInPassing(run, baseline)) changed.push({ seed, run });
       }
     };
@@ -123,8 +129,11 @@ export class Exploration {
   /** Returns whether the failure is explained. It must happen again while no other run could disturb it. */
   async #investigate(seed: number, found: Run, baseline: Run): Promise<boolean> {
     const { schedule } = found;
-    const again = await this.#run(planOf(schedule.seed, delaysOf(schedule)));
-    const undelayed = await this.#run({ seed: schedule.seed, delays: {} });
+    const [single] = baseline.failure === null ? singleDelaysFor(schedule, baseline.schedule) : [];
+    const shortcut = single && (await this.#run(planOf(baseline.schedule.seed, [single])));
+    const isEnough = shortcut !== undefined && haveSameOutcome(shortcut, found);
+    const again = isEnough ? shortcut : await this.#run(planOf(schedule.seed, delaysOf(schedule)));
+    const undelayed = isEnough ? baseline : await this.#run({ seed: schedule.seed, delays: {} });
     const isRepeated = haveSameOutcome(again, found);
     if (isRepeated && !differInPassing(undelayed, baseline) && (await this.#shrink(seed, again, undelayed))) return true;
     const isBySeed = differInPassing(undelayed, baseline) && schedule.seed !== baseline.schedule.seed;
@@ -146,6 +155,7 @@ export class Exploration {
     const earlier = this.failure;
     // In case it is canceled.
     this.failure = { seed, ...byOutcome(changed, undelayed), story: unknownOrder };
+    this.#options.onFailure?.(this.failure);
     let runs = 0;
     const run = (plan: Plan): Promise<Run> => {
       this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
@@ -155,10 +165,11 @@ export class Exploration {
     await shrinker.shrink();
     const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
     const story = explainFailure(failing, passing, shrinker.samples);
-    const areEnough = story.delays.length > 0 && (await this.#doPlansDecide([shrinker.changed, undelayed], repeats.ofDelays));
-    if (await this.#keepIfRepeatable({ seed, failing, passing, story: areEnough ? story : { ...story, delays: [] } })) return true;
-    this.failure = earlier;
-    return false;
+    const isKept = await this.#keepIfRepeatable({ seed, failing, passing, story: { ...story, delays: [] } });
+    if (!isKept) this.failure = earlier;
+    else if (story.delays.length > 0 && (await this.#doPlansDecide([shrinker.changed, undelayed], repeats.ofDelays)))
+      this.failure = { seed, failing, passing, story };
+    return isKept;
   }
 
   /** Whether their seeds and delays alone repeat their outcomes. A replay can't show that, because it also forces the order of a database's answers. */
@@ -178,6 +189,9 @@ export class Exploration {
       failing = this.#classify(await this.#runner.replay(failure.failing.schedule));
       if (!haveSameOutcome(failing, failure.failing)) return false;
       if ((await this.#runner.replay(failure.passing.schedule)).ended !== 0) return false;
+      if (count > 0 || failure.story.order === null) continue;
+      this.failure = failure;
+      this.#options.onFailure?.(failure);
     }
     this.failure = { ...failure, failing: failure.story === unknownOrder ? failing : failure.failing };
     return true;

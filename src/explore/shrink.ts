@@ -1,8 +1,10 @@
 // Reduces the delays that change the outcome of a run to the fewest, and the last of them to the shortest.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
+import { beforeStart, type Schedule, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
+import { delayPast, predictDuration, resolutionMs } from './crossings.ts';
+import { namedSteps, positionsOf } from './decidingPair.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
 import { haveSameOutcome, type Run } from './run.ts';
 
@@ -25,11 +27,26 @@ export function planOf(seed: number, delays: readonly Delay[]): Plan {
   };
 }
 
-/** Shorter than the usual difference between two steps. */
-const resolutionMs = 0.004;
 /** Above this, the order of magnitude of the threshold is searched first. */
 const shortDelayMs = 0.05;
 const maxDelaysToMerge = 4;
+/** Where steps take real time, predictions may never converge. */
+const maxPredictions = 12;
+
+/** Delays that may each replace all those of `changed`: they put a delayed step behind the last one that has overtaken it. Longest first. */
+export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonly Delay[] {
+  const delays = changed.threads.flatMap((thread) => {
+    const usual = undelayed.threads.filter(({ name }) => name === thread.name).flatMap((one) => namedSteps(one));
+    const positions = positionsOf(thread.steps);
+    return usual.flatMap((step, index) => {
+      if (!(step.id in thread.delays) || stepTraits[step.kind].delay !== 'latency') return [];
+      const position = positions.get(step.lineage) ?? thread.steps.length;
+      const last = usual.slice(index).findLast(({ lineage }) => (positions.get(lineage) ?? position) < position);
+      return last === undefined ? [] : [{ thread: thread.name, id: step.id, ms: delayPast(step, last) }];
+    });
+  });
+  return delays.sort((a, b) => b.ms - a.ms);
+}
 
 /** If the time is up, it keeps what it has reached, without samples. */
 export class Shrinker {
@@ -74,11 +91,9 @@ export class Shrinker {
     const delays = this.#delays;
     if (delays.length === 1 || delays.length > maxDelaysToMerge || this.#isTimeUp()) return;
     const sumMs = delays.reduce((sum, delay) => sum + delay.ms, 0);
-    for (const delay of delays.filter((one) => !isPause(this.changed.schedule, one))) {
-      for (const ms of [sumMs, 2 * delay.ms - sumMs].filter((merged) => merged > 0)) {
-        if ((await this.#try([{ ...delay, ms }])) === this.changed) return;
-      }
-    }
+    const sums = delays.filter((one) => !isPause(this.changed.schedule, one)).map((delay) => ({ ...delay, ms: sumMs }));
+    for (const delay of [...singleDelaysFor(this.changed.schedule, this.unchanged.schedule), ...sums])
+      if ((await this.#try([delay])) === this.changed) return;
   }
 
   /** At the threshold, the two runs differ in the order of one pair of steps. */
@@ -87,16 +102,24 @@ export class Shrinker {
     const last = this.#delays.at(-1);
     if (last === undefined) return;
     this.samples.push(this.changed, ...(others.length === 0 ? [this.unchanged] : []));
+    const threadOf = (run?: Run): ThreadSchedule | undefined => run?.schedule.threads.find(({ name }) => name === last.thread);
+    let low = threadOf(this.samples[1]);
     for (let [lowMs, highMs] = [0, last.ms]; highMs - lowMs > resolutionMs; ) {
       if (this.#isTimeUp()) return void this.samples.splice(0);
-      const ms = highMs > 4 * Math.max(lowMs, shortDelayMs) ? Math.sqrt(Math.max(lowMs, shortDelayMs) * highMs) : (lowMs + highMs) / 2;
+      const high = this.samples.length > maxPredictions ? undefined : threadOf(this.changed);
+      const ms = (low && high && predictDuration(low, lowMs, high, highMs)) ?? middleOf(lowMs, highMs);
+      if (ms === 'known') return;
       const run = await this.#try([...others, { ...last, ms }]);
       this.samples.push(run);
       if (run === this.changed) highMs = ms;
-      else lowMs = ms;
+      else [lowMs, low] = [ms, threadOf(run)];
       if ((run.failure === null) === (this.unchanged.failure === null)) this.unchanged = run;
     }
   }
+}
+
+function middleOf(lowMs: number, highMs: number): number {
+  return highMs > 4 * Math.max(lowMs, shortDelayMs) ? Math.sqrt(Math.max(lowMs, shortDelayMs) * highMs) : (lowMs + highMs) / 2;
 }
 
 /** Whether the whole thread pauses, instead of one operation being slow. */

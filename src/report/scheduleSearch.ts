@@ -12,9 +12,9 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
   switch (report.kind) {
     case 'failure': {
       const { seed, error, story } = report.failure;
-      const canceled = report.isCanceled && story.order === null ? ` ${t('Canceled before its cause was found.')}` : '';
-      const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration)) + canceled;
-      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...doubts], orderLines(story), delayLines(story)];
+      const canceled = report.isCanceled && story.order === null ? [{ text: t('Canceled before its cause was found.') }] : [];
+      const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration));
+      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...doubts, ...canceled], orderLines(story), delayLines(story)];
     }
     case 'alwaysFails': {
       const text = t('It failed every time, in {0} ({1}).', schedules, duration);

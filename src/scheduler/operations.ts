@@ -21,6 +21,8 @@ export interface Operation {
   isClosed?: boolean;
   /** Of a stream: whether its end, or an error, has arrived. */
   hasEnded?: boolean;
+  /** Of a file operation that is called with a path. */
+  path?: string;
   /** Of a write: the stream that it belongs to. */
   stream?: Operation | undefined;
   /** Of a worker: its ports, whose messages come before its exit. */

@@ -63,6 +63,7 @@ export class Steps {
     operation.cause = id;
     this.running = { id, lineage, site, operationCount: 0 };
     if (++this.#count <= maxSteps) log.write(['step', step]);
+    if (this.#count <= maxSteps && operation.path && operation.stepCount === 1) log.write(['path', id, operation.path]);
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
     // In a scope of its own, or a timeline would attribute it to the previous callback.

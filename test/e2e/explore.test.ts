@@ -15,7 +15,7 @@ import { exportLines } from './support/runs.ts';
 
 const cli = (cwd: string, env: Record<string, string>, ...args: readonly string[]) => launchHere(cwd, args, { env });
 
-/** The test runs about forty times, and Node.js needs half of each run to strip the types and to load node:test. A shorter sleep saves runs. */
+/** The test runs about twenty times, and Node.js needs half of each run to strip the types and to load node:test. A shorter sleep saves runs. */
 const extension = byEffort('mjs', 'ts');
 const renamed = (text: string): string => text.replaceAll('.ts', `.${extension}`);
 const [bank, bankTest] = ['bank.ts', 'bank.test.ts'].map(renamed);
@@ -101,6 +101,24 @@ require('node:fs').writeFileSync(${JSON.stringify(pids)}, JSON.stringify([proces
   expect(await running.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/^Canceled/) });
   await expect.poll(() => (JSON.parse(readFileSync(pids, 'utf8')) as number[]).filter(isRunning)).toEqual([]);
   expect(readdirSync(scratch).filter((name) => name.startsWith('tc-'))).toEqual([]);
+});
+
+it('prints a failure at once, and keeps it and its exit code if it is canceled while it looks for the cause', async () => {
+  const count = join(makeFolder(), 'count');
+  // Only their paths connect the write and the read. The fourth run, the first after the repetition of the failure, never ends.
+  const folder = makeFolder({
+    'store.cjs': "exports.save = () => require('node:fs').mkdir('data', () => {});",
+    'app.cjs': `const fs = require('node:fs');
+fs.appendFileSync(${JSON.stringify(count)}, '.');
+if (fs.statSync(${JSON.stringify(count)}).size === 4) require('node:child_process').spawnSync('sleep', ['1000']);
+require('./store.cjs').save();
+setTimeout(() => fs.promises.stat('data'), 900);`,
+  });
+  const running = start(folder, process.execPath, [commandLine, 'explore', '--jobs=1', '--timeout=1h', '--out=a.json', 'app.cjs']);
+  expect(await running.output('Replay it')).toMatch(/^Found a failure in 2 schedules.*ENOENT.*replay a.json\n$/s);
+  expect(readFileSync(join(folder, 'a.json'), 'utf8')).not.toContain('"data"');
+  running.child.kill('SIGINT');
+  expect(await running.ended).toMatchObject({ code: 1, stdout: expect.stringContaining('Canceled before its cause was found.') });
 });
 
 it.each([

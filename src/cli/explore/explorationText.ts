@@ -3,13 +3,28 @@
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
-import type { Paragraph } from '../../report/reportLines.ts';
+import type { Line, Paragraph } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
 import { showPath, type TextStyle } from '../terminal/style.ts';
 
-export function explorationText(report: ExplorationReport, style: TextStyle): string {
-  return linesAsText(paragraphsOf(report), style);
+/** Returns a function that takes the reports of one search in turn, and returns the text that each adds to the earlier ones. */
+export function createGrowingText(style: TextStyle): (report: ExplorationReport, isFinal: boolean) => string {
+  let earlier: FoundFailure | undefined;
+  let shown = new Set<string>();
+  return (report, isFinal) => {
+    const failure = report.kind === 'failure' ? report.failure : undefined;
+    const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (earlier.story.order && !failure.story.order));
+    const all = paragraphsOf(report);
+    const known = isFinal || failure?.story.order ? all : [all[0]!, all.at(-1)!];
+    // The first line differs only in its duration.
+    const isNew = (line: Line): boolean => !earlier || (line !== all[0]![0] && !shown.has(JSON.stringify(line)));
+    const added = isRefuted ? [[{ text: 'Further runs did not confirm that.' }], ...known] : known.map((lines) => lines.filter(isNew));
+    const text = added.flat().length === 0 ? '' : `${earlier ? '\n' : ''}${linesAsText(added, style)}\n`;
+    earlier = failure;
+    shown = new Set(known.flat().map((line) => JSON.stringify(line)));
+    return text;
+  };
 }
 
 export function explorationMarkdown(report: ExplorationReport): string {

@@ -16,6 +16,7 @@ import type {
   ExplorationProgress,
   ExplorationReport,
   FailureExplanation,
+  FoundFailure,
 } from '../../model/schedule/report.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
@@ -32,6 +33,8 @@ export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'schedu
   readonly out: string | undefined;
   readonly recordsTimelines: boolean;
   readonly onProgress: (progress: ExplorationProgress) => void;
+  /** Gets what is known of a failure before the search has ended. Its schedule is saved by then. */
+  readonly onInterim?: ((report: ExplorationReport) => void) | undefined;
 }
 
 const firstLimitMs = 120_000;
@@ -46,32 +49,38 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   const startMs = performance.now();
   const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload: installation.preload, scheduler: installation.scheduler });
+  const session: Session = { command, path, request };
+  const exploration: Exploration = new Exploration(createRunner(command, request), {
+    ...request,
+    jobs: jobsOf(request),
+    isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
+    startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
+    onFailure: (found) => request.onInterim?.(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) })),
+  });
+  const reportOf = (outcome: ExplorationOutcome): ExplorationReport => ({
+    version: 1,
+    ...outcome,
+    doubts: [...exploration.doubts, ...command.limits.doubts],
+    realFiles: command.limits.realFiles,
+    file: path,
+    runs: exploration.runs,
+    orders: exploration.orders,
+    durationMs: performance.now() - startMs,
+    isCanceled: request.signal.aborted,
+  });
   try {
-    const exploration = new Exploration(createRunner(command, request), {
-      ...request,
-      jobs: jobsOf(request),
-      isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
-      startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
-    });
     await unlessCanceled(exploration.explore(), request.signal);
-    const { failure, runs, orders, doubts } = exploration;
-    const session = { command, path, request, installation };
-    const file = failure === undefined ? keepBaseline(exploration, session) : path;
-    const outcome =
-      failure === undefined
-        ? await describeWithoutFailure(exploration, command, request.signal)
-        : await keepFailure(failure, exploration.usualErrors, session);
-    return {
-      version: 1,
-      ...outcome,
-      doubts: [...doubts, ...command.limits.doubts],
-      realFiles: command.limits.realFiles,
-      file,
-      runs,
-      orders,
-      durationMs: performance.now() - startMs,
-      isCanceled: request.signal.aborted,
-    };
+    const { failure: found, usualErrors } = exploration;
+    if (found === undefined) {
+      const file = keepBaseline(exploration, session);
+      return { ...reportOf(await describeWithoutFailure(exploration, command, request.signal)), file };
+    }
+    const failure = keepFailure(found, usualErrors, session);
+    if (!request.recordsTimelines || request.signal.aborted) return reportOf({ kind: 'failure', failure });
+    request.onInterim?.(reportOf({ kind: 'failure', failure }));
+    request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
+    const timelines = await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal);
+    return reportOf({ kind: 'failure', failure: { ...failure, story: withSwappedCommands(failure.story, timelines), timelines } });
   } finally {
     await command.dispose();
   }
@@ -137,7 +146,6 @@ interface Session {
   /** Of the schedule's file. */
   readonly path: string;
   readonly request: ExploreRequest;
-  readonly installation: Installation;
 }
 
 /** `thread`: the one that waits for a debugger. */
@@ -167,28 +175,15 @@ function keepBaseline({ baseline, hasPassed, usualErrors }: Exploration, session
   return path;
 }
 
-async function keepFailure(found: ExplainedFailure, usualErrors: readonly string[], session: Session): Promise<ExplorationOutcome> {
-  const { command, path, request, installation } = session;
-  const { seed, story, failing } = found;
-  const { cwd } = request;
-  const failure = failing.failure!;
+function keepFailure({ seed, story, failing }: ExplainedFailure, usualErrors: readonly string[], session: Session): FoundFailure {
   saveRun(failing, translateText(story.sentence), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
-  const records = request.recordsTimelines && !request.signal.aborted;
-  if (records) request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
-  const timelines = records
-    ? await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal)
-    : null;
-  const output = failing.output.slice(-keptOutput);
   return {
-    kind: 'failure',
-    failure: {
-      error: failure.error,
-      seed,
-      story: withAbsolutePlaces(withSwappedCommands(story, timelines), cwd),
-      output,
-      file: path,
-      timelines,
-    },
+    error: failing.failure!.error,
+    seed,
+    story: withAbsolutePlaces(story, session.request.cwd),
+    output: failing.output.slice(-keptOutput),
+    file: session.path,
+    timelines: null,
   };
 }
 

@@ -11,7 +11,7 @@ import { exitAfterOutput } from '../arguments/invariantsOption.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
-import { explorationMarkdown, explorationText } from '../explore/explorationText.ts';
+import { createGrowingText, explorationMarkdown } from '../explore/explorationText.ts';
 import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
 import { type BreakRequest, breakCluster } from '../explore/faults/breakCluster.ts';
 import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFoundNodes } from '../explore/faults/options.ts';
@@ -69,15 +69,21 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
     if (hasFailed || (failsOnDoubt && hasDoubt)) process.exitCode = exitCodes.commandFailed;
     return exitAfterOutput();
   }
+  const format = flags.has('json') ? printableJson : flags.has('markdown') ? explorationMarkdown : undefined;
+  const addedText = createGrowingText(styleFor(process.stdout));
+  const print = (known: ExplorationReport, isFinal = false): void => {
+    if (process.stderr.isTTY) process.stderr.write(clearLine);
+    process.stdout.write(format ? `${format(known)}\n` : addedText(known, isFinal));
+  };
   const search =
     cluster === null
-      ? exploreCommand({ ...request, signal }, installation)
+      ? exploreCommand({ ...request, signal, onInterim: format ? undefined : print }, installation)
       : breakCluster({ ...request, ...cluster, signal }, installation);
   const report = await search.finally(() => {
     if (process.stderr.isTTY) process.stderr.write(clearLine);
     if (cluster?.checks.invariants) exitAfterOutput();
   });
-  process.stdout.write(`${format(report, flags)}\n`);
+  print(report, true);
   if (report.file !== null && report.kind === 'noFailure' && !flags.has('json'))
     process.stderr.write(`The schedule of a passing run is in ${printable(report.file)}\n`);
   if (report.kind !== 'noFailure' || report.unconfirmed > 0) process.exitCode = exitCodes.commandFailed;
@@ -112,11 +118,6 @@ function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'on
     out: parsed.values.get('out'),
     recordsTimelines: !parsed.flags.has('no-timeline'),
   };
-}
-
-function format(report: ExplorationReport, flags: ParsedOptions['flags']): string {
-  if (flags.has('json')) return printableJson(report);
-  return flags.has('markdown') ? explorationMarkdown(report) : explorationText(report, styleFor(process.stdout));
 }
 
 function printWarning(warning: TranslatableText): void {

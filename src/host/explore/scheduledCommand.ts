@@ -104,11 +104,12 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, isEndless } = readLogs(slot.logs);
+      const { threads, paths, isEndless } = readLogs(slot.logs);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),
         schedule: { seed: plan?.seed ?? 0, threads },
+        paths,
       };
     } finally {
       this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));

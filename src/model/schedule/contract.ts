@@ -64,5 +64,6 @@ export const logExtension = '.log';
 export type LogLine =
   | readonly ['start', epochMs: number]
   | readonly ['site', key: string, site: OperationSite]
+  | readonly ['path', step: string, path: string]
   | readonly ['delay', id: string, ms: number]
   | readonly ['step', step: Step];

@@ -85,6 +85,8 @@ export interface ScheduledRun {
   readonly ended: number | `SIG${string}` | 'timeLimit';
   /** Standard output and error; only their end if they are long. */
   readonly output: string;
+  /** The paths that file operations were called with, by `<thread> <step id>`. They are never saved. */
+  readonly paths?: ReadonlyMap<string, string>;
 }
 
 /** The steps that don't belong to a test runner or to Node.js itself. */

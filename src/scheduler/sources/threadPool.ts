@@ -46,7 +46,9 @@ export class ThreadPool {
           const start = (): unknown => Reflect.apply(call, self, args);
           // Native code checks descriptors, and its error must reach the caller.
           if (needsDescriptor && !isDescriptor(args[0])) return start();
-          return args.includes(files.kUsePromises) ? this.#promiseEffect(effect, start) : this.#callWithRequest(effect, args, start);
+          return args.includes(files.kUsePromises)
+            ? this.#promiseEffect(effect, start, args[0])
+            : this.#callWithRequest(effect, args, start);
         });
       }
     }
@@ -66,10 +68,11 @@ export class ThreadPool {
   #callWithRequest(name: string, args: readonly unknown[], start: () => unknown): unknown {
     const requests = args.map((value) => (typeof value === 'object' && value !== null ? this.#resources.get(value) : undefined));
     const request = requests.find((known) => known !== undefined);
-    return request === undefined ? start() : this.#holdEffect(request.operation, name, start);
+    return request === undefined ? start() : this.#holdEffect(request.operation, name, start, args[0]);
   }
 
-  #holdEffect(operation: Operation, name: string, start: () => unknown): undefined {
+  #holdEffect(operation: Operation, name: string, start: () => unknown, file?: unknown): undefined {
+    if (typeof file === 'string' || ArrayBuffer.isView(file)) operation.path = String(file);
     const { context } = this.#internals;
     const { operations } = this.#parts;
     const saved = context.current();
@@ -82,9 +85,11 @@ export class ThreadPool {
     operations.hold(operation, { kind: kindOfEffect(name), call: name, isChange: changesFile.test(name), run });
   }
 
-  #promiseEffect(name: string, start: () => unknown): Promise<unknown> {
+  #promiseEffect(name: string, start: () => unknown, file?: unknown): Promise<unknown> {
     const operation = this.#parts.steps.startOperation(name);
-    return this.#promiseLater(operation, 'FSREQPROMISE', (settleLater) => this.#holdEffect(operation, name, () => settleLater(start)));
+    return this.#promiseLater(operation, 'FSREQPROMISE', (settleLater) =>
+      this.#holdEffect(operation, name, () => settleLater(start), file),
+    );
   }
 
   #holdResult(operation: Operation, type: string, result: unknown): Promise<unknown> {

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { explorationMarkdown, explorationText } from '../../../src/cli/explore/explorationText.ts';
+import { createGrowingText, explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
 import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { resultPage } from '../../../src/extension/explore/resultPage.ts';
 import { faultPage } from '../../../src/extension/faults/faultPage.ts';
@@ -75,7 +75,7 @@ it.each([
 ])('a search of %s has the same caveats for the terminal, the editor and agents', (_name, report, caveats) => {
   const missingFrom = (text: string) => caveats.filter((caveat) => !text.includes(caveat));
   expect({
-    terminal: missingFrom(explorationText(report, style)),
+    terminal: missingFrom(createGrowingText(style)(report, true)),
     editor: missingFrom(pageOf(report)),
     agents: missingFrom(explorationMarkdown(report)),
   }).toEqual({ terminal: [], editor: [], agents: [] });

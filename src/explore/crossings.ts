@@ -1,0 +1,52 @@
+// Predicts from two logs at which durations of a delay two steps change places, so that shrinking tries only durations between those.
+//
+// With a delay of 0 ms, a read completes at 1 ms. With 300 ms, a timer comes first, at 10 ms. The two cross at a delay of 9 ms, so
+// one run just below that and one just above show whether their order decides. A wrong prediction only costs runs.
+
+import type { Step, ThreadSchedule } from '../model/schedule/schedule.ts';
+import { stepTraits } from '../model/schedule/stepKinds.ts';
+import { lineOf, maxCandidates, namedSteps, swappedPairs } from './decidingPair.ts';
+
+/** Shorter than the usual difference between two steps. */
+export const resolutionMs = 0.004;
+/** More than the error of a prediction, and less than the latency of a step. */
+const marginMs = 0.02;
+/** A bound that is this near to a crossing needs no further run. */
+const nearMs = 0.1;
+/** If the turns of a loop overtake one line, it doesn't matter which turn decides. The lower bound may be this share of the upper one. */
+const shareInLoop = 0.8;
+
+/** The delay with which `step` runs just after `other`. */
+export function delayPast(step: Step, other: Step): number {
+  return other.atMs - step.atMs + marginMs;
+}
+
+/** From a thread with two durations of a delay: the next one to try, `known` if the deciding pair is, or undefined without a prediction. */
+export function predictDuration(low: ThreadSchedule, lowMs: number, high: ThreadSchedule, highMs: number): number | 'known' | undefined {
+  const pairs = swappedPairs(namedSteps(high), namedSteps(low)).take(maxCandidates);
+  const swaps = [...pairs].map(([first, second]) => ({ first, second, ms: lowMs + first.atMs - second.atMs }));
+  // The others are consequences of these.
+  const crossings = swaps.filter(({ ms }) => ms > lowMs - marginMs && ms < highMs + marginMs);
+  if (crossings.length === 0) return undefined;
+  const durations = crossings.map(({ ms }) => ms).sort((a, b) => a - b);
+  const below = durations[0]! - lowMs > nearMs ? [durations[0]! - marginMs] : [];
+  const above = highMs - durations.at(-1)! > nearMs ? [durations.at(-1)! + marginMs] : [];
+  if (crossings[0] === swaps[0]) {
+    if (crossings.length === 1 && below.length + above.length === 0) return 'known';
+    const lines = new Set(crossings.map(({ first, second }) => lineOf(high, first) + lineOf(low, second)));
+    const turns = [...new Set(crossings.map(({ first }) => first))];
+    if (lines.size === 1 && durations.at(-1)! > shareInLoop * highMs && isCountedLoop(turns, low)) {
+      if (lowMs >= shareInLoop * highMs) return 'known';
+      if (lowMs === 0) return shareInLoop * highMs;
+    }
+  }
+  const between = durations.slice(1).map((ms, index) => (ms + durations[index]!) / 2);
+  const useful = [...below, ...between, ...above].filter((ms) => ms > lowMs + resolutionMs && ms < highMs - resolutionMs);
+  return useful[(useful.length - 1) >> 1];
+}
+
+/** Unlike a heartbeat, which only accompanies a wait, such a loop has the same turns in the run with the shorter delay. */
+function isCountedLoop(turns: readonly Step[], other: ThreadSchedule): boolean {
+  const lineages = new Set(other.steps.map(({ lineage }) => lineage));
+  return turns.length > 1 && turns.every(({ kind, lineage }) => stepTraits[kind].delay === 'pause' && lineages.has(lineage));
+}
