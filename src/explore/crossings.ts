@@ -8,7 +8,7 @@ import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { lineOf, maxCandidates, namedSteps, swappedPairs } from './decidingPair.ts';
 
 /** Shorter than the usual difference between two steps. */
-export const resolutionMs = 0.004;
+export const resolutionMs = 0.001;
 /** More than the error of a prediction, and less than the latency of a step. */
 const marginMs = 0.02;
 /** A bound that is this near to a crossing needs no further run. */
