@@ -5,7 +5,7 @@
 
 import type { Step, ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
-import { lineOf, maxCandidates, namedSteps, swappedPairs } from './decidingPair.ts';
+import { lineOf, namedSteps, swappedPairs } from './decidingPair.ts';
 
 /** Shorter than the usual difference between two steps. */
 export const resolutionMs = 0.001;
@@ -23,7 +23,7 @@ export function delayPast(step: Step, other: Step): number {
 
 /** From a thread with two durations of a delay: the next one to try, `known` if the deciding pair is, or undefined without a prediction. */
 export function predictDuration(low: ThreadSchedule, lowMs: number, high: ThreadSchedule, highMs: number): number | 'known' | undefined {
-  const pairs = swappedPairs(namedSteps(high), namedSteps(low)).take(maxCandidates);
+  const pairs = swappedPairs(namedSteps(high), namedSteps(low));
   const swaps = [...pairs].map(([first, second]) => ({ first, second, ms: lowMs + first.atMs - second.atMs }));
   // The others are consequences of these.
   const crossings = swaps.filter(({ ms }) => ms > lowMs - marginMs && ms < highMs + marginMs);

@@ -12,7 +12,7 @@ export interface DecidingPair {
   readonly passing: ThreadSchedule;
 }
 
-export const maxCandidates = 10_000;
+const maxCandidates = 100_000;
 
 /**
  * Returns the earliest pair that the two runs have in different orders, and whose order agrees with the outcome of all `samples`. Other
@@ -27,9 +27,7 @@ export function findDecidingPair(failingRun: Run, passingRun: Run, samples: read
     const passing = threadOf(passingRun);
     if (passing === undefined) continue;
     const orders = samples.map((run) => ({ hasFailed: run.failure !== null, positions: positionsOf(threadOf(run)?.steps ?? []) }));
-    let count = 0;
     for (const [first, second] of swappedPairs(namedSteps(failing, includesTimeouts), namedSteps(passing, includesTimeouts))) {
-      if (++count > maxCandidates) break;
       if (orders.every(({ hasFailed, positions }) => isBefore(positions, first.lineage, second.lineage) !== !hasFailed))
         return { first, second, failing, passing };
     }
@@ -82,11 +80,13 @@ function isBefore(positions: ReadonlyMap<string, number>, a: string, b: string):
 /** Pairs of a step that has only run in `a` so far, and one that has only run in `b`. */
 export function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
   const [onlyInA, onlyInB] = [new Map<string, Step>(), new Map<string, Step>()];
-  for (let index = 0; index < Math.max(a.length, b.length); index++) {
+  let count = 0;
+  for (let index = 0; index < Math.max(a.length, b.length) && count < maxCandidates; index++) {
     const [ofA, ofB] = [a[index], b[index]];
     if (ofA?.lineage === ofB?.lineage) continue;
     if (ofA !== undefined && !onlyInB.delete(ofA.lineage)) onlyInA.set(ofA.lineage, ofA);
     if (ofB !== undefined && !onlyInA.delete(ofB.lineage)) onlyInB.set(ofB.lineage, ofB);
+    count += onlyInA.size > 0 && onlyInB.size > 0 ? onlyInA.size + onlyInB.size : 0;
     if (ofA !== undefined && onlyInA.has(ofA.lineage)) for (const other of onlyInB.values()) yield [ofA, other];
     if (ofB !== undefined && onlyInB.has(ofB.lineage)) for (const other of onlyInA.values()) if (other !== ofA) yield [other, ofB];
   }

@@ -17,8 +17,8 @@ export function createGrowingText(style: TextStyle): (report: ExplorationReport,
     const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (earlier.story.order && !failure.story.order));
     const all = paragraphsOf(report);
     const known = isFinal || failure?.story.order ? all : [all[0]!, all.at(-1)!];
-    // The first line differs only in its duration.
-    const isNew = (line: Line): boolean => !earlier || (line !== all[0]![0] && !shown.has(JSON.stringify(line)));
+    // The heading and the error differ only in details, such as a duration or a temporary path.
+    const isNew = (line: Line): boolean => !earlier || (line !== all[0]![0] && line.kind !== 'error' && !shown.has(JSON.stringify(line)));
     const added = isRefuted ? [[{ text: 'Further runs did not confirm that.' }], ...known] : known.map((lines) => lines.filter(isNew));
     const text = added.flat().length === 0 ? '' : `${earlier ? '\n' : ''}${linesAsText(added, style)}\n`;
     earlier = failure;

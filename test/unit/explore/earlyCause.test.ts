@@ -37,7 +37,7 @@ async function explore(timersMs: readonly number[], fails: (lateMs: number, runs
     const { failure } = exploration;
     const common = { version: 1, runs: 2, orders: 2, durationMs: runs, isCanceled: false, doubts: [], file: null } as const;
     const report: ExplorationReport = failure
-      ? { ...common, kind: 'failure', failure: { ...failure, error: 'late', output: '', file: 'a.json', timelines: null } }
+      ? { ...common, kind: 'failure', failure: { ...failure, error: `late ${runs}`, output: '', file: 'a.json', timelines: null } }
       : { ...common, kind: 'noFailure', unconfirmed: 1, error: 'late' };
     printed[runs] = addedText(report, isFinal).trim();
   };
@@ -56,7 +56,7 @@ it.each([
   ['a loop of sleeps', Array.from({ length: 100 }, (_, turn) => turn + 2)],
 ])('prints the failure of %s after three runs, its cause after six, and nothing twice', async (_, timersMs) => {
   expect(await explore(timersMs, (lateMs) => lateMs > 100)).toEqual({
-    3: expect.stringMatching(/Found a failure.*\n {2}late\n\n {2}Replay it: .*a.json$/),
+    3: expect.stringMatching(/Found a failure.*\n {2}late 3\n\n {2}Replay it: .*a.json$/),
     6: expect.stringMatching(/^.*It fails when setTimeout \(app.mjs:2\) fires before stat .*\n.*First.*\n.*Second.*$/),
     14: 'This is enough to cause that:\n  stat (app.mjs:1) takes 100 ms longer.',
   });
