@@ -3,6 +3,7 @@
 import type { Plan } from '../model/schedule/contract.ts';
 import { beforeStart, type Schedule, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
+import { readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, resolutionMs } from './crossings.ts';
 import { namedSteps, positionsOf } from './decidingPair.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
@@ -98,8 +99,10 @@ export class Shrinker {
 
   /** At the threshold, the two runs differ in the order of one pair of steps. */
   async #findThreshold(): Promise<void> {
-    const others = this.#delays.slice(0, -1);
-    const last = this.#delays.at(-1);
+    const delays = this.#delays;
+    // A tick has a fixed duration.
+    const last = delays.findLast(({ id }) => readingsOfTick(id) === undefined);
+    const others = delays.filter((delay) => delay !== last);
     if (last === undefined) return;
     this.samples.push(this.changed, ...(others.length === 0 ? [this.unchanged] : []));
     const threadOf = (run?: Run): ThreadSchedule | undefined => run?.schedule.threads.find(({ name }) => name === last.thread);

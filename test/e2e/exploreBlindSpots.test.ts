@@ -66,6 +66,12 @@ it('says that a program in node_modules is not explored', async () => {
   expect(stderr).toContain('that is not in node_modules');
 });
 
+it('shows the error of a tool that ends before it has loaded user code', async () => {
+  const { cwd } = projectWithChildren('');
+  writeFileSync(join(cwd, 'node_modules/tool/index.js'), "throw new TypeError('no window');");
+  expect((await launchHere(cwd, ['explore', 'node_modules/tool/index.js'])).stderr).toContain('TypeError: no window');
+});
+
 it('a pass names a server without the field, but neither a client nor a value that came late @variant', async () => {
   const cwd = makeFolder({
     'node.cjs': `const node = {};

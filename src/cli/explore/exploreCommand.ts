@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
-import { failureToSave, type Run, type Runner } from '../../explore/run.ts';
+import { errorLine, failureToSave, linesOf, type Run, type Runner } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { passingPathOf, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
@@ -109,9 +109,10 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
       const run = await command.run(plan, usesSourceMaps);
       command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
       if (run.schedule.threads.length > 0) return run;
-      const lastLine = run.output.trim().split('\n').at(-1)!.slice(0, 200);
+      const lines = linesOf(run.output);
+      const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
       const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
-      throw new HostError('INPUT_MISSING', lastLine === '' ? problem : `${problem}: ${lastLine}`);
+      throw new HostError('INPUT_MISSING', reason === undefined ? problem : `${problem}: ${reason}`);
     },
   };
 }
