@@ -46,7 +46,13 @@ export function runArgumentsOf({ header }: Trace): readonly string[] | undefined
 export function findNextStep(trace: Trace, report: CheckReport, path: string, given: readonly string[] | undefined): NextStep | undefined {
   const log = valueLogOf(trace);
   if (log !== null && report.memoryGrowth !== undefined) return askAboutFinding(log, report, path);
-  if (log !== null) return askAboutHang(log, report, path) ?? askAboutFinding(log, report, path) ?? askAboutOutput(log, path);
+  if (log !== null)
+    return (
+      askAboutHang(log, report, path) ??
+      askAboutFinding(log, report, path) ??
+      askAboutOutput(log, path) ??
+      askAboutFinding(log, report, path, 0)
+    );
   if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
     return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
@@ -66,10 +72,12 @@ function askAboutHang(log: ValueLog, report: CheckReport, path: string): NextSte
   return last < 0 ? undefined : { label: 'Next', command: commandOn(path, 'why', `@${last}`) };
 }
 
-function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckReport, path: string): NextStep | undefined {
+function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckReport, path: string, minSteps = 1): NextStep | undefined {
   const first = findings[0] ?? (memoryGrowth === undefined ? undefined : left[0]);
   const inPackages = first?.related.map(({ place }) => place).filter(({ file }) => isInPackageFolder(file)) ?? [];
-  const place = [...inPackages, first?.place].find((each) => each && askWhy(log, { kind: 'line', ...each })?.origins.length);
+  const place = [...inPackages, first?.place].find(
+    (each) => each && (askWhy(log, { kind: 'line', ...each })?.origins.length ?? -1) >= minSteps,
+  );
   if (!place) return undefined;
   return { label: 'Next', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
 }
