@@ -4,7 +4,7 @@ import { threadName } from '../analysis/threadNames.ts';
 import { findMemoryGrowth } from '../analysis/time/memoryGrowth.ts';
 import { findLargestCollection, findPile } from '../analysis/values/piledUp.ts';
 import { valueLogOf } from '../analysis/values/valueLog.ts';
-import { type Observation } from '../model/facts/observations.ts';
+import type { Observation } from '../model/facts/observations.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';

@@ -5,7 +5,7 @@ import type { ValueLog } from '../values/valueLog.ts';
 import { findAnomalies } from './anomalies/findAnomalies.ts';
 import type { Answer } from './origin.ts';
 import { backwardSlice, type SliceStep } from './slice/backwardSlice.ts';
-import { type Reason } from './slice/reasons.ts';
+import type { Reason } from './slice/reasons.ts';
 import type { SliceNode, StepKind } from './slice/slicer.ts';
 import { wordAnomaly } from './wording/wordAnomaly.ts';
 import { wordLimit } from './wording/wordLimit.ts';

@@ -3,7 +3,7 @@
 import type { Observation } from '../../model/facts/observations.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { type ValueIndex } from '../../model/trace/values.ts';
+import type { ValueIndex } from '../../model/trace/values.ts';
 import { observationsOf } from '../observations.ts';
 import type { ValueLog } from './valueLog.ts';
 

@@ -5,7 +5,7 @@ import type { ValueIndex } from '../../../model/trace/values.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { followRow } from './followRow.ts';
 import { followContents, followCopied } from './reads.ts';
-import { type Reason } from './reasons.ts';
+import type { Reason } from './reasons.ts';
 import type { Dependence, Handover, SliceNode, SliceRead, Slicer, Step } from './slicer.ts';
 
 export type SliceStep = Step & { readonly node: SliceNode };
