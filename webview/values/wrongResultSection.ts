@@ -17,7 +17,7 @@ export function recordingOffer({ values, isImported, isSimulated }: Overview, { 
   const title = t('Starts the program anew. Values are not recorded under a debugger or after attaching.');
   const action =
     editor === null
-      ? t('Repeat the run with --variables, or with --deep to include packages.')
+      ? t('Use run --variables, or run --deep to include packages.')
       : button({ class: 'outlined', title }, () => editor.runWithVariables(), t('Run Again with Variables'));
   const deepTitle = t('Starts the program anew, and records the calls and values of its packages too.');
   const deeper =

@@ -12,6 +12,6 @@ it.each([
   [true, ['bin/check', '-p80', '--token', 'y'], ['bin/check', '-p80', '--token', '***']],
 ])('a schedule has the values of a command only if it is a Node.js program: %s', (isProgram, command, saved) => {
   const path = join(makeTemporaryFolder(), 'a.schedule');
-  saveFailure(path, { cwd: '/', command, isProgram } as unknown as ScheduleFile);
+  saveFailure(path, { cwd: '/', command, isProgram, threads: [] } as unknown as ScheduleFile);
   expect(JSON.parse(readFileSync(path, 'utf8')).command).toEqual(saved);
 });
