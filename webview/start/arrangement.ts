@@ -26,7 +26,9 @@ export function applyArrangement(parts: ViewParts, { sizes, isPanelHidden, zoom 
   // A short run can have ended before its view is built.
   const restoreZoom = (): void => {
     const fits = zoom.command === commandOf(parts) && zoom.window.fromNs < navigation.bounds.toNs;
-    if (hasReturned || store.get().story?.isFinal !== true || !fits || navigation.canRestore('undo')) return;
+    // The story of a live run can be final for a moment, and the zoom would then be moved into the part that exists.
+    const hasEnded = store.get().story?.isFinal === true && parts.live.updates?.state.live !== true;
+    if (hasReturned || !hasEnded || !fits || navigation.canRestore('undo')) return;
     hasReturned = true;
     queueMicrotask(() => navigation.show(zoom.window));
   };
