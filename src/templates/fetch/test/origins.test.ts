@@ -93,6 +93,19 @@ for (const status of [429, 503]) {
   });
 }
 
+test('a URL does not lose its attempts to the search for a higher limit', async (context) => {
+  useFakeClock(context);
+  // With this back-off, the URL that was refused first returns just when the engine tries one request more.
+  context.mock.method(Math, 'random', () => 0.7);
+  const active = new Set<object>();
+  const origin = await serve((request, response) => {
+    if (active.size === 10) return response.writeHead(503).end();
+    active.add(request);
+    return setTimeout(() => active.delete(request) && echo(request, response), 200);
+  });
+  assertEachOnce((await fetchInMemory(urlsOf(origin, 100), { backoffMs: 500, attempts: 2 })).results, 100);
+});
+
 test('refusals that continue with fewer requests in flight are not blamed on their number', () => {
   const ceiling = new Ceiling();
   assert.deepEqual(

@@ -20,7 +20,7 @@ export class Call {
   authorization: string | undefined;
   hasLeftOrigin = false;
   attempts = 0;
-  /** Attempts that were refused because of a rate limit or old credentials. */
+  /** Attempts that were refused because of a limit of the origin or old credentials. */
   refusals = 0;
   redirects = 0;
   /** The part of the deadline that the current attempt has used. Waiting in a queue does not count. */

@@ -82,6 +82,11 @@ export class Origin {
     return this.#isFailing ? this.waiting.takeRandom() : this.waiting.shift();
   }
 
+  /** Whether more requests are in flight than it accepted at its last refusal, to find out whether its limit has risen. */
+  get isProbed(): boolean {
+    return this.#ceiling.isExceededBy(this.#inFlight);
+  }
+
   record({ outcome, status, error, headers }: Answer, startMs: number, nowMs: number): void {
     const inFlight = this.#inFlight--;
     this.#lastAnswerMs = nowMs;

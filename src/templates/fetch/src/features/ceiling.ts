@@ -30,6 +30,10 @@ export class Ceiling {
     return this.#accepted + Math.floor(2 ** probes) - 1;
   }
 
+  isExceededBy(inFlight: number): boolean {
+    return inFlight > this.#accepted;
+  }
+
   /** Takes a refusal, and the pause that the origin demands. Returns whether the number in flight can be its reason. */
   explains(inFlight: number, startMs: number, nowMs: number, pauseMs: number): boolean {
     if (nowMs < this.#idleUntilMs) return false;
