@@ -2,8 +2,8 @@
 
 import { readFile } from 'node:fs/promises';
 
-const editorParts =
-  /^\/\/ src\/(?:server\/|services\/(?:codefixes\/|refactors\/|completions\.ts|stringCompletions\.ts|findAllReferences\.ts))/;
+/** Of the language service, only `transpileModule` and the methods of syntax nodes are used. */
+const editorParts = /^\/\/ src\/(?:server\/|services\/(?!_namespaces\/|(?:services|transpile|types|utilities)\.ts))/;
 
 /**
  * Each message is spelled out as its text, as the key of its translations, and as a name at each use. This leaves only the text.
