@@ -1,5 +1,6 @@
 // Validates the values of the extension's settings. Missing or invalid values get their defaults.
 
+import { isIndex, isNumber, isRecord, isText } from '../model/checks.ts';
 import { tracesFolderName } from '../model/contract/launch.ts';
 import { defaultRuns } from '../model/schedule/report.ts';
 import { type Choice, choicesOfSettings } from './choices.ts';
@@ -53,19 +54,20 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
 }
 
 function asText(value: unknown): string {
-  return typeof value === 'string' ? value : '';
+  return isText(value) ? value : '';
 }
 
 function asTexts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
+/** A very large count stays valid: the default of `keepRuns` would delete traces that it keeps. */
 export function asCount(value: unknown): number | undefined {
-  return typeof value === 'number' && Number.isInteger(value) && value >= 0 ? value : undefined;
+  return isNumber(value) && isIndex(Math.min(value, Number.MAX_SAFE_INTEGER)) ? value : undefined;
 }
 
 function asEnvironment(value: unknown): Readonly<Record<string, string>> {
-  if (typeof value !== 'object' || value === null) return {};
+  if (!isRecord(value)) return {};
   return Object.fromEntries(Object.entries(value).map(([name, text]) => [name, String(text)]));
 }
 

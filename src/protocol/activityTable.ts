@@ -1,8 +1,8 @@
 // The table of requests, tests, outgoing calls and commands: what a view asks for, and the pages that it gets.
 
+import { type Check, isBoolean, nullOr, oneOf, shape, text } from '../model/checks.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, isBoolean, nullOr, oneOf, shape, text } from './checks.ts';
 import type { Phrase } from './selection.ts';
 
 export const tableKinds = ['request', 'test', 'outgoing', 'command'] as const;

@@ -1,8 +1,8 @@
 // A reference to an item that is valid in every reader of a run. An index is not: a live trace, its file and an excerpt have their own.
 
 import type { StoredRowOptions } from '../layout/rows/rowLayout.ts';
+import { type Check, isIndex, isNumber, oneOf, shape, text } from '../model/checks.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, isIndex, isNumber, oneOf, shape, text } from './checks.ts';
 import { itemKinds, type Selection } from './selection.ts';
 
 export interface Bookmark {

@@ -2,8 +2,8 @@
 //
 // Every request gets exactly one response, `ok` or `err`. Closing the client rejects all pending requests.
 
-import type { ParameterChecks } from './checks.ts';
-import { type Check, isBoolean, isIndex, isNumber, shape } from './checks.ts';
+import type { ParameterChecks } from '../model/checks.ts';
+import { type Check, isBoolean, isIndex, isNumber, shape } from '../model/checks.ts';
 import { forwardMethods } from './forward.ts';
 import { type LiveSource, liveSourceMethods, type TraceChange } from './liveSource.ts';
 

@@ -1,7 +1,7 @@
 // Validates incoming requests before the server executes them.
 
+import { isIndex, isRecord } from '../model/checks.ts';
 import { type ServiceMethod, type ServiceRequest, serviceMethods } from './channel.ts';
-import { isIndex, isRecord } from './checks.ts';
 
 /** Returns the id of a message even if the request is invalid, so that the server can respond with an error. Null if there is no id. */
 export function requestId(message: unknown): number | null {

@@ -1,8 +1,8 @@
 // What a timeline and the debugger exchange: the stopped threads, commands for them, and breakpoints.
 
+import { type Check, isLocation, nullOr, oneOf, shape, text } from '../model/checks.ts';
 import type { DebugPosition } from '../model/contract/debugging.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
-import { type Check, isLocation, nullOr, oneOf, shape, text } from './checks.ts';
 
 /** A thread that the debugger holds. */
 export interface DebugStop {

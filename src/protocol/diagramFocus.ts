@@ -2,10 +2,10 @@
 
 import type { DiagramOptions, Order } from '../layout/diagram/diagram.ts';
 import { diagramAxes } from '../layout/diagram/diagram.ts';
+import { type Check, integer, isBoolean, isIndex, isNumber, listOf, oneOf, shape, text } from '../model/checks.ts';
 import type { EventIndex } from '../model/trace/indexes.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, integer, isBoolean, isIndex, isNumber, listOf, oneOf, shape, text } from './checks.ts';
 import { isSelection, type Selection } from './selection.ts';
 import type { VariableMessage } from './simulatedRuns.ts';
 

@@ -1,6 +1,6 @@
 // Creates objects that forward every method of an interface to one function, for clients and wrappers.
 
-import type { ParameterChecks } from './checks.ts';
+import type { ParameterChecks } from '../model/checks.ts';
 import { sourceMethods, type TimelineSource } from './timelineSource.ts';
 
 /** @param handle - must resolve with the result of the method of that name */

@@ -1,7 +1,7 @@
 // A timeline source for a live trace: it notifies the view of new data, and the view decides when to load it.
 
+import type { ParameterChecks } from '../model/checks.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import type { ParameterChecks } from './checks.ts';
 import { sourceMethods, type TimelineSource } from './timelineSource.ts';
 
 export interface LiveSource extends TimelineSource {

@@ -1,8 +1,8 @@
 // The user's notes on a run, and how a host stores those of many runs.
 
+import { type Check, isBoolean, isNumber, listOf, nullOr, shape, text } from '../model/checks.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark } from './bookmark.ts';
-import { type Check, isBoolean, isNumber, listOf, nullOr, shape, text } from './checks.ts';
 import { isOfLaterVersion } from './storedVersions.ts';
 
 export interface Note {

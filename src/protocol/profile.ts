@@ -1,6 +1,6 @@
 // What a view can ask about the CPU samples of `--profile`.
 
-import { type Check, isRecord } from './checks.ts';
+import { type Check, isRecord } from '../model/checks.ts';
 import { isSelection, type Selection } from './selection.ts';
 import { type Area, isArea, type Ranking } from './statistics.ts';
 

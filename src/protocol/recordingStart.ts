@@ -1,9 +1,9 @@
 // The moment at which Debug This Recording starts.
 
+import { type Check, isIndex, isNumber, optional, shape } from '../model/checks.ts';
 import type { ValueIndex } from '../model/trace/values.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { type Bookmark, isBookmark } from './bookmark.ts';
-import { type Check, isIndex, isNumber, optional, shape } from './checks.ts';
 
 /** Without a row or a bookmark, it is the first statement. */
 export interface RecordingStart {

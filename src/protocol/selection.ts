@@ -1,9 +1,9 @@
 // Identifies an item of the timeline, in requests and in links.
 
+import { type Check, isIndex, isNumber, oneOf, shape } from '../model/checks.ts';
 import type { IndexOf, LaneIndex } from '../model/trace/indexes.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, isIndex, isNumber, oneOf, shape } from './checks.ts';
 
 export const itemKinds = ['task', 'slice', 'wait', 'event', 'message', 'span', 'lane'] as const;
 type ItemKind = (typeof itemKinds)[number];

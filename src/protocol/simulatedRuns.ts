@@ -1,8 +1,8 @@
 // What a view asks of the editor for a simulated run: to run it again with one more fault, or to take a step.
 
+import { type Check, integer, isIndex, isNumber, oneOf, shape, text } from '../model/checks.ts';
 import type { StepAction } from '../model/schedule/steps.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, integer, isIndex, isNumber, oneOf, shape, text } from './checks.ts';
 
 /** Losing a message of a stream is a `reset`. */
 const messageVariations = ['lose', 'reset', 'delay', 'repeat'] as const;

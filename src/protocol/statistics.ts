@@ -1,7 +1,7 @@
 // What a view can ask about many items at once: the summaries of a lane and of an area, and statistics.
 
+import { type Check, isIndex, isNumber, listOf, nullOr, shape } from '../model/checks.ts';
 import type { Nanoseconds } from '../model/units.ts';
-import { type Check, isIndex, isNumber, listOf, nullOr, shape } from './checks.ts';
 import type { RangeStory } from './runStory.ts';
 import type { Phrase, Selection } from './selection.ts';
 

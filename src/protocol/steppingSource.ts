@@ -3,11 +3,11 @@
 import type { Breakpoints, Hit, LineBreakpoint } from '../analysis/stepping/breakpoints.ts';
 import type { SeenValue } from '../analysis/stepping/moment.ts';
 import type { Place } from '../analysis/values/places.ts';
+import { isIndex, listOf, nullOr, oneOf, type ParameterChecks, shape, text } from '../model/checks.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../model/trace/values.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Bookmark } from './bookmark.ts';
-import { isIndex, listOf, nullOr, oneOf, type ParameterChecks, shape, text } from './checks.ts';
 import { isRecordingStart, type RecordingStart } from './recordingStart.ts';
 
 /** The names of the requests in the Debug Adapter Protocol. */

@@ -1,6 +1,6 @@
 // The versions of the data that views store. docs/reference/compatibility.md describes how they change.
 
-import { isRecord } from './checks.ts';
+import { isRecord } from '../model/checks.ts';
 
 /** The newest layout that this build reads. Data of version 1 has no field `version`; later layouts must have it. */
 export const storedVersions = { notes: 1, savedView: 6, sharedView: 5 } as const;

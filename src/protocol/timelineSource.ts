@@ -9,18 +9,6 @@ import type { Histories } from '../analysis/left/history.ts';
 import type { Diagram, DiagramOptions, DiagramSlice, Extent } from '../layout/diagram/diagram.ts';
 import type { Row, RowItem, Tile, TileRequest } from '../layout/geometry.ts';
 import { maxPinnedRows, type RowOptions, type RowSubject, type SwimLanes } from '../layout/rows/rowLayout.ts';
-import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
-import type { RunExcerpt } from '../model/contract/launch.ts';
-import type { TraceLevel } from '../model/contract/levels.ts';
-import type { Trigger } from '../model/contract/triggers.ts';
-import type { LaneIndex, MessageIndex } from '../model/trace/indexes.ts';
-import type { TraceFields } from '../model/trace/nodes.ts';
-import type { SourceLocation } from '../model/trace/sourceLocation.ts';
-import type { Standstill } from '../model/trace/standstills.ts';
-import type { Nanoseconds } from '../model/units.ts';
-import { type ActivityLink, type ActivityPage, type ActivityQuery, isActivityQuery, maxPageRows, type TableKind } from './activityTable.ts';
-import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
-import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import {
   type Check,
   integer,
@@ -35,7 +23,19 @@ import {
   type ParameterChecks,
   shape,
   text,
-} from './checks.ts';
+} from '../model/checks.ts';
+import type { DebugPosition, TaskAddress } from '../model/contract/debugging.ts';
+import type { RunExcerpt } from '../model/contract/launch.ts';
+import type { TraceLevel } from '../model/contract/levels.ts';
+import type { Trigger } from '../model/contract/triggers.ts';
+import type { LaneIndex, MessageIndex } from '../model/trace/indexes.ts';
+import type { TraceFields } from '../model/trace/nodes.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Standstill } from '../model/trace/standstills.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { type ActivityLink, type ActivityPage, type ActivityQuery, isActivityQuery, maxPageRows, type TableKind } from './activityTable.ts';
+import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
+import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { LeftList } from './leftList.ts';

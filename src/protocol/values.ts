@@ -1,10 +1,10 @@
 // The recorded values that a view shows, and its questions about where they came from.
 
+import { type Check, integer, isBoolean, isIndex, listOf, nullOr, oneOf, shape, text } from '../model/checks.ts';
 import type { TaskIndex } from '../model/trace/indexes.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../model/trace/values.ts';
 import type { LanePoint } from './causes.ts';
-import { type Check, integer, isBoolean, isIndex, listOf, nullOr, oneOf, shape, text } from './checks.ts';
 import { isSelection, type Selection } from './selection.ts';
 
 /** `numbering`: that of the `Overview` in which the row is valid. */

@@ -1,7 +1,7 @@
 // The state of the Messages view that a tab keeps, and that a link or a file carries.
 
 import { type DiagramOptions, defaultDiagramOptions, type Extent } from '../../src/layout/diagram/diagram.ts';
-import { type Check, isBoolean, isIndex, isNumber, isRecord, nullOr, shape } from '../../src/protocol/checks.ts';
+import { type Check, isBoolean, isIndex, isNumber, isRecord, nullOr, shape } from '../../src/model/checks.ts';
 import { isDiagramOptions } from '../../src/protocol/diagramFocus.ts';
 
 /** Positions and points differ between a live trace and its file, so each comes with a time. */

@@ -2,8 +2,8 @@
 
 import { defaultRowOptions } from '../../src/layout/rows.ts';
 import type { TimeWindow } from '../../src/layout/timeWindow.ts';
+import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/model/checks.ts';
 import { type Bookmark, isBookmark, type RowsBookmark } from '../../src/protocol/bookmark.ts';
-import { type Check, isIndex, isNumber, listOf, nullOr, shape, text } from '../../src/protocol/checks.ts';
 import { isNote, maxNotes, type Note } from '../../src/protocol/notes.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import { isRowsBookmark } from '../../src/protocol/timelineSource.ts';

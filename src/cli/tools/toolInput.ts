@@ -2,43 +2,37 @@
 
 import { UsageError } from '../../host/options/usageError.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { type Check, integer, is, isBoolean, isFilledText, isList, isRecord, isText, problemOf } from '../../model/checks.ts';
 import { agentTools, type Parameter, type ToolInputs, type ToolName } from '../../protocol/agentTools.ts';
 
 /** @throws UsageError */
 export function parseToolInput<Name extends ToolName>(name: Name, json: string): ToolInputs[Name] {
   const input: unknown = valueOrNull(() => JSON.parse(json));
-  if (!isObject(input)) throw new UsageError('expected the input as a JSON object');
+  if (!isRecord(input)) throw new UsageError('expected the input as a JSON object');
   const parameters = new Map(Object.entries<Parameter>(agentTools[name].properties));
   for (const key of [...Object.keys(input), ...agentTools[name].required.map(String)]) {
     const parameter = parameters.get(key);
     if (parameter === undefined) throw new UsageError(`unknown parameter "${key}", expected ${[...parameters.keys()].join(', ')}`);
-    const expected = unmetExpectation(parameter, input[key]);
-    if (expected !== null) throw new UsageError(`${key}: expected ${expected}, found ${JSON.stringify(input[key]) ?? 'nothing'}`);
+    const problem = problemOf(checkOf(parameter), input[key], key);
+    if (problem !== null) throw new UsageError(problem);
   }
   return input as ToolInputs[Name];
 }
 
-function unmetExpectation(parameter: Parameter, value: unknown): string | null {
+function checkOf(parameter: Parameter): Check<unknown> {
   switch (parameter.type) {
     case 'string':
-      return isText(value) && value !== '' ? null : 'a non-empty string';
+      return is('a non-empty string', (value) => isArgument(value) && value !== '');
     case 'boolean':
-      return typeof value === 'boolean' ? null : 'true or false';
+      return isBoolean;
     case 'array':
-      return Array.isArray(value) && value.every(isText) && value[0] ? null : 'a non-empty array of strings';
-    case 'integer': {
-      const { minimum, maximum = Infinity } = parameter;
-      const isValid = typeof value === 'number' && Number.isInteger(value) && value >= minimum && value <= maximum;
-      return isValid ? null : `an integer from ${minimum} to ${maximum}`;
-    }
+      return is('a non-empty array of strings', (value) => isList(value) && value.every(isArgument) && isFilledText(value[0]));
+    case 'integer':
+      return integer(parameter.minimum, parameter.maximum);
   }
 }
 
 /** Paths and arguments can't contain null characters. */
-function isText(value: unknown): value is string {
-  return typeof value === 'string' && !value.includes('\0');
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+function isArgument(value: unknown): boolean {
+  return isText(value) && !value.includes('\0');
 }

@@ -1,8 +1,8 @@
 // Reads the saved clusters of a project, and finds further ones in its npm scripts and its compound launches.
 
 import { posix } from 'node:path';
+import { isRecord } from '../../model/checks.ts';
 import { subjectOf, wordsOf } from '../../model/texts/copyNames.ts';
-import { isRecord } from '../../protocol/checks.ts';
 
 /** An item of the setting `clusters`. */
 export interface ClusterConfiguration {

@@ -1,5 +1,21 @@
 // The file of a failure, which `replay` reads. Like a trace, it may come from anywhere.
 
+import {
+  byForm,
+  type Check,
+  is,
+  isBoolean,
+  isList,
+  isNumber,
+  isText,
+  listOf,
+  nullOr,
+  oneOf,
+  optional,
+  problemOf,
+  recordOf,
+  shape,
+} from '../checks.ts';
 import { type ChosenFields, canChoose } from '../contract/chosenFields.ts';
 import { TraceFormatError } from '../errors.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
@@ -57,87 +73,39 @@ export interface ScheduleFile extends SavedCommand, Schedule {
   readonly thread: string;
 }
 
-/** Returns what was expected and where, or null if the value is valid. */
-type Check = (value: unknown, path: string) => string | null;
-
-const is =
-  (expected: string, test: (value: unknown) => boolean): Check =>
-  (value, path) =>
-    test(value) ? null : `${path || 'the file'}: expected ${expected}, found ${JSON.stringify(value)?.slice(0, 40) ?? 'nothing'}`;
-
-const text = is('a string', (value) => typeof value === 'string');
-const number = is('a number that is not negative', (value) => typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER);
-const boolean = is('a boolean', (value) => typeof value === 'boolean');
-const object = is('an object', (value) => typeof value === 'object' && value !== null && !Array.isArray(value));
-const optional =
-  (check: Check, absent?: null): Check =>
-  (value, path) =>
-    value === absent ? null : check(value, path);
-
-function firstProblem(entries: Iterable<readonly [string | number, unknown, Check]>, path: string): string | null {
-  for (const [name, value, check] of entries) {
-    const problem = check(value, path === '' ? String(name) : `${path}.${name}`);
-    if (problem !== null) return problem;
-  }
-  return null;
-}
-
-const each =
-  (container: Check, item: Check): Check =>
-  (value, path) =>
-    container(value, path) ??
-    firstProblem(
-      Object.entries(value as object).map(([name, one]) => [name, one, item]),
-      path,
-    );
-const list = (item: Check): Check => each(is('an array', Array.isArray), item);
-const fields =
-  (checks: Readonly<Record<string, Check>>): Check =>
-  (value, path) =>
-    object(value, path) ??
-    firstProblem(
-      Object.entries(checks).map(([name, check]) => [name, Reflect.get(value as object, name), check]),
-      path,
-    );
-
-const location = optional(fields({ file: text, line: number, column: number }), null);
-const step = fields({
-  id: text,
-  lineage: text,
+const isAmount = is<number>('a number that is not negative', (value) => isNumber(value) && value >= 0 && value <= Number.MAX_SAFE_INTEGER);
+const location = nullOr(shape({ file: isText, line: isAmount, column: isAmount }));
+const isPair = is('a length and a checksum', (value) => isList(value) && value.length === 2);
+const step = shape({
+  id: isText,
+  lineage: isText,
   kind: is('a kind of step', (value) => typeof value === 'string' && Object.hasOwn(stepTraits, value)),
-  atMs: number,
-  dateMs: optional(number),
-  cause: optional(text),
-  data: optional(
-    each(
-      is('a length and a checksum', (value) => Array.isArray(value) && value.length === 2),
-      number,
-    ),
-  ),
+  atMs: isAmount,
+  dateMs: optional(isAmount),
+  cause: optional(isText),
+  data: optional(byForm((value) => (isPair(value) ? listOf(isAmount) : isPair))),
 });
-const thread = fields({
+const thread = shape({
   // It becomes the name of a file.
   name: is('the name of a thread', (value) => typeof value === 'string' && /^[a-z\d]{1,10}-\d{1,6}$/.test(value)),
-  epochMs: number,
-  sites: each(object, fields({ api: text, call: location, userCode: location, isIndirect: boolean, isBackground: boolean })),
-  steps: list(step),
-  delays: each(object, number),
+  epochMs: isAmount,
+  sites: recordOf(shape({ api: isText, call: location, userCode: location, isIndirect: isBoolean, isBackground: isBoolean })),
+  steps: listOf(step),
+  delays: recordOf(isAmount),
 });
-const savedCommand = { version: number, runId: text, cwd: text, command: list(text), isProgram: boolean };
-const failure = fields({ error: text, signature: text });
-const oneOf = (names: readonly string[]): Check => is(names.join(', '), (value) => names.includes(value as string));
-const nodes: Check = (value, path) => (typeof value === 'string' ? oneOf(roles) : list(text))(value, path);
-const anchor: Check = (value, path) =>
-  fields(Object(value).event === undefined ? { atMs: number } : { event: text, nth: number })(value, path);
-const fault = fields({
+const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
+const failure = shape({ error: isText, signature: isText });
+const nodes = byForm((value) => (isText(value) ? oneOf(roles) : listOf(isText)));
+const anchor = byForm((value) => (Object(value).event === undefined ? shape({ atMs: isAmount }) : shape({ event: isText, nth: isAmount })));
+const fault = shape({
   kind: oneOf(faultKinds),
   when: anchor,
-  ms: number,
+  ms: isAmount,
   who: optional(nodes),
   peers: optional(nodes),
-  isOneWay: optional(boolean),
+  isOneWay: optional(isBoolean),
 });
-const names = (choice: keyof ChosenFields): Check =>
+const names = (choice: keyof ChosenFields): Check<unknown> =>
   optional(
     is(
       'names of fields',
@@ -147,47 +115,47 @@ const names = (choice: keyof ChosenFields): Check =>
         canChoose(choice, [value].flat() as string[]),
     ),
   );
-const clusterFile = fields({
+const clusterFile = shape({
   ...savedCommand,
-  failure: optional(failure, null),
-  seed: number,
-  faults: list(fault),
-  rules: fields({
-    durationMs: number,
-    isEnding: boolean,
-    failOn: list(oneOf(failureKinds)),
-    untilMs: optional(number),
-    holdsPlainCallsOnly: optional(boolean),
-    holdsNoCallsOfNodes: optional(boolean),
-    presumesSenders: optional(boolean),
-    namesByShape: optional(boolean),
+  failure: nullOr(failure),
+  seed: isAmount,
+  faults: listOf(fault),
+  rules: shape({
+    durationMs: isAmount,
+    isEnding: isBoolean,
+    failOn: listOf(oneOf(failureKinds)),
+    untilMs: optional(isAmount),
+    holdsPlainCallsOnly: optional(isBoolean),
+    holdsNoCallsOfNodes: optional(isBoolean),
+    presumesSenders: optional(isBoolean),
+    namesByShape: optional(isBoolean),
   }),
-  invariants: optional(text, null),
-  expectations: list(text),
-  fields: fields({
+  invariants: nullOr(isText),
+  expectations: listOf(isText),
+  fields: shape({
     nameField: names('nameField'),
     valueFields: names('valueFields'),
     stateFields: names('stateFields'),
     instances: names('instances'),
   }),
-  included: optional(list(text)),
-  node: text,
-  names: optional(each(object, text)),
-  checksums: list(number),
+  included: optional(listOf(isText)),
+  node: isText,
+  names: optional(recordOf(isText)),
+  checksums: listOf(isAmount),
 });
-const file = fields({
+const file = shape({
   ...savedCommand,
   failure,
-  usualErrors: list(text),
-  limitMs: number,
-  thread: text,
-  seed: number,
-  threads: list(thread),
+  usualErrors: listOf(isText),
+  limitMs: isAmount,
+  thread: isText,
+  seed: isAmount,
+  threads: listOf(thread),
 });
 
 /** What was expected and where; null if it is a valid fault. */
 export function problemOfFault(value: unknown): string | null {
-  return fault(value, 'the fault');
+  return problemOf(fault, value, 'the fault');
 }
 
 /** The lowest version that has these rules or ticks, so that earlier releases can replay what they understand. */
@@ -208,7 +176,7 @@ export function parseScheduleFile(json: string, name: string): ScheduleFile | Cl
   if (typeof value?.version === 'number' && value.version > scheduleFileVersion) {
     throw new TraceFormatError('TRACE_VERSION_NEWER', `${name}: expected version ${scheduleFileVersion}, found ${value.version}`);
   }
-  const problem = (clusterVersions.includes(value?.version) ? clusterFile : file)(value, '');
+  const problem = problemOf(clusterVersions.includes(value?.version) ? clusterFile : file, value, '');
   if (problem !== null) throw new TraceFormatError('TRACE_DAMAGED', `${name}: ${problem}; run "explore" again`);
   const schedule = value as ScheduleFile | ClusterScheduleFile;
   return isOfCluster(schedule) ? { ...schedule, rules: rulesOf(schedule) } : schedule;

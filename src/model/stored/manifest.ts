@@ -1,5 +1,6 @@
 // Parses the manifest of a run. Traces are untrusted input, so every field is validated.
 
+import { isFilledText, isPositive, isRecord } from '../checks.ts';
 import type { ExpiredThreads, ProcessIdentity, RunExcerpt, RunManifest, UntracedNode } from '../contract/launch.ts';
 import { isLevelOption, levelOptions } from '../contract/levels.ts';
 import type { EndlessStall } from '../contract/stackSamples.ts';
@@ -153,15 +154,11 @@ function limitsOf(value: unknown): ControlGroupLimits | undefined {
 }
 
 function positive(value: unknown): number | undefined {
-  return typeof value === 'number' && Number.isFinite(value) && value > 0 ? value : undefined;
+  return isPositive(value) ? value : undefined;
 }
 
 function text(value: unknown): string | undefined {
-  return typeof value === 'string' && value !== '' ? value.slice(0, maxTextLength) : undefined;
-}
-
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
+  return isFilledText(value) ? value.slice(0, maxTextLength) : undefined;
 }
 
 /** Removes fields whose value is undefined, so that equal descriptions also have equal keys. */
