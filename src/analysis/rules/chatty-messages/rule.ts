@@ -21,7 +21,7 @@ export const chattyMessages: Rule = {
 
 Send an array of items in one message, or share the data in a \`SharedArrayBuffer\`. Work that is this short may be faster without a second thread.
 
-The rule ignores sockets, messages that a timer paces, and messages that take a small part of the run. Recording adds to the time of each message. The line of a send is not recorded, so the finding is at the sender's next \`await\`, or at its function.`,
+The rule ignores sockets, messages that a timer paces, and messages that take a small part of the run. Recording adds to the time of each message. The finding is at the sender's next \`await\`, or at its function.`,
   severity: 'information',
   thresholds,
   needs: 'level full',
