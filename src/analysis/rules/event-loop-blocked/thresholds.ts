@@ -7,10 +7,7 @@ export const thresholds: Thresholds<
   'minStallNs' | 'noticeableNs' | 'minEndlessNs' | 'minSuspiciousNs' | 'notableShare' | 'minRounds' | 'minStartNs' | 'maxRoundNs'
 > = {
   minStallNs: duration(defaultThresholds.stallNs, 'A callback that takes this long is a stall, as a long task is in browsers.'),
-  noticeableNs: duration(
-    200e6,
-    'From this length on, users notice the delay, and the finding is a warning. Time spent waiting for a CPU does not count.',
-  ),
+  noticeableNs: duration(200e6, 'From this length on, users notice the delay, and the finding is a warning.'),
   minEndlessNs: duration(
     500e6,
     'A stall that lasts until its process is killed must have taken this long. A shorter one may have been about to end.',

@@ -10,7 +10,7 @@ export const unhandledRejection: Rule = {
   help: [
     'A promise was rejected, and no code was waiting for it or had added a `catch` handler. By default, Node.js then ends the process.',
     'The finding shows where the error was created. Its related locations lead back through the callers and emitters on the stack, and through the timers, ticks and async functions that started the work.',
-    'The finding is only a warning if the run succeeded anyway. It is information if the error ended a worker whose creator listens for `error`, or if a passing test provoked it. In a successful run without recorded tests, it is also information if it went to a listener that was added with `once`, or ended a child process that is no server.',
+    'Its severity is lowered in the same cases as that of `uncaught-exception`, such as a run that succeeded anyway.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'error',
