@@ -28,7 +28,7 @@ it('a slow request makes both services upload, and its trace id leads to the lin
   const stock = await start(cwd, [commandLine, 'run', '--store', 'store', '--keep', '10m', service, '127.0.0.1:0']);
   const register = ['--require', join(root, 'dist/register.cjs')];
   const shop = await start(cwd, [...register, service, '127.0.0.1:0', stock.url], '--store store --save-on slow-request=300ms --keep 10m');
-  await fetch(`${shop.url}/slow`, { headers: { traceparent: `00-${traceId}-00f067aa0ba902b7-01` } });
+  await fetch(`${shop.url}/slow`, { headers: { traceparent: `00-${traceId}-00f067aa0ba902b7-01`, 'sent-at': String(Date.now()) } });
   const indexes = (): readonly string[] => globSync('store/v1/index/**/*.parquet', { cwd });
   await expect.poll(() => indexes().length).toBeGreaterThan(0);
   // The second service looks for requests of peers at the latest when it ends.
