@@ -4,15 +4,11 @@ import type { Plan } from '../model/schedule/contract.ts';
 import { createRandom, logUniform, type Random } from '../model/schedule/random.ts';
 import { beforeStart, type Schedule, type Step, siteOf, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
 import { maxPauseMs, stepTraits } from '../model/schedule/stepKinds.ts';
-import { delayPast } from './crossings.ts';
-import { lineOf, namedSteps } from './decidingPair.ts';
-import type { Run } from './run.ts';
-import type { Delay } from './shrink.ts';
+import { namedSteps } from './decidingPair.ts';
 
 /** All delays of a run add up to about this, so that timeouts don't expire merely because everything is slow. */
 const budgetMs = 600;
 const minDelayMs = 0.1;
-const maxAimed = { delays: 8, linesOfThread: 100 };
 
 type Strategy = (seed: number, baseline: Schedule) => Plan;
 
@@ -61,11 +57,13 @@ function overtake(seed: number, baseline: Schedule): Plan {
   return { seed: baseline.seed, delays };
 }
 
-/** The steps that `step` has not caused, and that a delay can put before it. */
-function laterIndependentSteps(thread: ThreadSchedule, step: Step): readonly Step[] {
+/** The steps that `step` has not caused, and that a delay can put before it. Data on a socket that it has used counts as an answer. */
+export function laterIndependentSteps(thread: ThreadSchedule, step: Step, socketsOf = (_: Step): string[] => []): readonly Step[] {
   const effects = new Set([step.id]);
-  return namedSteps(thread).filter(({ id, cause, atMs }) => {
-    if (cause !== undefined && effects.has(cause)) effects.add(id);
+  return namedSteps(thread).filter((other) => {
+    const { id, kind, cause = '', atMs } = other;
+    if (effects.has(cause) || (kind === 'data' && effects.has(socketsOf(other)[0] ?? ''))) effects.add(id);
+    if (effects.has(id)) for (const socket of socketsOf(other)) effects.add(socket);
     return atMs > step.atMs && atMs < step.atMs + 2 * budgetMs && !effects.has(id);
   });
 }
@@ -77,40 +75,6 @@ function delayPastAnother(random: Random, thread: ThreadSchedule, step: Step): n
   return pick(random, independent).atMs - step.atMs + minDelayMs * random();
 }
 
-/** Single delays that each put a step just behind one that it may race with: one for each pair of lines, the most promising first. */
-export function aimDelays({ schedule, paths }: Run): Delay[] {
-  const random = createRandom(`aim ${schedule.seed}`);
-  const aims = schedule.threads.flatMap((thread) => {
-    const byLine = (steps: readonly Step[]): readonly Step[][] => [...Map.groupBy(steps, (step) => lineOf(thread, step)).values()];
-    const slow = byLine(userSteps(thread).filter(({ kind }) => stepTraits[kind].delay === 'latency')).map((steps) => steps[0]!);
-    return slow.slice(0, maxAimed.linesOfThread).flatMap((step) =>
-      byLine(laterIndependentSteps(thread, step)).flatMap((others) => {
-        const pathOf = ({ id }: Step): string | undefined => paths?.get(`${thread.name} ${id}`);
-        const ofFile = others.filter((other) => overlap(pathOf(step), pathOf(other)));
-        if (ofFile.length === 0 && !mayShareState(thread, step, others[0]!)) return [];
-        // The calls of one line often follow each other through a queue, which no log shows.
-        const rank = ofFile.length > 0 && lineOf(thread, step) !== lineOf(thread, others[0]!) ? 0 : 1;
-        const rival = ofFile.length > 0 ? pick(random, ofFile) : others.at(-1)!;
-        return [{ thread: thread.name, id: step.id, ms: delayPast(step, rival), rank }];
-      }),
-    );
-  });
-  return aims.sort((a, b) => a.rank - b.rank).slice(0, maxAimed.delays);
-}
-
-/** Whether they are the same file, or one is a folder that contains the other. */
-function overlap(a: string | undefined, b: string | undefined): boolean {
-  const contains = (outer: string, inner: string): boolean => inner.startsWith(outer) && /^($|[/\\])/.test(inner.slice(outer.length));
-  return a !== undefined && b !== undefined && (contains(a, b) || contains(b, a));
-}
-
-/** No log has variables. The user's own call may share one with the callbacks of its module, and with the code after a sleep. */
-function mayShareState(thread: ThreadSchedule, step: Step, other: Step): boolean {
-  const { call, userCode } = siteOf(thread, step.id)!;
-  if (call === null || call.file !== userCode?.file) return false;
-  return stepTraits[other.kind].delay === 'pause' || siteOf(thread, other.id)!.call?.file === call.file;
-}
-
-function pick<Item>(random: Random, items: readonly Item[]): Item {
+export function pick<Item>(random: Random, items: readonly Item[]): Item {
   return items[Math.floor(random() * items.length)]!;
 }

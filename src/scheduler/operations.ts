@@ -23,6 +23,12 @@ export interface Operation {
   hasEnded?: boolean;
   /** Of a file operation that is called with a path. */
   path?: string;
+  /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
+  server?: string;
+  /** Of an accepted socket: the id of its other end, or null if that is not in this thread. */
+  client?: string | null;
+  /** Of a socket: the last step that has used it. */
+  usedIn?: StepId;
   /** Of a write: the stream that it belongs to. */
   stream?: Operation | undefined;
   /** Of a worker: its ports, whose messages come before its exit. */

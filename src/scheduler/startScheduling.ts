@@ -32,7 +32,7 @@ import { watchNativeWork } from './sources/nativeWork.ts';
 import { countSynchronousWaits, informChildren, type Parent } from './sources/otherThreads.ts';
 import { Ports } from './sources/ports.ts';
 import { Resources } from './sources/resources.ts';
-import { Sockets } from './sources/sockets.ts';
+import { Sockets, watchSocketUses } from './sources/sockets.ts';
 import { ThreadPool } from './sources/threadPool.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
@@ -68,6 +68,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
 
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
+  if (replay === undefined) watchSocketUses(resources, steps);
   const ports = new Ports(operations, resources);
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>

@@ -2,7 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { maxSteps, type Step } from '../model/schedule/schedule.ts';
+import { maxSteps, type Step, type Touch } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
@@ -63,12 +63,24 @@ export class Steps {
     operation.cause = id;
     this.running = { id, lineage, site, operationCount: 0 };
     if (++this.#count <= maxSteps) log.write(['step', step]);
-    if (this.#count <= maxSteps && operation.path && operation.stepCount === 1) log.write(['path', id, operation.path]);
+    if (operation.path && operation.stepCount === 1) this.#touch({ kind: 'file', name: operation.path });
+    if (kind === 'data') this.touchSocket(operation);
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
     // In a scope of its own, or a timeline would attribute it to the previous callback.
     // Without a time of its own, the mark would read the virtual clock, and so advance it.
     if (marks.has(lineage)) new AsyncResource('scheduler').runInAsyncScope(() => performance.mark(marks.get(lineage)!, { startTime: 0 }));
+  }
+
+  touchSocket(operation: Operation | undefined): void {
+    if (operation?.handle === undefined || this.running === undefined || operation.usedIn === this.running.id) return;
+    operation.usedIn = this.running.id;
+    this.#touch({ kind: 'socket', name: operation.client ?? operation.id });
+    if (operation.server !== undefined) this.#touch({ kind: 'server', name: operation.server });
+  }
+
+  #touch(touch: Touch): void {
+    if (this.#count <= maxSteps) this.#parts.log.write(['touch', this.running!.id, touch]);
   }
 
   /** A synchronous wait has returned. The running step continues. */

@@ -20,6 +20,7 @@ import type {
 } from '../../model/schedule/report.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
+import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 import { recordTimelines } from './timelines.ts';
 
@@ -102,6 +103,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
   command.limitMs = limitMs ?? firstLimitMs;
   return {
     replay: (schedule) => command.replay(schedule),
+    findVariables: (run) => findVariables(command, run),
     async run(plan, usesSourceMaps) {
       if (!isFirst) return command.run(plan, usesSourceMaps);
       isFirst = false;

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { entryOf } from '../../model/entryOf.ts';
 import {
   contractFileName,
   endlessFileName,
@@ -11,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Schedule, Step, ThreadSchedule } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Schedule, Step, ThreadSchedule, Touch, Touches } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -25,16 +26,16 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
 }
 
 /** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
-export function readLogs(folder: string): Pick<Schedule, 'threads'> & { readonly paths: Map<string, string>; readonly isEndless: boolean } {
+export function readLogs(folder: string): Pick<Schedule, 'threads'> & { readonly touches: Touches; readonly isEndless: boolean } {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
-  const paths = new Map<string, string>();
-  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), paths));
-  return { threads, paths, isEndless: existsSync(join(folder, endlessFileName)) };
+  const touches = new Map<string, Touch[]>();
+  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), touches));
+  return { threads, touches, isEndless: existsSync(join(folder, endlessFileName)) };
 }
 
-function parseLog(name: string, text: string, paths: Map<string, string>): ThreadSchedule {
+function parseLog(name: string, text: string, touches: Map<string, Touch[]>): ThreadSchedule {
   const thread = {
     name,
     epochMs: 0,
@@ -47,7 +48,7 @@ function parseLog(name: string, text: string, paths: Map<string, string>): Threa
     const line = JSON.parse(json) as LogLine;
     if (line[0] === 'start') thread.epochMs = line[1];
     else if (line[0] === 'site') thread.sites[line[1]] = line[2];
-    else if (line[0] === 'path') paths.set(`${name} ${line[1]}`, line[2]);
+    else if (line[0] === 'touch') entryOf(touches, `${name} ${line[1]}`, () => []).push(line[2]);
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else thread.steps.push(line[1]);
   }

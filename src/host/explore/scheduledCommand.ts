@@ -2,7 +2,7 @@
 
 import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { sep } from 'node:path';
+import { join, sep } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
@@ -18,7 +18,8 @@ import { prepareLogs, readLogs } from './runLogs.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
-interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps'>> {
+interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced'>> {
+  readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
   readonly trace?: string | undefined;
@@ -56,6 +57,13 @@ export class ScheduledCommand {
     return this.#start({ seed, delays: Object.fromEntries(threads.map(({ name, delays }) => [name, delays])) }, threads, options);
   }
 
+  /** Returns the path of a trace with the values of a replay. It is deleted with the copies. */
+  async recordVariables(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string> {
+    const trace = join(this.#slots.folder, 'variables.ctrace');
+    await this.replay(schedule, { trace, marks, variablesIn: this.#request.variablesIn ?? [], isPaced: false, usesSourceMaps: false });
+    return trace;
+  }
+
   runUnscheduled(): Promise<ScheduledRun> {
     return this.#start(null, [], {});
   }
@@ -70,7 +78,7 @@ export class ScheduledCommand {
   }
 
   async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
-    const { marks = [], debuggedThread = null, usesSourceMaps = true, trace } = options;
+    const { marks = [], debuggedThread = null, usesSourceMaps = true, trace, variablesIn = this.#request.variablesIn } = options;
     const root = slot.copy?.root ?? this.#slots.cwd;
     // With --in-place, the user has asked for writes to the project.
     const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
@@ -91,7 +99,7 @@ export class ScheduledCommand {
           scheduler: this.#request.scheduler,
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
-          isPaced: trace !== undefined,
+          isPaced: options.isPaced ?? trace !== undefined,
           debuggedThread,
           debuggedRoot,
           marks,
@@ -99,17 +107,17 @@ export class ScheduledCommand {
         },
         recorded,
       );
-      const request = { ...this.#requestIn(slot, plan !== null), onOutput };
+      const request = { ...this.#requestIn(slot, plan !== null), onOutput, variablesIn };
       if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, paths, isEndless } = readLogs(slot.logs);
+      const { threads, touches, isEndless } = readLogs(slot.logs);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),
         schedule: { seed: plan?.seed ?? 0, threads },
-        paths,
+        touches,
       };
     } finally {
       this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));

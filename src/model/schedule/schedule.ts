@@ -79,14 +79,23 @@ export function isBackground(thread: Pick<ThreadSchedule, 'sites'>, { id }: Step
   return siteOf(thread, id)?.isBackground !== false;
 }
 
+/** What a step has used. Both ends of a connection are one `socket`, and connections to one address have the same `server`. */
+export interface Touch {
+  readonly kind: 'file' | 'socket' | 'server' | 'variable';
+  readonly name: string;
+  readonly onlyReads?: boolean;
+}
+
+/** By `<thread> <step id>`. They are never saved. */
+export type Touches = ReadonlyMap<string, readonly Touch[]>;
+
 export interface ScheduledRun {
   readonly schedule: Schedule;
   /** The exit code or the signal. */
   readonly ended: number | `SIG${string}` | 'timeLimit';
   /** Standard output and error; only their end if they are long. */
   readonly output: string;
-  /** The paths that file operations were called with, by `<thread> <step id>`. They are never saved. */
-  readonly paths?: ReadonlyMap<string, string>;
+  readonly touches?: Touches;
 }
 
 /** The steps that don't belong to a test runner or to Node.js itself. */

@@ -140,7 +140,8 @@ export class Resources {
     const caller = this.#deferredSites.get(executionAsyncResource());
     if (caller !== undefined) return operations.create(this.#sites.derive(type, caller), steps.running);
     const server = steps.running === undefined ? this.#servers.get(triggerId) : undefined;
-    return server === undefined ? steps.startOperation(type) : operations.create(this.#sites.derive(type, server.site), undefined);
+    if (server === undefined) return steps.startOperation(type);
+    return { ...operations.create(this.#sites.derive(type, server.site), undefined), server: server.id, client: null };
   }
 }
 

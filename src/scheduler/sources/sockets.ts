@@ -4,6 +4,7 @@ import { intercept } from '../../tracer/base/patch.ts';
 import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
 import type { Operation, Operations } from '../operations.ts';
+import type { Steps } from '../steps.ts';
 import type { Resources } from './resources.ts';
 
 interface Address {
@@ -22,6 +23,7 @@ interface StreamHandle {
 /** Elsewhere, what is sent over the loopback interface may not have arrived when the call returns. */
 const isLoopbackImmediate = process.platform === 'linux';
 const ownAddress = /^(127\.|0\.0\.0\.0$|::1?$)/;
+const usesStream = /^(write(v|Buffer|\w+String)|shutdown|close)$/;
 
 export class Sockets {
   readonly #operations: Operations;
@@ -54,6 +56,7 @@ export class Sockets {
         const error = Reflect.apply(connect, handle, args);
         const socket = resources.get(handle)?.operation;
         if (!error && socket !== undefined) this.#connecting.set(args[0] as object, socket);
+        if (socket !== undefined) socket.server = args.slice(1, 3).join(' ');
         const isToSelf = ownAddress.test(String(args[1])) && [...this.#servers].some((server) => portOf(server) === args[2]);
         if (isToSelf && socket !== undefined) this.#dialed.add(socket);
         return error;
@@ -115,10 +118,27 @@ export class Sockets {
       if (peer === undefined) continue;
       this.#unknown.delete(handle);
       this.#local.set(handle, { operation, peer });
+      if (operation.client === null) operation.client = (this.#unknown.get(peer) ?? this.#local.get(peer)!.operation).id;
       // Nagle's algorithm would hold data back in real time.
       handle.setNoDelay?.(true);
     }
   }
+}
+
+/** Tells `steps` when a stream is written, ended or closed. */
+export function watchSocketUses(resources: Resources, steps: Steps): void {
+  const watched = new Set<object>();
+  resources.onCreate((created, { traits }) => {
+    if (traits.kind !== 'data') return;
+    for (let owner = Object.getPrototypeOf(created); owner !== null && !watched.has(owner); owner = Object.getPrototypeOf(owner)) {
+      watched.add(owner);
+      for (const name of Object.keys(owner).filter((key) => usesStream.test(key)))
+        intercept(owner, name, (use, handle, args) => {
+          steps.touchSocket(resources.get(handle)?.operation);
+          return Reflect.apply(use, handle, args);
+        });
+    }
+  });
 }
 
 function portOf(handle: StreamHandle): number | undefined {
