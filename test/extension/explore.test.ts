@@ -3,6 +3,7 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { unknownOrder } from '../../src/explore/explainFailure.ts';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { runFolderOf } from '../../src/host/traces/traceOnDisk.ts';
 import { manifestFileName } from '../../src/model/contract/launch.ts';
@@ -54,6 +55,30 @@ describe('a failure', () => {
     expect(w.cursor()).toBe('bank.js:5');
     await w.execute('closeExploration');
     expect(w.contexts.exploration).toBeUndefined();
+  });
+
+  it.each(['its report', 'nothing'])('can be replayed while the search runs, and stays if that is canceled and prints %s', async (end) => {
+    const w = openBank();
+    const done = w.execute('makeTestFail', w.uri('bank/bank.test.js'), 8);
+    const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: adds two deposits')];
+    const stored = addStoredSearch(w.folder, 'race');
+    const reportOf = (story) => ({ ...stored, failure: { ...stored.failure, story, timelines: null } });
+    const tell = (story) => search.stderr.write(`${JSON.stringify({ phase: 'shrinking', runs: 1, report: reportOf(story) })}\n`);
+    const page = () => w.result('exploration').text;
+    tell(unknownOrder);
+    await expect.poll(page).toMatch(/Found a failure.*Looking for its cause/s);
+    expect(page()).not.toMatch(/were not found|Search Again/);
+    await w.result('exploration').click('Replay Schedule');
+    expect(w.vscode.window.terminals[0].creationOptions.shellArgs[1]).toContain('race.schedule.json');
+    if (end === 'its report') {
+      tell(stored.failure.story);
+      await expect.poll(page).toMatch(/It fails in this order.*Checking this/s);
+    }
+    progress.answer();
+    search.end(end === 'nothing' ? undefined : { ...reportOf(stored.failure.story), isCanceled: true });
+    await done;
+    expect(page()).toMatch(/Found a failure.*Replay Schedule.*Search Again/s);
+    expect(page()).toContain(end === 'nothing' ? 'Canceled before its cause' : 'It fails in this order');
   });
 
   it('is compared with the passing run', async () => {

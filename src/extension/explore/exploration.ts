@@ -20,6 +20,7 @@ export interface ExploreOptions {
 
 export interface Exploration extends ExploreOptions {
   readonly report: ExplorationReport;
+  readonly isRunning?: boolean;
 }
 
 export interface FailedExploration extends ExploreOptions {

@@ -35,19 +35,20 @@ export class ResultView<Result> implements vscode.Disposable {
   }
 
   async show(result: Result): Promise<void> {
-    await this.#set(result);
+    await this.update(result);
     await vscode.commands.executeCommand(`${this.#pages.viewId}.focus`);
   }
 
   close(): Promise<void> {
-    return this.#set(null);
+    return this.update(null);
   }
 
   dispose(): void {
     this.#registration.dispose();
   }
 
-  async #set(result: Result | null): Promise<void> {
+  /** Unlike `show`, it leaves the focus where it is. */
+  async update(result: Result | null): Promise<void> {
     this.shown = result;
     this.#render();
     await vscode.commands.executeCommand('setContext', this.#pages.viewId, result === null ? undefined : this.#pages.kindOf(result));
@@ -65,7 +66,7 @@ export class ExplorationView extends ResultView<Exploration> {
       viewId: 'traceConcurrency.exploration',
       commands: resultCommands,
       kindOf: ({ report }) => report.kind,
-      pageOf: ({ program, report }, language) => resultPage(program.name, report, language),
+      pageOf: ({ program, report, isRunning }, language) => resultPage(program.name, report, language, isRunning),
     });
   }
 }

@@ -16,7 +16,7 @@ import type { RunDependencies } from '../runs/startRun.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { testAtLine, testOfTarget } from '../tests/testAtCursor.ts';
 import { completeSearchStep } from '../walkthrough.ts';
-import { type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
+import { type Exploration, type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
 import type { ResultCommand } from './resultPage.ts';
@@ -71,10 +71,21 @@ export function exploreCommands(
 
 function createExplorer({ context, panel }: RunDependencies, view: ExplorationView, timelines: Timelines) {
   return async (request: ExploreRequest): Promise<void> => {
-    const exploration = await startExploration(request, context);
-    if (exploration === null) return;
+    let known: Exploration | undefined;
+    const show = (next: Exploration): Promise<void> => {
+      const isFirst = known === undefined;
+      known = next;
+      return isFirst ? view.show(next) : view.update(next);
+    };
+    // A failure stays, also if the search ends without a report.
+    const keep = async (): Promise<void> => known && show({ ...known, isRunning: false, report: { ...known.report, isCanceled: true } });
+    const exploration = await startExploration(request, context, show).catch(async (error: unknown) => {
+      await keep();
+      throw error;
+    });
+    if (exploration === null) return keep();
     const { report } = exploration;
-    await view.show(exploration);
+    await show(exploration);
     completeSearchStep('flaky', report);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
     if (report.kind === 'failure') await showFailingRun(exploration.program, report.failure.timelines?.failing, panel, timelines);

@@ -62,6 +62,7 @@ interface SearchRequest {
   readonly args: readonly string[];
   /** Shown during the baseline run. */
   readonly firstMessage: string;
+  readonly onInterim?: (report: ExplorationReport) => void;
 }
 
 /** One search runs at a time, because each uses all processors. */
@@ -70,7 +71,7 @@ let isSearching = false;
 /** Resolves to null if nothing has run. @throws Error with the message of the command line */
 export async function launchSearch(
   launcher: Launcher,
-  { runs, seed, args, firstMessage }: SearchRequest,
+  { runs, seed, args, firstMessage, onInterim }: SearchRequest,
 ): Promise<ExplorationReport | null> {
   if (isSearching) {
     void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
@@ -84,6 +85,7 @@ export async function launchSearch(
       const done = progress.phase === 'exploring' ? progress.runs : shownRuns;
       shown.report({ message: progressText(progress, runs), increment: (100 * (done - shownRuns)) / runs });
       shownRuns = done;
+      if (progress.report !== undefined) onInterim?.(progress.report);
     };
     shown.report({ message: firstMessage });
     return readReport<ExplorationReport>(launchCommand(launcher, ['explore', ...options, ...args], onProgress), signal);

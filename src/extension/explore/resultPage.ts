@@ -22,18 +22,20 @@ export const resultCommands = [
 export type ResultCommand = (typeof resultCommands)[number];
 
 /** @param name - of the test or program */
-export function resultPage(name: string, report: ExplorationReport, language: string): string {
+export function resultPage(name: string, report: ExplorationReport, language: string, isRunning = false): string {
   const events = report.kind === 'failure' ? eventsOf(report.failure.story) : [];
   const linkEvent = (label: string, index: number): string =>
     events[index]?.place ? link('showFailureSource', label, [index]) : escapeHtml(label);
-  return pageOf(language, [text('h1', name), ...linesAsHtml(scheduleSearchReport(report), linkEvent), ...actionsOf(report)]);
+  const paragraphs = scheduleSearchReport(report).slice(0, isRunning && events.length === 0 ? 1 : undefined);
+  if (isRunning) paragraphs.push([{ text: events.length === 0 ? t('Looking for its cause…') : t('Checking this with further runs…') }]);
+  return pageOf(language, [text('h1', name), ...linesAsHtml(paragraphs, linkEvent), ...actionsOf(report, isRunning)]);
 }
 
-function actionsOf(report: ExplorationReport): readonly string[] {
+function actionsOf(report: ExplorationReport, isRunning: boolean): readonly string[] {
   const again = button('exploreAgain', t('Search Again'));
   switch (report.kind) {
     case 'failure':
-      return failureActions(report.failure, again);
+      return failureActions(report.failure, isRunning ? [] : [button('writeRegressionTest', t('Write a Regression Test')), again]);
     case 'alwaysFails':
       return [again, output(report.output)];
     case 'noFailure':
@@ -41,15 +43,14 @@ function actionsOf(report: ExplorationReport): readonly string[] {
   }
 }
 
-function failureActions({ timelines, output: printed }: FoundFailure, again: string): readonly string[] {
+function failureActions({ timelines, output: printed }: FoundFailure, afterSearch: readonly string[]): readonly string[] {
   const timeline = timelines?.passing
     ? link('compareFailure', t('Compare with the Passing Run'))
     : link('showFailureTimelines', t('Open Timeline'));
   return [
     button('debugFailure', t('Debug This Failure'), 'primary'),
     button('replayFailure', t('Replay Schedule')),
-    button('writeRegressionTest', t('Write a Regression Test')),
-    again,
+    ...afterSearch,
     timelines === null ? '' : `<p>${timeline}</p>`,
     output(printed),
   ];

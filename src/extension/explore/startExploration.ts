@@ -8,11 +8,20 @@ import { launchSearch, prepareLauncher, programArguments } from './launchSearch.
 export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed'>>;
 
 /** Resolves to null if nothing has run. Rejects if the command line reports an error. */
-export async function startExploration(request: ExploreRequest, context: vscode.ExtensionContext): Promise<Exploration | null> {
+export async function startExploration(
+  request: ExploreRequest,
+  context: vscode.ExtensionContext,
+  onInterim: (known: Exploration) => void,
+): Promise<Exploration | null> {
   const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0 } = request;
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
   const firstMessage = vscode.l10n.t('running it without delays');
-  const report = await launchSearch(launcher, { runs, seed, args: programArguments(program), firstMessage });
-  return report && { ...launcher, program, runs, seed, report };
+  const options = { ...launcher, program, runs, seed };
+  const search = { runs, seed, args: programArguments(program), firstMessage };
+  const report = await launchSearch(launcher, {
+    ...search,
+    onInterim: (known) => onInterim({ ...options, report: known, isRunning: true }),
+  });
+  return report && { ...options, report };
 }
