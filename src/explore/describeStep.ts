@@ -1,7 +1,7 @@
 // Describes steps in words, with their source lines.
 
 import type { DecidingEvent } from '../model/schedule/report.ts';
-import { type OperationSite, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { type OperationSite, type Origin, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
@@ -10,24 +10,46 @@ import { shortLocation } from '../model/trace/sourceLocation.ts';
 export function describeScheduleStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
-  return { ...eventOf(thread, step.id, stepTraits[step.kind].clause(subject)), lineage: step.lineage };
+  const isAtServer = step.kind === 'data' && originOf(thread, step.id).client !== undefined;
+  const text = isAtServer ? translatableText('the server receives data on {0}', subject) : stepTraits[step.kind].clause(subject);
+  return { ...eventOf(thread, step.id, text), lineage: step.lineage };
 }
 
 export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): DecidingEvent {
-  const site = siteOf(thread, step);
+  const site = namedSite(thread, step);
   return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
 }
 
-/** `appendFile (persistence.js:200, called from db.test.js:12)` */
+function originOf({ origins }: ThreadSchedule, id: StepId): Origin {
+  return origins?.[id.split('#')[0]!] ?? {};
+}
+
+/** An accepted connection is named after its client. */
+function namedSite(thread: ThreadSchedule, id: StepId): OperationSite | undefined {
+  const named = originOf(thread, id).client ?? id;
+  const [site, { userCode }] = [siteOf(thread, named), originOf(thread, named)];
+  return site && userCode ? { ...site, userCode, isIndirect: true } : site;
+}
+
+function numberOf(id: StepId): { readonly count: number } {
+  return { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) };
+}
+
 export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
-  const site = siteOf(thread, id);
+  const { client } = originOf(thread, id);
+  if (client === undefined) return describeCall(thread, id, isNumbered);
+  if (client === null) return translatableText('connection {0} to {1}', numberOf(id), describeCall(thread, id));
+  return translatableText('the connection from {0}', describeCall(thread, client, isNumbered));
+}
+
+/** `appendFile (persistence.js:200, called from db.test.js:12)` */
+export function describeCall(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
+  const site = namedSite(thread, id);
   if (site === undefined || site.call === null) return translatableText('an operation of Node.js');
   const ofRunner = translatableText('{0} of the test runner', site.api);
   if (site.isBackground)
     return site.userCode === null || site.isIndirect ? ofRunner : translatableText('{0} ({1})', ofRunner, shortLocation(site.userCode));
-  const name = isNumbered
-    ? translatableText('call {0} of {1}', { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) }, site.api)
-    : site.api;
+  const name = isNumbered ? translatableText('call {0} of {1}', numberOf(id), site.api) : site.api;
   const call = shortLocation(site.call);
   if (site.userCode === null || site.userCode.file === site.call.file) return translatableText('{0} ({1})', name, call);
   const userCode = shortLocation(site.userCode);
@@ -37,7 +59,7 @@ export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered
 
 /** Whether only their numbers distinguish the two steps. */
 export function describeAlike(threadOfA: ThreadSchedule, a: Step, threadOfB: ThreadSchedule, b: Step): boolean {
-  return a.kind === b.kind && isSameCall(siteOf(threadOfA, a.id), siteOf(threadOfB, b.id));
+  return a.kind === b.kind && isSameCall(namedSite(threadOfA, a.id), namedSite(threadOfB, b.id));
 }
 
 function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined): boolean {

@@ -18,7 +18,8 @@ export interface Divergence {
 /** Returns null if all recorded steps ran in their order. A thread in which another step ran comes before one that only ended early. */
 export function findDivergence(recording: Schedule, replay: Schedule): Divergence | null {
   const divergences = recording.threads.flatMap((recorded): Divergence[] => {
-    const replayed = replay.threads.find(({ name }) => name === recorded.name) ?? { ...recorded, steps: [] };
+    // Without origins, as a stored schedule is, so that both sides get the same names.
+    const replayed = { ...recorded, steps: [], ...replay.threads.find(({ name }) => name === recorded.name), origins: {} };
     const [expected, found] = [userSteps(recorded), userSteps(replayed)];
     const index = expected.findIndex(({ id }, at) => id !== found[at]?.id);
     if (index < 0 || (found[index] === undefined && replayed.steps.length >= maxSteps)) return [];

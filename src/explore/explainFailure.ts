@@ -4,7 +4,7 @@ import type { DecidingEvent, FailureExplanation } from '../model/schedule/report
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
-import { describeAlike, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
+import { describeAlike, describeCall, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
 import { explainTick } from './explainTick.ts';
 import type { Run } from './run.ts';
 import { type Delay, delaysOf, isPause } from './shrink.ts';
@@ -18,7 +18,7 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
   if (tick !== null) return { ...tick, delays };
   const joined = samples.length === 0 ? null : findJoinedChunk(failing, passing, samples);
   if (joined !== null) {
-    const operation = describeOperation(joined.thread, joined.step.id);
+    const operation = describeCall(joined.thread, joined.step.id);
     return {
       sentence: translatableText('It fails when the data on the connection of {0} arrives in other chunks.', operation),
       order: null,

@@ -31,6 +31,8 @@ interface Caller {
 }
 
 const maxFrames = 40;
+/** Those of a hook of Node.js, `Promise.resolve`, `Promise.all` and its caller. */
+const nearFrames = 4;
 /** Frames that only run callbacks don't count. */
 const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
 const { captureStackTrace } = Error;
@@ -96,6 +98,11 @@ export class Sites {
     return this.#locate(frames[depth] ?? frames.at(-1));
   }
 
+  /** The user's line among the nearest callers of `callee`. It is much cheaper than a whole stack. */
+  findUserCaller(callee: (...args: never[]) => void): SourceLocation | null {
+    return this.#locate(this.#captureFrames(nearFrames, callee).find((frame) => this.#scriptOf(frame)?.kind === 'user'));
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }
@@ -125,12 +132,12 @@ export class Sites {
     return caller;
   }
 
-  #captureFrames(): readonly NodeJS.CallSite[] {
+  #captureFrames(count = maxFrames, callee?: (...args: never[]) => void): readonly NodeJS.CallSite[] {
     const holder: { stack?: unknown } = {};
     const limit = Error.stackTraceLimit;
     this.#internals.errors.overrideStackTrace.set(holder, (_holder, frames) => frames);
-    Reflect.set(Error, 'stackTraceLimit', maxFrames);
-    captureStackTrace(holder);
+    Reflect.set(Error, 'stackTraceLimit', count);
+    captureStackTrace(holder, callee);
     const frames = holder.stack;
     Reflect.set(Error, 'stackTraceLimit', limit);
     return Array.isArray(frames) ? frames : [];

@@ -7,6 +7,7 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { endlessFileName, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
+import { logAwaitingLines } from './awaitingLines.ts';
 import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './children/passOn.ts';
 import { findUnseenPrograms } from './children/unseenPrograms.ts';
 import type { Clocks } from './clocks.ts';
@@ -69,6 +70,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
   if (replay === undefined) watchSocketUses(resources, steps);
+  if (replay === undefined && contract.usesSourceMaps) logAwaitingLines(resources, sites, log);
   const ports = new Ports(operations, resources);
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>

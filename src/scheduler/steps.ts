@@ -46,7 +46,7 @@ export class Steps {
   /** Call this before the code of the operation's next step runs. */
   begin(operation: Operation, kind: StepKind, bytes?: Uint8Array): void {
     const { time, wallClock, log, marks } = this.#parts;
-    const { cause, site } = operation;
+    const { cause, site, client } = operation;
     const id = nextStepId(operation);
     const lineage = `${operation.lineage}#${operation.stepCount}`;
     const dateMs = wallClock.startStep(id);
@@ -64,6 +64,7 @@ export class Steps {
     this.running = { id, lineage, site, operationCount: 0 };
     if (++this.#count <= maxSteps) log.write(['step', step]);
     if (operation.path && operation.stepCount === 1) this.#touch({ kind: 'file', name: operation.path });
+    if (client !== undefined && operation.stepCount === 1) log.write(['origin', operation.id, { client }]);
     if (kind === 'data') this.touchSocket(operation);
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);

@@ -1,16 +1,21 @@
 // Whole searches in small programs: at which steps they aim, and how they name the two events that decide.
 
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { findVariables } from '../../src/cli/explore/findVariables.ts';
 import { aimDelays } from '../../src/explore/aims.ts';
+import { describeScheduleStep } from '../../src/explore/describeStep.ts';
 import { planOf } from '../../src/explore/shrink.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
+import { launchHere } from './support/launchHere.ts';
 
 const imports = "const fs = require('node:fs'), net = require('node:net'), assert = require('node:assert');";
 const harmless = Array.from({ length: 20 }, (_, at) => `setTimeout(() => fs.stat('file${at}', () => done++), ${at});`).join('\n');
 const serve = (expected: string, clients: string): string => `let got = '';
-  const server = net.createServer((socket) => socket.on('data', (data) => (got += data))).unref();
+  const server = net.createServer((socket) => socket.on('data', (data) => (got += data).length === 2 && socket.destroy())).unref();
   const connect = () => net.connect(server.address().port, '127.0.0.1');
   server.listen(0, '127.0.0.1', () => { ${clients} });
   process.on('exit', () => assert.equal(got, '${expected}'));`;
@@ -25,7 +30,7 @@ it.each([
   [
     'socket',
     'a socket',
-    serve('ab', "const c = connect();\nsetTimeout(fs.access, 30, '.', () => c.write('a'));\nsetTimeout(() => c.end('b'), 50);"),
+    serve('ab', "const c = connect();\nsetTimeout(fs.access, 30, '.', () => c.write('a'));\nsetTimeout(() => c.write('b'), 50);"),
   ],
   ['server', 'a server', serve('ab', "connect().end('a');\nsetTimeout(() => connect().end('b'), 50);")],
 ])('aims at the %s that two of many callbacks share: %s', async (kind, _, code) => {
@@ -41,4 +46,63 @@ it.each([
     for (const aim of aims) output ||= (await command.run(planOf(0, [aim]), false)).output;
     expect(output).toContain('AssertionError');
   });
+});
+
+function projectWith(code: string, name: string, ofPackage: string): string {
+  const cwd = makeFolder({ 'app.cjs': imports + code });
+  mkdirSync(join(cwd, 'node_modules', name), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules', name, 'index.js'), imports + ofPackage);
+  return cwd;
+}
+
+it('names an accepted connection after the line that has awaited its client, or else by its number', async () => {
+  const cwd = projectWith(
+    `const server = net.createServer((socket) => socket.resume()).listen(0, '127.0.0.1', async () => {
+      await require('client')(server.address().port);
+      await Promise.all([require('client')(server.address().port)]);
+      require('node:child_process').fork('node_modules/client', [server.address().port]).on('exit', () => server.close());
+    });`,
+    'client',
+    `const send = (port, done) => net.connect(port, '127.0.0.1').end('a').on('close', done);
+    module.exports = (port) => ({ then: (done) => process.nextTick(send, port, done) });
+    if (require.main === module) send(process.argv[2], () => {});`,
+  );
+  const { schedule } = await withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd }, (command) =>
+    command.run(planOf(0, []), true),
+  );
+  const events = schedule.threads.flatMap((thread) =>
+    thread.steps.filter(({ data }) => data).map((step) => describeScheduleStep(thread, step)),
+  );
+  expect(events.map(({ text, place }) => [translateText(text), place?.line])).toEqual([
+    ['the server receives data on the connection from connect (client/index.js:1, caused by app.cjs:2)', 2],
+    ['the server receives data on the connection from connect (client/index.js:1, caused by app.cjs:3)', 3],
+    ['the server receives data on connection 3 to listen (app.cjs:1)', 1],
+  ]);
+});
+
+it('names a turn of fake timers and the operation that it overtakes, and reports the failure before its cause', async () => {
+  // As in Vitest, the runner's clock waits for a real callback each time that it is advanced.
+  const cwd = projectWith(
+    `const clock = require('vitest'); let hasRetried = false;
+    fs.access('.', () => setTimeout(() => (hasRetried = true), 1000));
+    (async () => { for (let turn = 0; turn < 50; turn++) await clock.advance(); assert(hasRetried); })();`,
+    'vitest',
+    `const timers = [];
+    globalThis.setTimeout = (callback) => timers.push(callback);
+    exports.advance = () => new Promise((done) => setImmediate(() => done(timers.shift()?.())));`,
+  );
+  const { stdout, stderr } = await launchHere(cwd, ['explore', '--json', '--progress', '--jobs=1', '--no-timeline', 'app.cjs']);
+  const { story, file } = JSON.parse(stdout).failure;
+  expect(translateText(story.sentence)).toMatch(
+    /^It fails when setImmediate of the test runner \(app.cjs:3\) runs before access \(app.cjs:2\)/,
+  );
+  const interim = stderr
+    .trim()
+    .split('\n')
+    .flatMap((line) => JSON.parse(line).report?.failure ?? []);
+  expect(interim).toMatchObject([
+    { file, story: { order: null } },
+    { file, story: { order: story.order } },
+  ]);
+  expect(readFileSync(file, 'utf8')).not.toContain('origins');
 });

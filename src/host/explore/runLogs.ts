@@ -12,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Schedule, Step, ThreadSchedule, Touch, Touches } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Origin, Schedule, Step, ThreadSchedule, Touch, Touches } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -40,6 +40,7 @@ function parseLog(name: string, text: string, touches: Map<string, Touch[]>): Th
     name,
     epochMs: 0,
     sites: {} as Record<string, OperationSite>,
+    origins: {} as Record<string, Origin>,
     steps: [] as Step[],
     delays: {} as Record<string, number>,
   };
@@ -49,6 +50,7 @@ function parseLog(name: string, text: string, touches: Map<string, Touch[]>): Th
     if (line[0] === 'start') thread.epochMs = line[1];
     else if (line[0] === 'site') thread.sites[line[1]] = line[2];
     else if (line[0] === 'touch') entryOf(touches, `${name} ${line[1]}`, () => []).push(line[2]);
+    else if (line[0] === 'origin') thread.origins[line[1]] = line[2];
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else thread.steps.push(line[1]);
   }

@@ -1,7 +1,7 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
 import type { WritableFolders } from './lockstep.ts';
-import type { Delays, OperationSite, Step, Touch } from './schedule.ts';
+import type { Delays, OperationSite, Origin, Step, Touch } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -65,5 +65,6 @@ export type LogLine =
   | readonly ['start', epochMs: number]
   | readonly ['site', key: string, site: OperationSite]
   | readonly ['touch', step: string, touch: Touch]
+  | readonly ['origin', operation: string, origin: Origin]
   | readonly ['delay', id: string, ms: number]
   | readonly ['step', step: Step];

@@ -3,8 +3,10 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { describeScheduleStep } from '../../../src/explore/describeStep.ts';
 import { findDivergence } from '../../../src/explore/divergence.ts';
 import { siteOf, userSteps } from '../../../src/model/schedule/schedule.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { ensureRunners } from '../../support/runners/packages.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
@@ -21,7 +23,7 @@ it('fakes timers', async () => {
 });
 globalThis.TextEncoder ??= require('node:util').TextEncoder;
 const request = require('supertest');
-it('serves', () => request((_, response) => response.end('hello')).get('/').expect('hello'));`;
+it('serves', async () => void (await request((_, response) => response.end('hello')).get('/').expect('hello')));`;
 
 const windows = { jsdom: "new (require('jsdom').JSDOM)().window", 'happy-dom': "new (require('happy-dom').Window)()" };
 const sinon = `{ ${[
@@ -52,6 +54,10 @@ it.each(setups)('%s with %s', async (_runner, _dom, args, constants) => {
     expect(steps).toContainEqual(['timer', 2]);
     // supertest starts in `then`, without a line of the test on its stack.
     expect(steps.map(([kind]) => kind)).toContain('connection');
+    const names = schedule.threads.flatMap((thread) =>
+      userSteps(thread).map((step) => translateText(describeScheduleStep(thread, step).text)),
+    );
+    expect(names).toContainEqual(expect.stringMatching(/^the server receives data on the connection from .* a.test.js:13\)$/));
     const replay = await command.replay(schedule);
     expect([replay.ended, findDivergence(schedule, replay.schedule)], replay.output).toEqual([0, null]);
   });
