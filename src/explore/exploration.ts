@@ -5,11 +5,10 @@ import { hashText } from '../model/schedule/random.ts';
 import type { ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
-import { aimDelays, keyOfDelay } from './aims.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
-import { planFor } from './strategies.ts';
+import { aimDelays, planFor } from './strategies.ts';
 
 export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
@@ -34,7 +33,7 @@ export interface ExplainedFailure {
 
 /** A command that fails in the baseline run and in this many others is not flaky. */
 const maxRunsWithoutPass = 24;
-/** Variables are recorded after this many runs, if as many are left. Most failures come earlier. */
+/** Variables are recorded after this many runs have passed, if as many are left. That costs more than an early failure should. */
 const runsBeforeVariables = 6;
 /** After this many failures that their delays don't repeat, the search for one that they do ends. */
 const maxUnshrinkable = 3;
@@ -62,8 +61,6 @@ export class Exploration {
   readonly #orders = new Set<number>();
   #jobs: number;
   #aims: Delay[] = [];
-  readonly #aimed = new Set<string>();
-  #hasVariables = false;
   #seedCount = 0;
   #unshrinkable = 0;
   #hasFailed = false;
@@ -120,23 +117,18 @@ export class Exploration {
     let started = this.runs;
     const work = async (): Promise<void> => {
       while (changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const aim = started++ % 2 === 1 ? this.#aims.find((delay) => !this.#aimed.has(keyOfDelay(delay))) : undefined;
-        if (aim) this.#aimed.add(keyOfDelay(aim));
+        const aim = started++ % 2 === 1 ? this.#aims.shift() : undefined;
         const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
         const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), false));
         if (differInPassing(run, baseline)) changed.push({ seed, run });
-        if (!this.#hasFailed && this.#mayContinue(started + runsBeforeVariables)) await this.#aimAtVariables(baseline);
+        if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(started + runsBeforeVariables)) continue;
+        const recorded = await this.#runner.findVariables?.(baseline);
+        if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
       }
     };
     await Promise.all(Array.from({ length: this.#jobs }, () => work().catch((error: unknown) => errors.push(error))));
     if (errors.length > 0) throw errors[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
-  }
-
-  async #aimAtVariables(baseline: Run): Promise<void> {
-    if (this.#hasVariables || this.runs < runsBeforeVariables || !this.#runner.findVariables) return;
-    this.#hasVariables = true;
-    this.#aims = aimDelays({ ...baseline, touches: await this.#runner.findVariables(baseline) });
   }
 
   /** Returns whether the failure is explained. It must happen again while no other run could disturb it. */

@@ -1,7 +1,7 @@
 // One run of a command under the scheduler, and how it failed.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import type { Schedule, ScheduledRun, Touches } from '../model/schedule/schedule.ts';
+import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { checksumOf, noFailure, withoutMessage } from './savedErrors.ts';
 
@@ -22,8 +22,8 @@ export interface Runner {
   /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun>;
   replay(schedule: Schedule): Promise<ScheduledRun>;
-  /** Returns the touches of a run, with those of variables. It costs several runs. */
-  findVariables?(run: ScheduledRun): Promise<Touches>;
+  /** Returns the run with the touches of its variables too. It costs several runs. */
+  findVariables?(run: ScheduledRun): Promise<ScheduledRun>;
 }
 
 /** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */

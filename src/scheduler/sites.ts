@@ -31,8 +31,6 @@ interface Caller {
 }
 
 const maxFrames = 40;
-/** Those of a hook of Node.js, `Promise.resolve`, `Promise.all` and its caller. */
-const nearFrames = 4;
 /** Frames that only run callbacks don't count. */
 const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks)|async_hooks)$/;
 const { captureStackTrace } = Error;
@@ -93,14 +91,9 @@ export class Sites {
   }
 
   /** The line of the user's code that is `depth` calls above the innermost one, or else the outermost. */
-  findUserCode(depth: number): SourceLocation | null {
-    const frames = this.#captureFrames().filter((frame) => this.#scriptOf(frame)?.kind === 'user');
+  findUserCode(depth: number, frameCount: number = maxFrames, above?: CallableFunction): SourceLocation | null {
+    const frames = this.#captureFrames(frameCount, above).filter((frame) => this.#scriptOf(frame)?.kind === 'user');
     return this.#locate(frames[depth] ?? frames.at(-1));
-  }
-
-  /** The user's line among the nearest callers of `callee`. It is much cheaper than a whole stack. */
-  findUserCaller(callee: (...args: never[]) => void): SourceLocation | null {
-    return this.#locate(this.#captureFrames(nearFrames, callee).find((frame) => this.#scriptOf(frame)?.kind === 'user'));
   }
 
   hasUserCodeOnStack(): boolean {
@@ -132,12 +125,12 @@ export class Sites {
     return caller;
   }
 
-  #captureFrames(count = maxFrames, callee?: (...args: never[]) => void): readonly NodeJS.CallSite[] {
+  #captureFrames(count = maxFrames, above?: CallableFunction): readonly NodeJS.CallSite[] {
     const holder: { stack?: unknown } = {};
     const limit = Error.stackTraceLimit;
     this.#internals.errors.overrideStackTrace.set(holder, (_holder, frames) => frames);
     Reflect.set(Error, 'stackTraceLimit', count);
-    captureStackTrace(holder, callee);
+    captureStackTrace(holder, above);
     const frames = holder.stack;
     Reflect.set(Error, 'stackTraceLimit', limit);
     return Array.isArray(frames) ? frames : [];

@@ -1,12 +1,12 @@
-// Whole searches in small programs: at which steps they aim, and how they name the two events that decide.
+// Searches in small programs: at which steps they aim, and how they name the two events that decide.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { findVariables } from '../../src/cli/explore/findVariables.ts';
-import { aimDelays } from '../../src/explore/aims.ts';
 import { describeScheduleStep } from '../../src/explore/describeStep.ts';
 import { planOf } from '../../src/explore/shrink.ts';
+import { aimDelays } from '../../src/explore/strategies.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
@@ -40,8 +40,8 @@ it.each([
     expect(baseline.ended, baseline.output).toBe(0);
     const aims =
       kind === 'variable'
-        ? aimDelays({ ...baseline, touches: await findVariables(command, baseline) }).slice(0, 1)
-        : aimDelays(baseline).filter((_aim, at) => [1, 3, 5].includes(at));
+        ? aimDelays(await findVariables(command, baseline)).slice(0, 1)
+        : aimDelays(baseline).filter(({ shared }) => shared?.kind === kind);
     let output = '';
     for (const aim of aims) output ||= (await command.run(planOf(0, [aim]), false)).output;
     expect(output).toContain('AssertionError');

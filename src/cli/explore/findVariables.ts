@@ -9,26 +9,25 @@ import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { ScheduledRun, Touches } from '../../model/schedule/schedule.ts';
+import type { ScheduledRun, ThreadSchedule } from '../../model/schedule/schedule.ts';
 import { endOfRun } from '../../model/trace/excerpt.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 
-const max = { records: 1_000_000, touchesOfStep: 50 };
+const max = { records: 1_000_000, touchesOfStep: 20 };
 
 /** If the run can't be traced, the search continues with the touches that it has. */
-export async function findVariables(command: ScheduledCommand, { schedule, touches }: ScheduledRun): Promise<Touches> {
-  const marks = schedule.threads.flatMap(({ name, steps }) =>
-    steps.map(({ id, lineage }) => ({ thread: name, lineage, text: `${name} ${id}` })),
-  );
-  const path = await command.recordVariables(schedule, marks).catch(() => null);
+export async function findVariables(command: ScheduledCommand, run: ScheduledRun): Promise<ScheduledRun> {
+  const marksOf = ({ name, steps }: ThreadSchedule) => steps.map(({ id, lineage }) => ({ thread: name, lineage, text: `${name} ${id}` }));
+  const marks = run.schedule.threads.flatMap(marksOf);
+  const path = await command.recordVariables(run.schedule, marks).catch(() => null);
   const log = path && valueOrNull(() => valueLogOf(replayRun(path, endOfRun(readRecordedRun(path), max.records))));
-  const all = new Map(touches);
+  const all = new Map(run.touches);
   for (const [name, steps] of log ? findAccesses(log, new Set(marks.map(({ text }) => text))) : []) {
     if (steps.size < 2 || ![...steps.values()].includes(false)) continue;
     for (const [step, onlyReads] of steps)
       all.set(step, [...(all.get(step) ?? []), { kind: 'variable' as const, name, onlyReads }].slice(0, max.touchesOfStep));
   }
-  return all;
+  return { ...run, touches: all };
 }
 
 /** By place and step: whether it only reads. */

@@ -50,13 +50,9 @@ const clearLine = '\r\u001b[K';
 async function explore(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { flags } = parsed;
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
-  let latest: ExplorationProgress;
   const request = {
     ...readRequest(parsed),
-    onProgress(progress: ExplorationProgress) {
-      latest = progress;
-      printProgress(progress, flags);
-    },
+    onProgress: (progress: ExplorationProgress) => printProgress(progress, flags),
     onRealFiles: printWarning,
   };
   const given = readCluster(parsed);
@@ -79,8 +75,8 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
     if (process.stderr.isTTY) process.stderr.write(clearLine);
     process.stdout.write(format ? `${format(known)}\n` : addedText(known, isFinal));
   };
-  const printWithProgress = (report: ExplorationReport): void => printProgress({ ...latest, report }, flags);
-  const onInterim = flags.has('json') && flags.has('progress') ? printWithProgress : format ? undefined : print;
+  const printLine = (report: ExplorationReport): void => printProgress({ phase: 'shrinking', runs: 0, maxRuns: null, report }, flags);
+  const onInterim = flags.has('json') && !process.stderr.isTTY ? printLine : format ? undefined : print;
   const search =
     cluster === null
       ? exploreCommand({ ...request, signal, onInterim }, installation)

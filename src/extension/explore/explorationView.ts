@@ -34,21 +34,20 @@ export class ResultView<Result> implements vscode.Disposable {
     });
   }
 
-  async show(result: Result): Promise<void> {
-    await this.update(result);
-    await vscode.commands.executeCommand(`${this.#pages.viewId}.focus`);
+  async show(result: Result, takesFocus = true): Promise<void> {
+    await this.#set(result);
+    if (takesFocus) await vscode.commands.executeCommand(`${this.#pages.viewId}.focus`);
   }
 
   close(): Promise<void> {
-    return this.update(null);
+    return this.#set(null);
   }
 
   dispose(): void {
     this.#registration.dispose();
   }
 
-  /** Unlike `show`, it leaves the focus where it is. */
-  async update(result: Result | null): Promise<void> {
+  async #set(result: Result | null): Promise<void> {
     this.shown = result;
     this.#render();
     await vscode.commands.executeCommand('setContext', this.#pages.viewId, result === null ? undefined : this.#pages.kindOf(result));

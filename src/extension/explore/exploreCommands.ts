@@ -72,20 +72,15 @@ export function exploreCommands(
 function createExplorer({ context, panel }: RunDependencies, view: ExplorationView, timelines: Timelines) {
   return async (request: ExploreRequest): Promise<void> => {
     let known: Exploration | undefined;
-    const show = (next: Exploration): Promise<void> => {
-      const isFirst = known === undefined;
-      known = next;
-      return isFirst ? view.show(next) : view.update(next);
+    const onInterim = (next: Exploration): void => {
+      void view.show({ ...next, isRunning: true }, known === undefined);
+      known = { ...next, report: { ...next.report, isCanceled: true } };
     };
     // A failure stays, also if the search ends without a report.
-    const keep = async (): Promise<void> => known && show({ ...known, isRunning: false, report: { ...known.report, isCanceled: true } });
-    const exploration = await startExploration(request, context, show).catch(async (error: unknown) => {
-      await keep();
-      throw error;
-    });
-    if (exploration === null) return keep();
+    const exploration = await startExploration({ ...request, onInterim }, context).finally(() => known && void view.show(known, false));
+    if (exploration === null) return;
     const { report } = exploration;
-    await show(exploration);
+    await view.show(exploration, known === undefined);
     completeSearchStep('flaky', report);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
     if (report.kind === 'failure') await showFailingRun(exploration.program, report.failure.timelines?.failing, panel, timelines);

@@ -12,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Origin, Schedule, Step, ThreadSchedule, Touch, Touches } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Origin, Step, ThreadSchedule, Touch } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -26,7 +26,7 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
 }
 
 /** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
-export function readLogs(folder: string): Pick<Schedule, 'threads'> & { readonly touches: Touches; readonly isEndless: boolean } {
+export function readLogs(folder: string): Readonly<{ threads: ThreadSchedule[]; touches: Map<string, Touch[]>; isEndless: boolean }> {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));

@@ -128,6 +128,6 @@ export interface ExplorationProgress {
   readonly phase: 'exploring' | 'shrinking' | 'recording';
   readonly runs: number;
   readonly maxRuns: number | null;
-  /** Set when more is known of a failure. Its schedule is saved by then, but a later report can refute it. */
+  /** An extra line, whose `runs` is 0, has what is known of a failure. Its schedule is saved, but a later report can refute it. */
   readonly report?: ExplorationReport;
 }

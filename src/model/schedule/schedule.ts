@@ -96,16 +96,14 @@ export interface Touch {
   readonly onlyReads?: boolean;
 }
 
-/** By `<thread> <step id>`. They are never saved. */
-export type Touches = ReadonlyMap<string, readonly Touch[]>;
-
 export interface ScheduledRun {
   readonly schedule: Schedule;
   /** The exit code or the signal. */
   readonly ended: number | `SIG${string}` | 'timeLimit';
   /** Standard output and error; only their end if they are long. */
   readonly output: string;
-  readonly touches?: Touches;
+  /** By `<thread> <step id>`. They are never saved. */
+  readonly touches?: ReadonlyMap<string, readonly Touch[]>;
 }
 
 /** The steps that don't belong to a test runner or to Node.js itself. */

@@ -36,6 +36,7 @@ interface ResourceType {
 
 const job: ResourceType = { kind: 'completion', source: 'pool' };
 
+/** The types of Node's async resources whose callbacks are scheduled. All others run when they arrive. */
 const types: Readonly<Record<string, ResourceType>> = {
   FSREQCALLBACK: job,
   GETADDRINFOREQWRAP: job,
@@ -64,6 +65,7 @@ const types: Readonly<Record<string, ResourceType>> = {
 const nativeWork = /^(HTTP2SESSION|QUIC_|DTLS_|LOCKS)/;
 
 export class Resources {
+  onTick: ((tick: object) => void) | undefined;
   readonly #parts: LoopParts;
   readonly #sites: Sites;
   readonly #known = new WeakMap<object, Resource>();
@@ -116,11 +118,12 @@ export class Resources {
   }
 
   #add(asyncId: number, type: string, triggerId: number, resource: object): void {
+    if (type === 'TickObject') this.onTick?.(resource);
     if (type === 'TickObject' && this.#deferring !== undefined) this.#deferredSites.set(resource, this.#deferring);
     if (type === 'TickObject' || type === 'PROMISE') return;
     const { time, timers, operations } = this.#parts;
     if (type === 'Timeout' || type === 'Immediate') return timers.onCreate(type, resource);
-    if (needsRealTime(type)) time.stopSkipping();
+    if (nativeWork.test(type)) time.stopSkipping();
     const traits = findResourceType(type);
     // Node.js gives a reused socket a new async id, with another object as its resource.
     if (traits === undefined || resource.constructor?.name === 'ReusedHandle') return;
@@ -145,14 +148,8 @@ export class Resources {
   }
 }
 
-// The types of Node's async resources whose callbacks are scheduled. All others run when they arrive.
-
 /** The jobs of `node:crypto` end in REQUEST. */
 function findResourceType(type: string): ResourceType | undefined {
   if (Object.hasOwn(types, type)) return types[type];
   return /^[A-Z\d]+REQUEST$/.test(type) && type !== 'HTTPCLIENTREQUEST' ? job : undefined;
-}
-
-function needsRealTime(type: string): boolean {
-  return nativeWork.test(type);
 }

@@ -75,3 +75,21 @@ it('replaces two long delays that almost cancel each other with their difference
   const changed = scheduleOf([216], { 'stat.1#0': 215.5, 'other.1#0': 205 });
   expect(singleDelaysFor(changed, scheduleOf([11], {}))).toMatchObject([{ id: 'stat.1#0', ms: expect.closeTo(10, 1) }]);
 });
+
+it.each([
+  ['once, after six runs have passed', 0, 20, [6]],
+  ['not if few runs are left', 0, 10, []],
+  ['not if a run has failed', 1, 20, []],
+])('records variables %s', async (_, ended, maxRuns, expected) => {
+  const recordedAfter: number[] = [];
+  const run = async (): Promise<ScheduledRun> => ({ ended, output: '', schedule: scheduleOf([5], {}) });
+  const findVariables = (): Promise<ScheduledRun> => {
+    recordedAfter.push(exploration.runs);
+    return run();
+  };
+  const never = (): boolean => false;
+  const options = { seed: 0, maxRuns, jobs: 2, isTimeUp: never, startShrinking: () => never, onProgress() {} };
+  const exploration = new Exploration({ run, replay: run, findVariables }, options);
+  await exploration.explore();
+  expect(recordedAfter).toEqual(expected);
+});
