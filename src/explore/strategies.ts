@@ -12,7 +12,7 @@ import type { Delay } from './shrink.ts';
 /** All delays of a run add up to about this, so that timeouts don't expire merely because everything is slow. */
 const budgetMs = 600;
 const minDelayMs = 0.1;
-const maxAimed = { ofFiles: 8, ofSockets: 3, ofVariables: 8, stepsOfThread: 100 };
+const maxAimed = { ofFiles: 8, ofSockets: 3, ofVariables: 8, stepsOfThread: 100, furtherPairs: 100_000 };
 
 type Strategy = (seed: number, baseline: Schedule) => Plan;
 
@@ -122,9 +122,8 @@ function findAims(thread: ThreadSchedule, touchesOf: (step: Step) => readonly To
   const aims = (['file', 'socket', 'server', 'variable'] as const).flatMap((kind) => {
     const all = steps.filter((step) => (kind === 'file' ? slow.get(step.id) === step : slow.get(step.id) && ofKind(step, kind).length > 0));
     const firsts = firstOfEach(all, (step) => lineOf(thread, step));
-    return [...new Set(kind === 'file' ? firsts : [...firsts, ...all])]
-      .slice(0, maxAimed.stepsOfThread)
-      .flatMap((step) => aimsOf(step, kind));
+    const further = kind === 'file' ? [] : all.slice(0, maxAimed.furtherPairs / steps.length);
+    return [...new Set([...firsts, ...further])].slice(0, maxAimed.stepsOfThread).flatMap((step) => aimsOf(step, kind));
   });
   return firstOfEach(aims, ({ lines, shared }) => `${lines} ${shared?.name}`);
 }
