@@ -31,9 +31,7 @@ function namedSite(thread: ThreadSchedule, id: StepId): OperationSite | undefine
   return site && userCode ? { ...site, userCode, isIndirect: true } : site;
 }
 
-function numberOf(id: StepId): { readonly count: number } {
-  return { count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) };
-}
+const numberOf = (id: StepId): { readonly count: number } => ({ count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) });
 
 export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
   const { client } = originOf(thread, id);

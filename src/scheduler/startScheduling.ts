@@ -51,6 +51,8 @@ export interface Thread {
   readonly scripts: Scripts;
 }
 
+const ownArrayBuffer = ArrayBuffer;
+
 /** @param isInTool - whether a tool such as a test runner has loaded the user code */
 export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolean): void {
   const { contract, internals, clocks, parent } = thread;
@@ -88,7 +90,9 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
     phases.onOtherCallback();
     loop.notify();
   };
-  new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback }).install();
+  // A schedule without data may come from a release that held none under jsdom.
+  const bufferClass = recorded?.steps.every(({ data }) => !data) ? undefined : ownArrayBuffer;
+  new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback, bufferClass }).install();
   const checkModules = watchNativeWork(wallClock);
   syncBuiltinESMExports();
 

@@ -2,7 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { maxSteps, type Step, type Touch } from '../model/schedule/schedule.ts';
+import { maxSteps, type Step } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
@@ -62,9 +62,10 @@ export class Steps {
     operation.stepCount++;
     operation.cause = id;
     this.running = { id, lineage, site, operationCount: 0 };
-    if (++this.#count <= maxSteps) log.write(['step', step]);
-    if (operation.path && operation.stepCount === 1) this.#touch({ kind: 'file', name: operation.path });
-    if (client !== undefined && operation.stepCount === 1) log.write(['origin', operation.id, { client }]);
+    const isLogged = ++this.#count <= maxSteps;
+    if (isLogged) log.write(['step', step]);
+    if (isLogged && operation.path && operation.stepCount === 1) log.write(['touch', id, { kind: 'file', name: operation.path }]);
+    if (isLogged && client !== undefined && operation.stepCount === 1) log.write(['origin', operation.id, { client }]);
     if (kind === 'data') this.touchSocket(operation);
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
@@ -74,14 +75,10 @@ export class Steps {
   }
 
   touchSocket(operation: Operation | undefined): void {
-    if (operation?.handle === undefined || this.running === undefined || operation.usedIn === this.running.id) return;
+    if (!operation?.handle || !this.running || operation.usedIn === this.running.id || this.#count > maxSteps) return;
     operation.usedIn = this.running.id;
-    this.#touch({ kind: 'socket', name: operation.client ?? operation.id });
-    if (operation.server !== undefined) this.#touch({ kind: 'server', name: operation.server });
-  }
-
-  #touch(touch: Touch): void {
-    if (this.#count <= maxSteps) this.#parts.log.write(['touch', this.running!.id, touch]);
+    this.#parts.log.write(['touch', this.running.id, { kind: 'socket', name: operation.client ?? operation.id }]);
+    if (operation.server !== undefined) this.#parts.log.write(['touch', this.running.id, { kind: 'server', name: operation.server }]);
   }
 
   /** A synchronous wait has returned. The running step continues. */

@@ -36,6 +36,8 @@ interface CallbackParts extends LoopParts {
   readonly ports: Ports;
   /** Called for each callback that is not held. */
   readonly onOtherCallback: () => void;
+  /** The default is the global one, which Vitest replaces with that of jsdom. No data is held then. */
+  readonly bufferClass?: ArrayBufferConstructor | undefined;
 }
 
 type Hook = Record<symbol, ((asyncId: number) => void) | undefined>;
@@ -126,7 +128,7 @@ export class Callbacks {
     const { streamBaseState: state, kReadBytesOrError, kArrayBufferOffset } = this.#internals.streams;
     const result = state[kReadBytesOrError]!;
     // The next read would overwrite the program's own buffer, or the socket that was sent.
-    if ((result > 0 && !(buffer instanceof ArrayBuffer)) || resource.pendingHandle) return undefined;
+    if ((result > 0 && !(buffer instanceof (this.#parts.bufferClass ?? ArrayBuffer))) || resource.pendingHandle) return undefined;
     return {
       kind: 'data',
       bytes: result > 0 ? new Uint8Array(buffer as ArrayBuffer, state[kArrayBufferOffset], result) : undefined,

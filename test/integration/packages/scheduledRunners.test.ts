@@ -57,7 +57,9 @@ it.each(setups)('%s with %s', async (_runner, _dom, args, constants) => {
     const names = schedule.threads.flatMap((thread) =>
       userSteps(thread).map((step) => translateText(describeScheduleStep(thread, step).text)),
     );
-    expect(names).toContainEqual(expect.stringMatching(/^the server receives data on the connection from .* a.test.js:13\)$/));
+    expect(names, names.join()).toContainEqual(
+      expect.stringMatching(/^the server receives data on the connection from .* a.test.js:13\)$/),
+    );
     const replay = await command.replay(schedule);
     expect([replay.ended, findDivergence(schedule, replay.schedule)], replay.output).toEqual([0, null]);
   });
