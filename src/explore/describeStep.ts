@@ -1,13 +1,13 @@
 // Describes steps in words, with their source lines.
 
 import type { DecidingEvent } from '../model/schedule/report.ts';
-import { type OperationSite, type Origin, type Step, type StepId, siteOf, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { type LoggedThread, type OperationSite, type Origin, type Step, type StepId, siteOf } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
-export function describeScheduleStep(thread: ThreadSchedule, step: Step, isNumbered = false): DecidingEvent {
+export function describeScheduleStep(thread: LoggedThread, step: Step, isNumbered = false): DecidingEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
   const isAtServer = step.kind === 'data' && originOf(thread, step.id).client !== undefined;
@@ -15,17 +15,17 @@ export function describeScheduleStep(thread: ThreadSchedule, step: Step, isNumbe
   return { ...eventOf(thread, step.id, text), lineage: step.lineage };
 }
 
-export function eventOf(thread: ThreadSchedule, step: StepId, text: TranslatableText): DecidingEvent {
+export function eventOf(thread: LoggedThread, step: StepId, text: TranslatableText): DecidingEvent {
   const site = namedSite(thread, step);
   return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
 }
 
-function originOf({ origins }: ThreadSchedule, id: StepId): Origin {
+function originOf({ origins }: LoggedThread, id: StepId): Origin {
   return origins?.[id.split('#')[0]!] ?? {};
 }
 
 /** An accepted connection is named after its client. */
-function namedSite(thread: ThreadSchedule, id: StepId): OperationSite | undefined {
+function namedSite(thread: LoggedThread, id: StepId): OperationSite | undefined {
   const named = originOf(thread, id).client ?? id;
   const [site, { userCode }] = [siteOf(thread, named), originOf(thread, named)];
   return site && userCode ? { ...site, userCode, isIndirect: true } : site;
@@ -33,7 +33,7 @@ function namedSite(thread: ThreadSchedule, id: StepId): OperationSite | undefine
 
 const numberOf = (id: StepId): { readonly count: number } => ({ count: Number.parseInt(id.slice(id.indexOf('.') + 1), 10) });
 
-export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
+export function describeOperation(thread: LoggedThread, id: StepId, isNumbered = false): TranslatableText {
   const { client } = originOf(thread, id);
   if (client === undefined) return describeCall(thread, id, isNumbered);
   if (client === null) return translatableText('connection {0} to {1}', numberOf(id), describeCall(thread, id));
@@ -41,7 +41,7 @@ export function describeOperation(thread: ThreadSchedule, id: StepId, isNumbered
 }
 
 /** `appendFile (persistence.js:200, called from db.test.js:12)` */
-export function describeCall(thread: ThreadSchedule, id: StepId, isNumbered = false): TranslatableText {
+export function describeCall(thread: LoggedThread, id: StepId, isNumbered = false): TranslatableText {
   const site = namedSite(thread, id);
   if (site === undefined || site.call === null) return translatableText('an operation of Node.js');
   const ofRunner = translatableText('{0} of the test runner', site.api);
@@ -56,7 +56,7 @@ export function describeCall(thread: ThreadSchedule, id: StepId, isNumbered = fa
 }
 
 /** Whether only their numbers distinguish the two steps. */
-export function describeAlike(threadOfA: ThreadSchedule, a: Step, threadOfB: ThreadSchedule, b: Step): boolean {
+export function describeAlike(threadOfA: LoggedThread, a: Step, threadOfB: LoggedThread, b: Step): boolean {
   return a.kind === b.kind && isSameCall(namedSite(threadOfA, a.id), namedSite(threadOfB, b.id));
 }
 
@@ -65,7 +65,7 @@ function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined):
 }
 
 /** One call of `readFile` consists of several operations, each with its own completion. */
-function isContinued(thread: ThreadSchedule, { id, kind }: Step): boolean {
+function isContinued(thread: LoggedThread, { id, kind }: Step): boolean {
   if (kind !== 'completion') return false;
   const key = (step: StepId): string => step.slice(0, step.indexOf('.'));
   return thread.steps.some(

@@ -166,7 +166,7 @@ function saveRun(run: Run, summary: string, usualErrors: readonly string[], { co
     isProgram: request.kind === 'program',
     limitMs: Math.ceil(command.limitMs!),
     ...run.schedule,
-    threads: threads.map(({ origins: _, ...saved }) => saved),
+    threads: threads.map((logged) => ({ ...logged, origins: undefined })),
   });
 }
 

@@ -58,11 +58,11 @@ export interface ThreadSchedule {
   readonly sites: Readonly<Record<string, OperationSite>>;
   readonly steps: readonly Step[];
   readonly delays: Delays;
-  /** By the id of an operation. They are never saved. */
-  readonly origins?: Readonly<Record<string, Origin>>;
 }
 
-/** What tells apart the operations of one site. A site can't have it, because stored schedules depend on its key. */
+export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record<string, Origin>> };
+
+/** Tells an operation from the others of its site, whose key stored schedules depend on. It is never saved. */
 export interface Origin {
   /** Of an accepted connection: the operation of its other end, or null if that is not in this thread. */
   readonly client?: string | null;
