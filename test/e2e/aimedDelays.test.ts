@@ -48,6 +48,11 @@ it.each([
   });
 });
 
+it.each(['recordsOutput', 'recordsNames'])('records no variables without %s', async (option) => {
+  const request = { command: [process.execPath, 'app.cjs'], cwd: makeFolder({ 'app.cjs': '' }), [option]: false };
+  expect(await withScheduledCommand(request, (command) => command.recordVariables({ seed: 0, threads: [] }, []))).toBeNull();
+});
+
 function projectWith(code: string, name: string, ofPackage: string): string {
   const cwd = makeFolder({ 'app.cjs': imports + code });
   mkdirSync(join(cwd, 'node_modules', name), { recursive: true });

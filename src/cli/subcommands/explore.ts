@@ -50,9 +50,13 @@ const clearLine = '\r\u001b[K';
 async function explore(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { flags } = parsed;
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
+  let lastProgress: ExplorationProgress = { phase: 'exploring', runs: 0, maxRuns: null };
   const request = {
     ...readRequest(parsed),
-    onProgress: (progress: ExplorationProgress) => printProgress(progress, flags),
+    onProgress(progress: ExplorationProgress): void {
+      lastProgress = progress;
+      printProgress(progress, flags);
+    },
     onRealFiles: printWarning,
   };
   const given = readCluster(parsed);
@@ -75,7 +79,7 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
     if (process.stderr.isTTY) process.stderr.write(clearLine);
     process.stdout.write(format ? `${format(known)}\n` : addedText(known, isFinal));
   };
-  const printLine = (report: ExplorationReport): void => printProgress({ phase: 'shrinking', runs: 0, maxRuns: null, report }, flags);
+  const printLine = (report: ExplorationReport): void => printProgress({ ...lastProgress, report }, flags);
   const onInterim = flags.has('json') && !process.stderr.isTTY ? printLine : format ? undefined : print;
   const search =
     cluster === null

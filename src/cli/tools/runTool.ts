@@ -97,9 +97,9 @@ function latestTrace({ tracesFolder }: ToolOptions): string {
  * Returns Markdown. @throws HostError if the program can't be started
  */
 async function exploreProgram(input: ToolInputs['explore'], options: ToolOptions): Promise<string> {
-  const { tracesFolder, installation } = options;
+  const { tracesFolder, installation, recordsOutput, recordsNames } = options;
   const { runs = defaultRuns, seed = 0, jobs = null, timeoutSeconds = defaultExploreSeconds } = input;
-  const command = { ...commandOf(input), ...variablesOf(input, options) };
+  const command = { ...commandOf(input), ...variablesOf(input, options), recordsOutput, recordsNames };
   makeTracesFolder(tracesFolder);
   // With the process id, because several calls can start in the same second.
   const out = join(tracesFolder, `${traceNameOf(input.command[0], new Date())}-${process.pid}${scheduleExtension}`);

@@ -57,8 +57,9 @@ export class ScheduledCommand {
     return this.#start({ seed, delays: Object.fromEntries(threads.map(({ name, delays }) => [name, delays])) }, threads, options);
   }
 
-  /** Returns the path of a trace with the values of a replay. It is deleted with the copies. */
-  async recordVariables(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string> {
+  /** Returns the path of a trace with the values of a replay. It is deleted with the copies. Null if the user rules values out. */
+  async recordVariables(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string | null> {
+    if (this.#request.recordsOutput === false || this.#request.recordsNames === false) return null;
     const trace = join(this.#slots.folder, 'variables.ctrace');
     await this.replay(schedule, { trace, marks, variablesIn: this.#request.variablesIn ?? [], isPaced: false, usesSourceMaps: false });
     return trace;

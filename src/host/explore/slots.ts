@@ -13,7 +13,9 @@ import { guardWithScript } from '../system/guards.ts';
 import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 
-export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node' | 'preload' | 'variablesIn'> {
+type Content = 'variablesIn' | 'recordsOutput' | 'recordsNames';
+
+export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'cwd' | 'environment' | 'node' | 'preload' | Content> {
   /** Absolute path of the built scheduler. */
   readonly scheduler: string;
   /** Runs in `cwd` itself, which allows only one run at a time. */

@@ -128,6 +128,6 @@ export interface ExplorationProgress {
   readonly phase: 'exploring' | 'shrinking' | 'recording';
   readonly runs: number;
   readonly maxRuns: number | null;
-  /** An extra line, whose `runs` is 0, has what is known of a failure. Its schedule is saved, but a later report can refute it. */
+  /** A line is repeated with what is known of a failure. Its schedule is saved, but a later report can refute it. */
   readonly report?: ExplorationReport;
 }

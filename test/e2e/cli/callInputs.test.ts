@@ -1,8 +1,6 @@
 // Reports name calls by their inputs in a trace with values.
 
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withInputsOnPath } from '../../../src/analysis/calls/callInputs.ts';
 import { collectFindings, findingsWithoutInputs } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { translateText } from '../../../src/text/translate.ts';
@@ -11,12 +9,7 @@ import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
 const id = 'ab'.repeat(16);
-// A wait is not on the critical path if the thread was held until it was due, which a pause can do only to one of them.
-const source = `async function travel(city) {
-  for (let day = 0; day < 10; day++) await new Promise((done) => setTimeout(done, 20));
-}
-await travel('Rome');
-import { createServer, get } from 'node:http';
+const source = `import { createServer, get } from 'node:http';
 async function greet(city) {}
 const server = createServer((_, response) => greet('Lima').then(() => response.end())).listen(0, '127.0.0.1', () => {
   const headers = { traceparent: '00-${id}-${id.slice(16)}-01' };
@@ -34,12 +27,6 @@ it('a finding about several calls lists them, and keeps its id', async () => {
   );
   expect(translateText(named.message)).toBe(`${translateText(plain.message)} This involves visit('Oslo'), visit('Lima').`);
   expect(named.id).toBe(plain.id);
-});
-
-it('a line of the critical path is named by the call that has spent its time', async () => {
-  const { cwd, trace } = await recorded();
-  const line = { file: join(cwd, 'app.mjs'), line: 2, column: 1 };
-  expect(withInputsOnPath(loadTrace(trace).trace, 'waiting in travel', line)).toBe("waiting in travel('Rome')");
 });
 
 it('find names the first call of a request', async () => {

@@ -1,12 +1,13 @@
 // `trace-concurrency mcp`, called by the client of the official SDK.
 
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { toolNames } from '../../../src/protocol/agentTools.ts';
 import { byEffort, onlyThorough } from '../../support/thorough.ts';
 import { commandLine, makeFolder, runCli, startCli, traces } from '../../unit/cli/commandLine.ts';
@@ -84,6 +85,14 @@ it('explores a program, and returns the end of its output if it fails', async ()
   expect(await explore('fails.cjs', 1)).toMatch(/End of the output:.*Error: too late/s);
   const runs = byEffort(2, 5);
   expect(await explore('fine.cjs', runs)).toContain(`No failure in ${runs} schedules`);
+});
+
+it('the traces of a search follow --no-output', async () => {
+  const source = "let done; require('fs').access('.', () => (done = [])); console.log('printed'); setTimeout(() => done.length, 50);";
+  const folder = makeFolder({ 'app.cjs': source });
+  await callHere(folder, 'explore', { command: ['app.cjs'], timeoutSeconds: 600 }, '--no-output');
+  const saved = globSync('.trace-concurrency/*.ctrace', { cwd: folder }).map((file) => loadTrace(join(folder, file)).trace);
+  expect(saved.map(({ strings }) => strings.join().includes('printed'))).toEqual([false, false]);
 });
 
 it('the answer to a search names the two events whose order decides', () => {
