@@ -13,7 +13,7 @@ export const resolutionMs = 0.001;
 const marginMs = 0.02;
 /** A bound that is this near to a crossing needs no further run. */
 const nearMs = 0.1;
-/** If the turns of a loop overtake one line, it doesn't matter which turn decides. The lower bound may be this share of the upper one. */
+/** If the turns of a busy loop overtake one line, it doesn't matter which turn decides. The lower bound may be this share of the upper one. */
 const shareInLoop = 0.8;
 
 /** The delay with which `step` runs just after `other`. */
@@ -25,8 +25,9 @@ export function delayPast(step: Step, other: Step): number {
 export function predictDuration(low: ThreadSchedule, lowMs: number, high: ThreadSchedule, highMs: number): number | 'known' | undefined {
   const pairs = swappedPairs(namedSteps(high), namedSteps(low));
   const swaps = [...pairs].map(([first, second]) => ({ first, second, ms: lowMs + first.atMs - second.atMs }));
+  const branch = findBranch(low, high, highMs - lowMs);
   // The others are consequences of these.
-  const crossings = swaps.filter(({ ms }) => ms > lowMs - marginMs && ms < highMs + marginMs);
+  const crossings = swaps.filter(({ second, ms }) => ms > lowMs - marginMs && ms < highMs + marginMs && !branch.has(second.id));
   if (crossings.length === 0) return undefined;
   const durations = crossings.map(({ ms }) => ms).sort((a, b) => a - b);
   const below = durations[0]! - lowMs > nearMs ? [durations[0]! - marginMs] : [];
@@ -36,8 +37,10 @@ export function predictDuration(low: ThreadSchedule, lowMs: number, high: Thread
     const lines = new Set(crossings.map(({ first, second }) => lineOf(high, first) + lineOf(low, second)));
     const turns = [...new Set(crossings.map(({ first }) => first))];
     if (lines.size === 1 && durations.at(-1)! > shareInLoop * highMs && isCountedLoop(turns, low)) {
-      if (lowMs >= shareInLoop * highMs) return 'known';
-      if (lowMs === 0) return shareInLoop * highMs;
+      if (isBusy(turns) && lowMs >= shareInLoop * highMs) return 'known';
+      if (isBusy(turns) && lowMs === 0) return shareInLoop * highMs;
+      // Most often, the end of the loop decides.
+      if (lowMs === 0 && above.length === 0) return durations.at(-1)! - marginMs;
     }
   }
   const between = durations.slice(1).map((ms, index) => (ms + durations[index]!) / 2);
@@ -45,8 +48,27 @@ export function predictDuration(low: ThreadSchedule, lowMs: number, high: Thread
   return useful[(useful.length - 1) >> 1];
 }
 
+/** The file operations that only `low` has, although the delay has not moved their cause. For example, `rm` has found one more file. */
+function findBranch(low: ThreadSchedule, high: ThreadSchedule, shiftMs: number): ReadonlySet<string> {
+  const times = new Map(high.steps.map(({ lineage, atMs }) => [lineage, atMs]));
+  const [unmoved, branch] = [new Set<string>(), new Set<string>()];
+  for (const { id, lineage, kind, atMs, cause = '' } of low.steps) {
+    const otherMs = times.get(lineage);
+    if (otherMs !== undefined && otherMs - atMs < shiftMs / 2) unmoved.add(id);
+    const startsBranch = kind === 'effect' && unmoved.has(cause) && !(id in high.delays);
+    if (otherMs === undefined && (startsBranch || branch.has(cause))) branch.add(id);
+  }
+  return branch;
+}
+
 /** Unlike a heartbeat, which only accompanies a wait, such a loop has the same turns in the run with the shorter delay. */
 function isCountedLoop(turns: readonly Step[], other: ThreadSchedule): boolean {
   const lineages = new Set(other.steps.map(({ lineage }) => lineage));
   return turns.length > 1 && turns.every(({ kind, lineage }) => stepTraits[kind].delay === 'pause' && lineages.has(lineage));
+}
+
+/** If a loop never sleeps, no further run could show that the outcome changes between two of its turns. */
+function isBusy(turns: readonly Step[]): boolean {
+  const times = turns.map(({ atMs }) => atMs).sort((a, b) => a - b);
+  return times.slice(1).every((atMs, index) => atMs - times[index]! <= nearMs);
 }

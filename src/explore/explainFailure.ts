@@ -2,6 +2,7 @@
 
 import type { DecidingEvent, FailureExplanation } from '../model/schedule/report.ts';
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
+import type { Readings } from '../model/schedule/ticks.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
 import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
 import { describeAlike, describeCall, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
@@ -12,9 +13,9 @@ import { type Delay, delaysOf, isPause } from './shrink.ts';
 const maxListedDelays = 5;
 
 /** @param samples - runs that differ from these two in the duration of one delay; empty if shrinking has not got that far */
-export function explainFailure(failing: Run, passing: Run, samples: readonly Run[]): FailureExplanation {
+export function explainFailure(failing: Run, passing: Run, samples: readonly Run[], readings?: Readings): FailureExplanation {
   const delays = describeDelays(failing.schedule, passing.schedule);
-  const tick = explainTick(failing.schedule, passing.schedule);
+  const tick = explainTick(failing.schedule, passing.schedule, readings);
   if (tick !== null) return { ...tick, delays };
   const joined = samples.length === 0 ? null : findJoinedChunk(failing, passing, samples);
   if (joined !== null) {
@@ -80,5 +81,7 @@ function describeDelay(schedule: Schedule, delay: Delay): DecidingEvent {
   if (id !== delay.id) return eventOf(thread, id, translatableText('The thread pauses for {1} before it calls {0}.', operation, duration));
   if (isPause(schedule, delay))
     return eventOf(thread, id, translatableText('The thread pauses for {1} when {0} is due.', operation, duration));
+  if (thread.steps.some((step) => step.id === id && step.kind === 'connection'))
+    return eventOf(thread, id, translatableText('A connection to {0} arrives {1} later.', operation, duration));
   return eventOf(thread, id, translatableText('{0} takes {1} longer.', operation, duration));
 }

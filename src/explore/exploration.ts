@@ -121,7 +121,7 @@ export class Exploration {
         const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
         const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), false));
         if (differInPassing(run, baseline)) changed.push({ seed, run });
-        if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(started + runsBeforeVariables)) continue;
+        if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) continue;
         const recorded = await this.#runner.findVariables?.(baseline);
         if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
       }
@@ -169,7 +169,7 @@ export class Exploration {
     const shrinker = new Shrinker(changed, undelayed, run, this.#options.startShrinking());
     await shrinker.shrink();
     const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
-    const story = explainFailure(failing, passing, shrinker.samples);
+    const story = explainFailure(failing, passing, shrinker.samples, shrinker.readings);
     const isKept = await this.#keepIfRepeatable({ seed, failing, passing, story: { ...story, delays: [] } });
     if (!isKept) this.failure = earlier;
     else if (story.delays.length > 0 && (await this.#doPlansDecide([shrinker.changed, undelayed], repeats.ofDelays)))

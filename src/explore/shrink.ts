@@ -3,11 +3,12 @@
 import type { Plan } from '../model/schedule/contract.ts';
 import { beforeStart, type Schedule, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
-import { readingsOfTick } from '../model/schedule/ticks.ts';
+import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, resolutionMs } from './crossings.ts';
 import { namedSteps, positionsOf } from './decidingPair.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
 import { haveSameOutcome, type Run } from './run.ts';
+import { widenTick } from './widenTick.ts';
 
 export interface Delay {
   readonly thread: string;
@@ -57,6 +58,8 @@ export class Shrinker {
   unchanged: Run;
   /** The runs that differ from these two only in the duration of one delay. */
   readonly samples: Run[] = [];
+  /** If the only delay is a tick: the outermost readings between which it changes the outcome. */
+  readings: Readings | undefined;
   readonly #isTimeUp: () => boolean;
   readonly #run: (plan: Plan) => Promise<Run>;
 
@@ -74,6 +77,16 @@ export class Shrinker {
     );
     await this.#mergeDelays();
     await this.#findThreshold();
+    await this.#findReadings();
+  }
+
+  async #findReadings(): Promise<void> {
+    const [tick, ...others] = this.#delays;
+    const found = tick && readingsOfTick(tick.id);
+    const thread = this.unchanged.schedule.threads.find(({ name }) => name === tick?.thread);
+    if (found === undefined || thread === undefined || others.length > 0) return;
+    const decides = async (id: string): Promise<boolean> => !this.#isTimeUp() && (await this.#try([{ ...tick!, id }])) === this.changed;
+    this.readings = await widenTick(thread, found, decides);
   }
 
   get #delays(): readonly Delay[] {

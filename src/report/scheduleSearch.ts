@@ -12,7 +12,8 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
   switch (report.kind) {
     case 'failure': {
       const { seed, error, story } = report.failure;
-      const canceled = report.isCanceled && story.order === null ? [{ text: t('Canceled before its cause was found.') }] : [];
+      const note = story.order === null ? t('Canceled before its cause was found.') : t('The search was canceled.');
+      const canceled = report.isCanceled ? [{ text: note }] : [];
       const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration));
       return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...doubts, ...canceled], orderLines(story), delayLines(story)];
     }

@@ -47,9 +47,9 @@ export class DelayPlan implements Latencies {
   }
 
   /** A line gets fewer random ticks the more often it reads the clock, so that they don't add up in a loop. */
-  tickBefore(id: string, { count }: Site): number {
+  tickBefore(id: string, countReading: () => number): number {
     const { seed, random } = this.#plan;
-    const isChosen = random !== undefined && createRandom(`${seed} ${this.#log.name} ${id}`)() < 0.5 / count;
+    const isChosen = random !== undefined && createRandom(`${seed} ${this.#log.name} ${id}`)() < 0.5 / countReading();
     return this.#apply(id, isChosen || id in this.#given ? tickMs : 0);
   }
 

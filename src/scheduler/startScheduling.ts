@@ -15,7 +15,7 @@ import { DelayPlan } from './delays.ts';
 import { watchWrites } from './files/realWrites.ts';
 import { waitForDebugger } from './inspect.ts';
 import type { Internals } from './internals.ts';
-import { openLimitLog } from './limitLog.ts';
+import { type LogLimit, openLimitLog } from './limitLog.ts';
 import { Replay } from './loop/followSchedule.ts';
 import { NativeLoop } from './loop/nativeLoop.ts';
 import { type LoopParts, Phases } from './loop/phases.ts';
@@ -64,7 +64,8 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const { time, wallClock, operations, steps, timers } = parts;
   log.write(['start', wallClock.epochMs]);
   clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
-  clocks.readDate = createDateReader(parts, sites);
+  const logLimit = openLimitLog(internals, thread.folder);
+  clocks.readDate = createDateReader({ ...parts, sites, log, logLimit });
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
   const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
@@ -77,7 +78,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
-  watchFilesAndChildren(thread, actsForUser);
+  watchFilesAndChildren(thread, logLimit, actsForUser);
   replaceRequestTimeouts(internals, () => time.nowMs);
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
@@ -114,8 +115,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   });
 }
 
-function watchFilesAndChildren({ internals, contract, folder, inheritance }: Thread, actsForUser: () => boolean): void {
-  const logLimit = openLimitLog(internals, folder);
+function watchFilesAndChildren({ internals, contract, inheritance }: Thread, logLimit: LogLimit, actsForUser: () => boolean): void {
   const lookup = contract.folders && watchWrites(internals, contract.folders, logLimit);
   beforeSpawn(internals, (spawned) => {
     const isOfUser = actsForUser();

@@ -1,6 +1,6 @@
 // Searches in small programs: at which steps they aim, and how they name the two events that decide.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { findVariables } from '../../src/cli/explore/findVariables.ts';
@@ -110,4 +110,16 @@ it('names a turn of fake timers and the operation that it overtakes, and reports
     { file, story: { order: story.order } },
   ]);
   expect(readFileSync(file, 'utf8')).not.toContain('origins');
+});
+
+it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the file of --out as it was: %s @variant %#', async (before) => {
+  // Only the second and the third run fail.
+  const counter = JSON.stringify(join(makeFolder({ count: '' }), 'count'));
+  const source = `fs.appendFileSync(${counter}, '.'); const { size } = fs.statSync(${counter});
+    fs.access('.', () => {});
+    setTimeout(() => assert(size < 2 || size > 3), 5);`;
+  const cwd = makeFolder({ 'app.cjs': imports + source, ...(before && { 'a.schedule.json': before }) });
+  const { stdout, stderr } = await launchHere(cwd, ['explore', '--jobs=1', '--runs=2', '--out=a.schedule.json', 'app.cjs']);
+  expect(stdout, stderr).toContain('Further runs did not confirm that.');
+  expect(existsSync(join(cwd, 'a.schedule.json')) ? readFileSync(join(cwd, 'a.schedule.json'), 'utf8') : undefined).toBe(before);
 });

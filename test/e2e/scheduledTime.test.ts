@@ -3,7 +3,10 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { explainTick } from '../../src/explore/explainTick.ts';
+import { classifyRun } from '../../src/explore/run.ts';
+import { planOf, Shrinker } from '../../src/explore/shrink.ts';
 import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
+import { tickId } from '../../src/model/schedule/ticks.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
@@ -30,9 +33,39 @@ it('a schedule moves the clock between two readings, replays that, and names bot
     const stories = [explainTick(ticked.schedule, usual.schedule), explainTick(usual.schedule, ticked.schedule)];
     expect(stories.map((story) => translateText(story!.sentence))).toEqual([
       'It fails when Date (app.cjs:1) is read, and the clock ticks before Date (app.cjs:2) is read.',
-      'It fails when Date (app.cjs:1) is read, and Date (app.cjs:2) is read in the same millisecond.',
+      'It fails when Date (app.cjs:1) is read, and Date (app.cjs:2) is read in the same millisecond. Computing takes no time under the scheduler, so this failure is real only if the code between them can be that fast.',
     ]);
   }));
+
+it('a tick is blamed on the readings that are compared, and not on those around or between them', () =>
+  withScheduledCommand(
+    program('Date.now();\nconst from = Date.now();\nDate.now();\nprocess.exitCode = Date.now() - from;\nDate.now();'),
+    async (command) => {
+      const run = async (plan) => classifyRun(await command.run(plan, false), []);
+      const usual = await run(calm);
+      const [{ name, origins }] = usual.schedule.threads;
+      const [later, { previous }] = Object.entries(origins)[1];
+      const shrinker = new Shrinker(await run(planOf(0, [{ thread: name, id: tickId(previous, later), ms: 1 }])), usual, run, () => false);
+      await shrinker.shrink();
+      expect(explainTick(shrinker.changed.schedule, usual.schedule, shrinker.readings).order.map(({ place }) => place.line)).toEqual([
+        2, 4,
+      ]);
+    },
+  ));
+
+it('the clock ticks in a helper that another line has called often, and a doubt names the readings beyond the limit', () => {
+  const source = `const now = () => Date.now();
+    for (let count = 0; count < 500; count++) now();
+    process.exitCode = -now() + now();
+    for (let count = 0; count < 500; count++) now();`;
+  return withScheduledCommand(program(source), async (command) => {
+    let ended = 0;
+    for (let seed = 1; seed < 15 && ended === 0; seed++)
+      ({ ended } = await command.run({ seed, delays: {}, random: { share: 0, minMs: 1, maxMs: 1 } }, false));
+    expect.soft(ended).toBe(1);
+    expect(command.limits.doubts.map((doubt) => translateText(doubt))).toEqual([expect.stringMatching(/read Date so often.*app\.cjs/)]);
+  });
+});
 
 /** Each socket starts to read only after some real time, so bytes and ends come late as they can on macOS. */
 const slowLoopback = `Object.defineProperty(process, 'platform', { value: 'darwin' });

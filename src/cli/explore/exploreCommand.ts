@@ -6,7 +6,7 @@ import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts
 import { errorLine, failureToSave, linesOf, type Run, type Runner } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
-import { passingPathOf, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { passingPathOf, prepareSchedulePath, rememberFile, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { LimitListener } from '../../host/explore/seenLimits.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -51,12 +51,17 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload: installation.preload, scheduler: installation.scheduler });
   const session: Session = { command, path, request };
+  let restoreFile: (() => void) | undefined;
   const exploration: Exploration = new Exploration(createRunner(command, request), {
     ...request,
     jobs: jobsOf(request),
     isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
-    onFailure: (found) => request.onInterim?.(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) })),
+    onFailure(found: ExplainedFailure): void {
+      if (request.onInterim === undefined) return;
+      restoreFile ??= rememberFile(path);
+      request.onInterim(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) }));
+    },
   });
   const reportOf = (outcome: ExplorationOutcome): ExplorationReport => ({
     version: 1,
@@ -73,6 +78,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     await unlessCanceled(exploration.explore(), request.signal);
     const { failure: found, usualErrors } = exploration;
     if (found === undefined) {
+      restoreFile?.();
       const file = keepBaseline(exploration, session);
       return { ...reportOf(await describeWithoutFailure(exploration, command, request.signal)), file };
     }

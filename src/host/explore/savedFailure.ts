@@ -1,6 +1,6 @@
 // Writes and reads the schedule of a failure, and finds the command that belongs to it.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import {
@@ -13,6 +13,7 @@ import {
 } from '../../model/schedule/scheduleFile.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
+import { claimUnused, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
 import { writePrivateFile } from '../files/atomicFile.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
@@ -58,6 +59,13 @@ export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsav
   const history = openCacheFolder(process.env);
   // A masked command would not work.
   if (history !== null && String(masked) === String(failure.command)) rememberRun(history, { ...entryOf(file), command: masked });
+}
+
+/** Returns a function that takes back a later {@link saveFailure}, for a failure that further runs have refuted. */
+export function rememberFile(path: string): () => void {
+  restoreFolderOf(path);
+  const before = reportAsUnwritable(path, () => (claimUnused(path) ? null : readFileSync(path)));
+  return () => void reportAsUnwritable(path, () => (before === null ? removeOwn(path) : writeFileSync(path, before)));
 }
 
 /** A passing run is saved beside the file of `--out`, which only a failure writes. Null if that would replace anything but a passing run. */

@@ -9,6 +9,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `rewrittenFile`: synced data of this file was truncated or removed, rewritten and synced in one turn, which no power cut interrupts.
  * - `unseenProgram`: the run has started this program, whose writes can't be seen.
  * - `realClock`: the program has used this API, which does not follow virtual time.
+ * - `manyReadings`: this file has read `Date` last before the limit up to which the clock can tick.
  */
 export type LimitKind =
   | 'realFile'
@@ -17,6 +18,7 @@ export type LimitKind =
   | 'rewrittenFile'
   | 'unseenProgram'
   | 'realClock'
+  | 'manyReadings'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -84,6 +86,8 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   actorMessage: (names) =>
     translatableText('Faults have held these messages between actors: {0}. A failure presumes that a network can lie between them.', names),
   unknownSender: (names) => translatableText('No fault can hit these messages, because their sender is not certain: {0}.', names),
+  manyReadings: (names) =>
+    translatableText('These files read Date so often that no tick of the clock was tried between the later readings: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

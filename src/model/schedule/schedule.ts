@@ -66,6 +66,8 @@ export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record
 export interface Origin {
   /** Of an accepted connection: the operation of its other end, or null if that is not in this thread. */
   readonly client?: string | null;
+  /** Of a reading of `Date`: the one before it, if a tick could come between them. */
+  readonly previous?: string;
   /** The user's line whose promise has started it. */
   readonly userCode?: SourceLocation;
 }
