@@ -5,6 +5,7 @@
 
 import type { Step, ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
+import { clockApis } from '../model/schedule/ticks.ts';
 import { lineOf, namedSteps, swappedPairs } from './decidingPair.ts';
 
 /** Shorter than the usual difference between two steps. */
@@ -32,7 +33,7 @@ export function predictDuration(low: ThreadSchedule, lowMs: number, high: Thread
   const durations = crossings.map(({ ms }) => ms).sort((a, b) => a - b);
   const below = durations[0]! - lowMs > nearMs ? [durations[0]! - marginMs] : [];
   const above = highMs - durations.at(-1)! > nearMs ? [durations.at(-1)! + marginMs] : [];
-  if (crossings[0] === swaps[0]) {
+  if (crossings[0] === swaps[0] && !readsClock(high)) {
     if (crossings.length === 1 && below.length + above.length === 0) return 'known';
     const lines = new Set(crossings.map(({ first, second }) => lineOf(high, first) + lineOf(low, second)));
     const turns = [...new Set(crossings.map(({ first }) => first))];
@@ -46,6 +47,12 @@ export function predictDuration(low: ThreadSchedule, lowMs: number, high: Thread
   const between = durations.slice(1).map((ms, index) => (ms + durations[index]!) / 2);
   const useful = [...below, ...between, ...above].filter((ms) => ms > lowMs + resolutionMs && ms < highMs - resolutionMs);
   return useful[(useful.length - 1) >> 1];
+}
+
+/** Such code can depend on a duration itself, which only a complete bisection tells from an order that changes at about the same time. */
+function readsClock({ sites }: ThreadSchedule): boolean {
+  const apis: readonly string[] = Object.values(clockApis);
+  return Object.values(sites).some(({ api, call, userCode }) => apis.includes(api) && call !== null && call.file === userCode?.file);
 }
 
 /** The file operations that only `low` has, although the delay has not moved their cause. For example, `rm` has found one more file. */

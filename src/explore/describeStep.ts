@@ -20,10 +20,8 @@ export function eventOf(thread: LoggedThread, step: StepId, text: TranslatableTe
   return { thread: thread.name, lineage: '', text, place: site?.userCode ?? site?.call ?? null };
 }
 
-/** A client without a line, such as a `fetch` with a body, counts as unknown. */
-function originOf(thread: LoggedThread, id: StepId): Origin {
-  const origin = thread.origins?.[id.split('#')[0]!] ?? {};
-  return origin.client && !siteOf(thread, origin.client)?.call ? { client: null } : origin;
+function originOf({ origins }: LoggedThread, id: StepId): Origin {
+  return origins?.[id.split('#')[0]!] ?? {};
 }
 
 /** An accepted connection is named after its client. */

@@ -19,6 +19,7 @@ const fixedHrtimeMs = 1e6;
 export class Clocks {
   /** The time of the program's `Date` and calendars. */
   readDate = (): number => this.#now();
+  onMonotonicReading: (() => void) | undefined;
   #started: { readonly time: VirtualTime; readonly random: Random; readonly wallClock: WallClock; readonly uptimeMs: number } | undefined;
   readonly #realUptimeMs = performance.now.bind(performance);
   /** The time of `process.hrtime` at uptime 0. */
@@ -55,6 +56,7 @@ export class Clocks {
   }
 
   #uptimeMs(): number {
+    this.onMonotonicReading?.();
     return this.#started === undefined ? this.#realUptimeMs() : this.#started.uptimeMs + this.#started.time.read();
   }
 

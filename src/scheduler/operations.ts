@@ -25,8 +25,8 @@ export interface Operation {
   path?: string;
   /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
   server?: string;
-  /** Of an accepted socket: the id of its other end, or null if that is not in this thread. */
-  client?: string | null;
+  /** Of an accepted socket: its other end, or null if that is not in this thread. */
+  client?: Operation | null;
   /** Of a socket: the last step that has used it. */
   usedIn?: StepId;
   /** Of a write: the stream that it belongs to. */

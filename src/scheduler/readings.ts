@@ -1,6 +1,6 @@
 // Lets the clock tick between two readings of `Date` by user code. Computing takes no virtual time, so they would always be equal.
 
-import { tickId } from '../model/schedule/ticks.ts';
+import { clockApis, tickId } from '../model/schedule/ticks.ts';
 import type { DelayPlan } from './delays.ts';
 import type { LogLimit } from './limitLog.ts';
 import type { LoopParts } from './loop/phases.ts';
@@ -37,7 +37,7 @@ export function createDateReader({ time, wallClock, steps, delays, sites, log, l
       previous = undefined;
       return dateMs;
     }
-    const site = sites.current('Date', undefined);
+    const site = sites.current(clockApis.date, undefined);
     if (!site.userCode || site.isBackground) return dateMs;
     const id = `${site.key}.${++site.count}`;
     if (previous?.dateMs === dateMs) {
@@ -48,5 +48,13 @@ export function createDateReader({ time, wallClock, steps, delays, sites, log, l
     }
     previous = { id, dateMs, file: site.userCode.file };
     return dateMs;
+  };
+}
+
+/** Returns a function that logs the site of a reading of `performance.now` or `process.hrtime`. */
+export function createMonotonicLogger(sites: Sites): () => void {
+  let total = 0;
+  return () => {
+    if (++total <= maxReadings.ofThread) sites.current(clockApis.monotonic, undefined);
   };
 }

@@ -36,6 +36,11 @@ const runsCallbacks = /^node:(internal\/(timers|process\/task_queues|async_hooks
 const { captureStackTrace } = Error;
 const unknownSite: OperationSite = { api: '', call: null, userCode: null, isIndirect: false, isBackground: true };
 
+/** Whether its line was on the stack, instead of being taken from the step before. */
+export function hasOwnLine({ call, key, origin }: Site): boolean {
+  return call !== null && key === origin;
+}
+
 export class Sites {
   readonly #internals: Internals;
   readonly #project: Project;

@@ -24,7 +24,7 @@ import { Timers } from './loop/timers.ts';
 import { Operations } from './operations.ts';
 import { replaceRequestTimeouts } from './otherClocks/requestTimeouts.ts';
 import type { Project } from './project.ts';
-import { createDateReader } from './readings.ts';
+import { createDateReader, createMonotonicLogger } from './readings.ts';
 import type { Scripts } from './scripts.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
@@ -66,6 +66,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
   const logLimit = openLimitLog(internals, thread.folder);
   clocks.readDate = createDateReader({ ...parts, sites, log, logLimit });
+  if (recorded === undefined) clocks.onMonotonicReading = createMonotonicLogger(sites);
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
   const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);

@@ -7,6 +7,7 @@ import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
 import type { Site, Sites } from './sites.ts';
+import { hasOwnLine } from './sites.ts';
 import type { ThreadLog } from './threadLog.ts';
 import type { VirtualTime } from './virtualTime.ts';
 import type { WallClock } from './wallClock.ts';
@@ -65,7 +66,8 @@ export class Steps {
     const isLogged = ++this.#count <= maxSteps;
     if (isLogged) log.write(['step', step]);
     if (isLogged && operation.path && operation.stepCount === 1) log.write(['touch', id, { kind: 'file', name: operation.path }]);
-    if (isLogged && client !== undefined && operation.stepCount === 1) log.write(['origin', operation.id, { client }]);
+    if (isLogged && client !== undefined && operation.stepCount === 1)
+      log.write(['origin', operation.id, { client: client && hasOwnLine(client.site) ? client.id : null }]);
     if (kind === 'data') this.touchSocket(operation);
     if (this.#count > endless.steps && time.nowMs > endless.ms) this.#parts.onEndless();
     this.onStep?.(step, site);
@@ -77,7 +79,7 @@ export class Steps {
   touchSocket(operation: Operation | undefined): void {
     if (!operation?.handle || !this.running || operation.usedIn === this.running.id || this.#count > maxSteps) return;
     operation.usedIn = this.running.id;
-    this.#parts.log.write(['touch', this.running.id, { kind: 'socket', name: operation.client ?? operation.id }]);
+    this.#parts.log.write(['touch', this.running.id, { kind: 'socket', name: (operation.client ?? operation).id }]);
     if (operation.server !== undefined) this.#parts.log.write(['touch', this.running.id, { kind: 'server', name: operation.server }]);
   }
 

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { findVariables } from '../../src/cli/explore/findVariables.ts';
+import { predictDuration } from '../../src/explore/crossings.ts';
 import { describeScheduleStep } from '../../src/explore/describeStep.ts';
 import { planOf } from '../../src/explore/shrink.ts';
 import { aimDelays } from '../../src/explore/strategies.ts';
@@ -122,4 +123,39 @@ it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the fi
   const { stdout, stderr } = await launchHere(cwd, ['explore', '--jobs=1', '--runs=2', '--out=a.schedule.json', 'app.cjs']);
   expect(stdout, stderr).toContain('Further runs did not confirm that.');
   expect(existsSync(join(cwd, 'a.schedule.json')) ? readFileSync(join(cwd, 'a.schedule.json'), 'utf8') : undefined).toBe(before);
+});
+
+const scheduled = (code: string, use) =>
+  withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd: makeFolder({ 'app.cjs': imports + code }) }, use);
+
+it('a doubt says that the run with variables was killed', () =>
+  scheduled('setInterval(() => {}, 1);', async (command) => {
+    command.replay = async () => ({ ended: 'SIGKILL' });
+    await command.recordVariables({ seed: 0, threads: [] }, []);
+    expect(command.limits.doubts.map((doubt) => translateText(doubt))).toEqual([expect.stringContaining('ended early (SIGKILL)')]);
+  }));
+
+it.each([
+  ['', true],
+  ['performance.now();', false],
+  ['Date.now();', false],
+])('with "%s" in the code, one crossing is enough to know the cause: %s', (reading, isKnown) =>
+  scheduled(`${reading} fs.access('.', () => {}); setTimeout(() => {}, 50);`, async (command) => {
+    const [usual] = (await command.run(planOf(0, []), false)).schedule.threads;
+    const [done, timer] = ['completion', 'timer'].map((kind) => usual.steps.find((step) => step.kind === kind));
+    const withDelay = (ms) => ({ ...usual, steps: [timer, { ...done, atMs: done.atMs + ms }].sort((a, b) => a.atMs - b.atMs) });
+    const [lowMs, highMs] = [-0.02, 0.02].map((ms) => timer.atMs - done.atMs + ms);
+    expect(predictDuration(withDelay(lowMs), lowMs, withDelay(highMs), highMs) === 'known').toBe(isKnown);
+  }),
+);
+
+it('does not name a connection after the timer that came before its client', () => {
+  const code = `const server = net.createServer((socket) => socket.resume().end(() => server.close())).listen(0, '127.0.0.1', () => {
+    setTimeout(net.connect, 5, server.address().port, '127.0.0.1');
+  });`;
+  return scheduled(code, async (command) => {
+    const [thread] = (await command.run(planOf(0, []), true)).schedule.threads;
+    const texts = thread.steps.map((step) => translateText(describeScheduleStep(thread, step).text));
+    expect(texts).toContain('the server receives data on connection 1 to listen (app.cjs:1)');
+  });
 });

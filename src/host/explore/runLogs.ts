@@ -14,7 +14,7 @@ import {
 } from '../../model/schedule/contract.ts';
 import type { OperationSite, Origin, Step, ThreadSchedule, Touch } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
-import { HostError } from '../errors.ts';
+import { HostError, reportAsUnwritable } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
@@ -25,10 +25,12 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
   for (const thread of recorded) writeFileSync(join(folder, replayFileName(thread.name)), JSON.stringify(thread));
 }
 
-/** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled */
+/** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled, or OUTPUT_UNWRITABLE */
 export function readLogs(folder: string): Readonly<{ threads: ThreadSchedule[]; touches: Map<string, Touch[]>; isEndless: boolean }> {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
+  // A thread can't report that a full disk has cut its log, so this write fails in its place.
+  reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
   const touches = new Map<string, Touch[]>();
   const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), touches));

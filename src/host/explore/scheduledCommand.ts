@@ -61,7 +61,9 @@ export class ScheduledCommand {
   async recordVariables(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string | null> {
     if (this.#request.recordsOutput === false || this.#request.recordsNames === false) return null;
     const trace = join(this.#slots.folder, 'variables.ctrace');
-    await this.replay(schedule, { trace, marks, variablesIn: this.#request.variablesIn ?? [], isPaced: false, usesSourceMaps: false });
+    const { variablesIn = [] } = this.#request;
+    const { ended } = await this.replay(schedule, { trace, marks, variablesIn, isPaced: false, usesSourceMaps: false });
+    if (typeof ended !== 'number') this.limits.add([['cutVariables', ended === 'timeLimit' ? '--timeout' : ended]]);
     return trace;
   }
 

@@ -10,6 +10,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `unseenProgram`: the run has started this program, whose writes can't be seen.
  * - `realClock`: the program has used this API, which does not follow virtual time.
  * - `manyReadings`: this file has read `Date` last before the limit up to which the clock can tick.
+ * - `cutVariables`: this signal or the time limit has ended the run that records variables.
  */
 export type LimitKind =
   | 'realFile'
@@ -18,6 +19,7 @@ export type LimitKind =
   | 'rewrittenFile'
   | 'unseenProgram'
   | 'realClock'
+  | 'cutVariables'
   | 'manyReadings'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
@@ -88,6 +90,8 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   unknownSender: (names) => translatableText('No fault can hit these messages, because their sender is not certain: {0}.', names),
   manyReadings: (names) =>
     translatableText('These files read Date so often that no tick of the clock was tried between the later readings: {0}.', names),
+  cutVariables: (names) =>
+    translatableText('The run that records variables has ended early ({0}), so no delay was aimed at those that it did not reach.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

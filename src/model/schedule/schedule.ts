@@ -64,7 +64,7 @@ export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record
 
 /** Tells an operation from the others of its site, whose key stored schedules depend on. It is never saved. */
 export interface Origin {
-  /** Of an accepted connection: the operation of its other end, or null if that is not in this thread. */
+  /** Of an accepted connection: the operation of its other end, or null if that has no line in this thread. */
   readonly client?: string | null;
   /** Of a reading of `Date`: the one before it, if a tick could come between them. */
   readonly previous?: string;

@@ -3,6 +3,8 @@
 import { beforeStart } from './schedule.ts';
 
 export const tickMs = 1;
+/** The `api` of a site that reads a clock. */
+export const clockApis = { date: 'Date', monotonic: 'clock' } as const;
 
 export type Readings = readonly [earlier: string, later: string];
 

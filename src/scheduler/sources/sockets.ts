@@ -118,7 +118,7 @@ export class Sockets {
       if (peer === undefined) continue;
       this.#unknown.delete(handle);
       this.#local.set(handle, { operation, peer });
-      if (operation.client === null) operation.client = (this.#unknown.get(peer) ?? this.#local.get(peer)!.operation).id;
+      if (operation.client === null) operation.client = this.#unknown.get(peer) ?? this.#local.get(peer)!.operation;
       // Nagle's algorithm would hold data back in real time.
       handle.setNoDelay?.(true);
     }

@@ -30,7 +30,7 @@ it('a step that only one outcome has is not a further crossing', () => {
 it('a connection whose client has no line is named after its server, and its delay is not that of listen', () => {
   const runWith = (ms, failure) => {
     const steps = [step('loop.1#0', 'timer', 5), step('listen.1#0', 'connection', ms), step('listen.2#0', 'data', ms + 1)];
-    const thread = { ...threadOf(steps, { 'listen.1#0': ms }), origins: { 'listen.2': { client: 'node.1' } } };
+    const thread = { ...threadOf(steps, { 'listen.1#0': ms }), origins: { 'listen.2': { client: null } } };
     return { schedule: { seed: 0, threads: [thread] }, failure };
   };
   const runs = [runWith(4.5, { error: 'late' }), runWith(3.5, null)];
