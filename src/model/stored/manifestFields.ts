@@ -1,14 +1,16 @@
 // Reads single fields of a manifest. Each function throws TraceFormatError TRACE_DAMAGED if the field is missing or invalid.
 
-import { type Check, describeMismatch, isList, isNumber, isRecord, isText, listOf, problemOf } from '../checks.ts';
+import { type Check, describeMismatch, is, isList, isNumber, isRecord, isText, listOf, problemOf } from '../checks.ts';
 import { TraceFormatError } from '../errors.ts';
 import type { Fields } from '../olderLayouts/converter.ts';
+
+const isTexts = is<readonly string[]>('a list of texts', listOf(isText));
 
 export const asFields = (value: unknown, name: string): Fields => checked(isRecord, value, name);
 export const asNumber = (fields: Fields, name: string): number => checked(isNumber, fields[name], name);
 export const asText = (fields: Fields, name: string): string => checked(isText, fields[name], name);
 export const asList = (fields: Fields, name: string): readonly unknown[] => checked(isList, fields[name], name);
-export const asTexts = (fields: Fields, name: string): readonly string[] => checked(listOf(isText), fields[name], name);
+export const asTexts = (fields: Fields, name: string): readonly string[] => checked(isTexts, fields[name], name);
 
 export function asTime(fields: Fields, name: string): number {
   const value = asNumber(fields, name);
