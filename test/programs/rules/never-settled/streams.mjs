@@ -9,5 +9,5 @@ numbers().pipe(pass()).pipe(last); // finds: never-settled: Nothing reads a stre
 ReadableStream.from([1, 2]).pipeThrough(new TransformStream()); // finds: never-settled: Nothing reads a stream that this line creates or pipes into, …
 
 const late = numbers().pipe(pass());
-setTimeout(() => late.resume(), 50);
+(function wait(turns) { turns === 0 ? late.resume() : setTimeout(wait, 15, turns - 1); })(10);
 for await (const _ of numbers().pipe(pass())) break;
