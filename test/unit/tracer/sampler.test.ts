@@ -193,10 +193,21 @@ it('lets calls start while the stack is too full to write their steps, and write
   const begin = vi.spyOn(recorder, 'begin').mockImplementation(() => {
     throw new RangeError('Maximum call stack size exceeded');
   });
-  for (let count = 1; count < 2000; count++) call();
+  for (let count = 1; count < 4000; count++) call();
   expect(begin).toHaveBeenCalled();
   begin.mockRestore();
-  expect(recorded().size).toBe(2000);
+  expect(recorded().size).toBe(4000);
+});
+
+it('lets calls start while the stack is too full to compile the method that makes room', () => {
+  const { call, recorded } = startThread();
+  const makeRoom = vi.spyOn(RecentSteps.prototype, 'makeRoom').mockImplementation(() => {
+    throw new RangeError();
+  });
+  for (let count = 0; count < 200; count++) attempt(call);
+  expect(makeRoom).toHaveBeenCalled();
+  makeRoom.mockRestore();
+  expect(recorded().size).toBe(200);
 });
 
 const stepMethods = Object.entries(Object.getOwnPropertyDescriptors(RecentSteps.prototype)).flatMap(([name, { value }]) =>

@@ -15,6 +15,8 @@ import type { StepWriter } from './stepWriter.ts';
 
 /** The steps between two calls of `dropEnded`, at least. So few stay in the cache of the CPU. */
 const minFreeSteps = 256;
+/** For the calls that start while the stack is too full to write any step. */
+const spareSteps = maxSteps;
 /** A shorter wait counts as running time, unless the event loop has turned or another call in progress has run. */
 const maxDroppedWaitNs = 400_000;
 /** A stack overflow while steps are written loses them. Older ones wait for enough stack; checking that for all would take too long. */
@@ -27,13 +29,15 @@ export class RecentSteps {
   end = 0;
   /** At this position, {@link makeRoom} must be called before the next step. */
   limit: number = minFreeSteps * stride;
+  /** No step can be added at this position. */
+  readonly capacity: number = (maxSteps + spareSteps) * stride;
   // Fields and not variables of the module, because V8 then takes them for constants.
   /** The additional steps are for the end of a turn. */
-  readonly #steps = new Float64Array((maxSteps + 2) * stride);
+  readonly #steps = new Float64Array((maxSteps + spareSteps + 2) * stride);
   /** By slot: the task whose end has been seen, and whose start has not. A task that finds its slot taken is kept until the next time. */
   readonly #ended = new Float64Array(maxSteps);
   /** The positions of the steps that are kept, the last one first. */
-  readonly #kept = new Int32Array(maxSteps + 2);
+  readonly #kept = new Int32Array(maxSteps + spareSteps + 2);
   #start = 0;
   /** The position of the next step, if the last ones were dropped; otherwise −1. */
   #afterDropped = -1;
@@ -78,16 +82,14 @@ export class RecentSteps {
     this.#steps[this.end + activityAt] = id;
   }
 
-  /** O(1) for each step that has been added. */
+  /** O(1) for each step that has been added. @throws RangeError if the stack is almost full */
   makeRoom(): void {
     try {
       this.#dropEnded();
       if (this.end > (maxSteps / 2) * stride) this.write(Number.POSITIVE_INFINITY);
-    } catch (error) {
-      // The stack is almost full. The other half of the steps lasts until it is empty again, or has overflowed.
-      if (this.end >= maxSteps * stride) throw error;
+    } finally {
+      this.limit = Math.min(this.end < maxSteps * stride ? maxSteps * stride : this.capacity, 2 * this.end + minFreeSteps * stride);
     }
-    this.limit = Math.min(maxSteps * stride, 2 * this.end + minFreeSteps * stride);
   }
 
   /** Writes the steps up to a time, of the calls that have not ended or have records. */

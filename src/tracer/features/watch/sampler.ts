@@ -123,7 +123,12 @@ export class Sampler {
     } catch {
       // The stack is almost full, and a later probe tries again. An error here would reject a call that has enough stack itself.
     }
-    if (steps.end >= steps.limit) steps.makeRoom();
+    try {
+      if (steps.end >= steps.limit) steps.makeRoom();
+    } catch (error) {
+      // Caught here, because V8 may lack the stack to compile that method. The spare steps last until the stack is empty again.
+      if (steps.end >= steps.capacity) throw error;
+    }
     if (this.#dueNs === Number.POSITIVE_INFINITY) this.recorder.requestFlush();
     this.#dueNs = (steps.isEmpty ? time : steps.oldestNs) + tickNs;
     if (time >= this.#tickEndNs) {
