@@ -3,8 +3,6 @@
 // A check is a type guard that can also say what is wrong. For `shape({ steps: listOf(isNumber) })` and `{ steps: [1, 'x'] }`,
 // `problemOf` returns: steps.1: expected a number, found "x"
 
-import type { SourceLocation } from './trace/sourceLocation.ts';
-
 type Explain = (invalid: unknown, path: string) => string;
 
 export interface Check<Value> {
@@ -31,7 +29,6 @@ export const isRecord: Check<Record<string, unknown>> = is(
   'an object',
   (value) => typeof value === 'object' && value !== null && !isList(value),
 );
-export const isLocation: Check<SourceLocation> = shape({ file: isFilledText, line: integer(1), column: integer(1) });
 
 /** What was expected and where; null if the value is valid. The path of a whole file is empty. */
 export function problemOf(check: Check<unknown>, value: unknown, path: string): string | null {

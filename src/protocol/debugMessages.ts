@@ -1,8 +1,9 @@
 // What a timeline and the debugger exchange: the stopped threads, commands for them, and breakpoints.
 
-import { type Check, isLocation, nullOr, oneOf, shape, text } from '../model/checks.ts';
+import { type Check, nullOr, oneOf, shape, text } from '../model/checks.ts';
 import type { DebugPosition } from '../model/contract/debugging.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import { isLocation } from './location.ts';
 
 /** A thread that the debugger holds. */
 export interface DebugStop {

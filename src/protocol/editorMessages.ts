@@ -1,11 +1,12 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
-import { type Check, integer, isIndex, isLocation, isRecord, listOf, nullOr, oneOf, optional, shape, text } from '../model/checks.ts';
+import { type Check, integer, isIndex, isRecord, listOf, nullOr, oneOf, optional, shape, text } from '../model/checks.ts';
 import { type NodeAction, nodeActions } from '../model/contract/cluster.ts';
 import type { StepState } from '../model/schedule/steps.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Bookmark } from './bookmark.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
+import { isLocation } from './location.ts';
 import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
 import { isRecordingStart, type RecordingStart } from './recordingStart.ts';
 import { isStepRequest, isVariation, type StepRequest, type Variation } from './simulatedRuns.ts';
