@@ -50,7 +50,7 @@ export function predictDuration(low: ThreadSchedule, lowMs: number, high: Thread
 }
 
 /** Such code can depend on a duration itself, which only a complete bisection tells from an order that changes at about the same time. */
-function readsClock({ sites }: ThreadSchedule): boolean {
+export function readsClock({ sites }: ThreadSchedule): boolean {
   const apis: readonly string[] = Object.values(clockApis);
   return Object.values(sites).some(({ api, call, userCode }) => apis.includes(api) && call !== null && call.file === userCode?.file);
 }

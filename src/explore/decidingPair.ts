@@ -72,7 +72,7 @@ export function positionsOf(steps: readonly Step[]): ReadonlyMap<string, number>
 }
 
 /** A step that never ran counts as the later one. Undefined if neither ran. */
-function isBefore(positions: ReadonlyMap<string, number>, a: string, b: string): boolean | undefined {
+export function isBefore(positions: ReadonlyMap<string, number>, a: string, b: string): boolean | undefined {
   const [first, second] = [a, b].map((lineage) => positions.get(lineage) ?? Number.POSITIVE_INFINITY);
   return first === second ? undefined : first! < second!;
 }

@@ -6,7 +6,7 @@ import type { ExplorationProgress, FailureExplanation } from '../model/schedule/
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
-import { classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
+import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
 import { aimDelays, planFor } from './strategies.ts';
 
@@ -221,9 +221,4 @@ export class Exploration {
 
 function differInPassing(a: Run, b: Run): boolean {
   return (a.failure === null) !== (b.failure === null);
-}
-
-/** One of the two runs has failed. */
-function byOutcome(a: Run, b: Run): { readonly failing: Run; readonly passing: Run } {
-  return a.failure === null ? { failing: b, passing: a } : { failing: a, passing: b };
 }

@@ -65,6 +65,11 @@ export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>
   return a.failure?.signature === b.failure?.signature;
 }
 
+/** One of the two runs has failed. */
+export function byOutcome(a: Run, b: Run): { readonly failing: Run; readonly passing: Run } {
+  return a.failure === null ? { failing: b, passing: a } : { failing: a, passing: b };
+}
+
 /** "Expected values to be strictly equal:" continues in the next line. TAP puts such a message after "error: |-". */
 export function joinMessage([first = '', ...rest]: readonly string[]): string {
   if (first === 'error: |-') return joinMessage(rest);

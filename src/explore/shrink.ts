@@ -4,10 +4,10 @@ import type { Plan } from '../model/schedule/contract.ts';
 import { beforeStart, type Schedule, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
-import { delayPast, predictDuration, resolutionMs } from './crossings.ts';
-import { namedSteps, positionsOf } from './decidingPair.ts';
+import { delayPast, predictDuration, readsClock, resolutionMs } from './crossings.ts';
+import { findDecidingPair, isBefore, namedSteps, positionsOf } from './decidingPair.ts';
 import { removeUnneeded } from './removeUnneeded.ts';
-import { haveSameOutcome, type Run } from './run.ts';
+import { byOutcome, haveSameOutcome, type Run } from './run.ts';
 import { widenTick } from './widenTick.ts';
 
 export interface Delay {
@@ -34,6 +34,8 @@ const shortDelayMs = 0.05;
 const maxDelaysToMerge = 4;
 /** Where steps take real time, predictions may never converge. */
 const maxPredictions = 12;
+/** Enough to swap two steps that are next to each other. */
+const swapMs = 1;
 
 /** Delays that may each replace all those of `changed`: they put a delayed step behind the last one that has overtaken it. Longest first. */
 export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonly Delay[] {
@@ -50,7 +52,7 @@ export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonl
   return delays.sort((a, b) => b.ms - a.ms);
 }
 
-/** If the time is up, it keeps what it has reached, without samples. */
+/** If the time is up, or a duration decides instead of an order, it keeps what it has reached, without samples. */
 export class Shrinker {
   /** The run with the fewest delays that still has the changed outcome. */
   changed: Run;
@@ -78,6 +80,24 @@ export class Shrinker {
     await this.#mergeDelays();
     await this.#findThreshold();
     await this.#findReadings();
+    if (await this.#isOrderCoincidence()) this.samples.splice(0);
+  }
+
+  /**
+   * If a test allows a read 5 ms, some turn of an unrelated loop also overtakes the read at 5 ms. One more run therefore keeps the delay,
+   * but makes that turn late too. If the two are back in their usual order and the outcome is not, their order does not decide.
+   */
+  async #isOrderCoincidence(): Promise<boolean> {
+    const { failing, passing } = byOutcome(this.changed, this.unchanged);
+    const pair = this.samples.length === 0 ? null : findDecidingPair(failing, passing, this.samples);
+    if (pair === null || !readsClock(pair.failing)) return false;
+    const [thread, ahead, overtaken] =
+      failing === this.changed ? [pair.failing, pair.first, pair.second] : [pair.passing, pair.second, pair.first];
+    const id = stepTraits[ahead.kind].delay === 'pause' ? ahead.id + beforeStart : ahead.id;
+    const late = { thread: thread.name, id, ms: (thread.delays[id] ?? 0) + swapMs };
+    const run = await this.#run(planOf(this.changed.schedule.seed, [...this.#delays, late]));
+    const positions = positionsOf(run.schedule.threads.find(({ name }) => name === thread.name)?.steps ?? []);
+    return haveSameOutcome(run, this.changed) && isBefore(positions, overtaken.lineage, ahead.lineage) === true;
   }
 
   async #findReadings(): Promise<void> {

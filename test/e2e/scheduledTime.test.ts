@@ -2,8 +2,9 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { explainFailure } from '../../src/explore/explainFailure.ts';
 import { explainTick } from '../../src/explore/explainTick.ts';
-import { classifyRun } from '../../src/explore/run.ts';
+import { byOutcome, classifyRun } from '../../src/explore/run.ts';
 import { planOf, Shrinker } from '../../src/explore/shrink.ts';
 import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
 import { tickId } from '../../src/model/schedule/ticks.ts';
@@ -52,6 +53,28 @@ it('a tick is blamed on the readings that are compared, and not on those around 
       ]);
     },
   ));
+
+it.each([
+  ['not blamed for a deadline that one of its turns coincides with', 'Date.now() - from > 2', undefined],
+  ['not blamed for a duration that is too short', 'Date.now() - from < 2', undefined],
+  ['blamed if its turns decide, although the clock is read', 'turns > 40', [2, 4]],
+])('a loop of immediates is %s @variant %#', (_, condition, lines) => {
+  const source = `let turns = 0;
+    (function turn() { if (++turns < 300) setImmediate(turn); })();
+    const from = Date.now();
+    require('node:fs').stat('.', () => (process.exitCode = Number(${condition})));`;
+  return withScheduledCommand(program(source), async (command) => {
+    const run = async (plan) => classifyRun(await command.run(plan, false), []);
+    const usual = await run(calm);
+    const [{ name, steps }] = usual.schedule.threads;
+    const delayed = await run(planOf(0, [{ thread: name, id: steps.find(({ kind }) => kind === 'effect').id, ms: 4 }]));
+    const shrinker = new Shrinker(delayed, usual, run, () => false);
+    await shrinker.shrink();
+    const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
+    const { order, delays } = explainFailure(failing, passing, shrinker.samples);
+    expect([order?.map(({ place }) => place.line), delays[0].place.line]).toEqual([lines, 4]);
+  });
+});
 
 it('the clock ticks in a helper that another line has called often, and a doubt names the readings beyond the limit', () => {
   const source = `const now = () => Date.now();
