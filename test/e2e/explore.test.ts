@@ -5,6 +5,7 @@ import { stripTypeScriptTypes } from 'node:module';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
+import { contractFileName, schedulerVariable } from '../../src/model/schedule/contract.ts';
 import type { ExplorationReport } from '../../src/model/schedule/report.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { bankFiles, bankStory } from '../support/flakyBank.ts';
@@ -119,6 +120,31 @@ setTimeout(() => fs.promises.stat('data'), 900);`,
   expect(readFileSync(join(folder, 'a.json'), 'utf8')).not.toContain('"data"');
   running.child.kill('SIGINT');
   expect(await running.ended).toMatchObject({ code: 1, stdout: expect.stringContaining('Canceled before its cause was found.') });
+});
+
+it.each([
+  ['failing', 'true', ['a.schedule.json']],
+  ['passing', "fs.existsSync(out + '/a-failing.html')", ['a-failing.ctrace', 'a-failing.html', 'a.schedule.json']],
+])('keeps only the files that it names if it is canceled while it records the %s run @variant', async (_, condition, kept) => {
+  const [out, ready] = [makeFolder(), join(makeFolder(), 'ready')];
+  const folder = makeFolder({
+    'app.cjs': `const [fs, out] = [require('node:fs'), ${JSON.stringify(out)}];
+const isRecorded = JSON.parse(fs.readFileSync(process.env.${schedulerVariable} + '/${contractFileName}')).marks.length > 0;
+if (isRecorded && ${condition}) {
+  fs.writeFileSync(${JSON.stringify(ready)}, '');
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300_000);
+}
+fs.mkdir('data', () => {});
+setTimeout(() => (process.exitCode = Number(!fs.existsSync('data'))), 50);`,
+  });
+  const options = ['--jobs=1', '--timeout=1h', `--out=${join(out, 'a.schedule.json')}`];
+  const running = start(folder, process.execPath, [commandLine, 'explore', ...options, 'app.cjs']);
+  await running.output('This is enough');
+  await expect.poll(() => existsSync(ready)).toBe(true);
+  running.child.kill('SIGINT');
+  const { code, stdout } = await running.ended;
+  expect([code, readdirSync(out).sort(), stdout.includes('Timeline:')]).toEqual([1, kept, kept.length > 1]);
+  expect(stdout).toContain('The search was canceled.');
 });
 
 it.each([

@@ -10,3 +10,12 @@ export async function watchCancelation(): Promise<AbortSignal> {
   void (await takeLifeline(process.env))?.cut.then(cancel);
   return controller.signal;
 }
+
+export async function unlessCanceled<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result | null> {
+  try {
+    return await work;
+  } catch (error) {
+    if (error === signal.reason) return null;
+    throw error;
+  }
+}

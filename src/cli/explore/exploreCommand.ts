@@ -20,6 +20,7 @@ import type {
 } from '../../model/schedule/report.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
+import { unlessCanceled } from './cancelation.ts';
 import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 import { recordTimelines } from './timelines.ts';
@@ -86,7 +87,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     if (!request.recordsTimelines || request.signal.aborted) return reportOf({ kind: 'failure', failure });
     request.onInterim?.(reportOf({ kind: 'failure', failure }));
     request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
-    const timelines = await unlessCanceled(recordTimelines(command, found, usualErrors, path, installation), request.signal);
+    const timelines = await recordTimelines({ command, usualErrors, signal: request.signal }, found, path, installation);
     return reportOf({ kind: 'failure', failure: { ...failure, story: withSwappedCommands(failure.story, timelines), timelines } });
   } finally {
     await command.dispose();
@@ -123,15 +124,6 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
       throw new HostError('INPUT_MISSING', reason === undefined ? problem : `${problem}: ${reason}`);
     },
   };
-}
-
-export async function unlessCanceled<Result>(work: Promise<Result>, signal: AbortSignal): Promise<Result | null> {
-  try {
-    return await work;
-  } catch (error) {
-    if (error === signal.reason) return null;
-    throw error;
-  }
 }
 
 async function describeWithoutFailure(

@@ -13,17 +13,23 @@ import type { Installation } from '../installation.ts';
 import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 import { exploredRunToShare } from '../output/sharedValues.ts';
+import { unlessCanceled } from './cancelation.ts';
+
+interface Recorder {
+  readonly command: ScheduledCommand;
+  readonly usualErrors: readonly string[];
+  readonly signal: AbortSignal;
+}
 
 /** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
 export async function recordTimelines(
-  command: ScheduledCommand,
+  recorder: Recorder,
   { failing, passing, story }: ExplainedFailure,
-  usualErrors: readonly string[],
   path: string,
   installation: Installation,
 ): Promise<FoundFailure['timelines']> {
   const stem = path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path;
-  const record = recordIfSame.bind(null, command, usualErrors);
+  const record = recordIfSame.bind(null, recorder);
   const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
@@ -40,20 +46,21 @@ async function* pageAtOrder(installation: Installation, trace: string): AsyncGen
   yield Buffer.from(orderElement);
 }
 
-/** A trace with another outcome would show what did not happen, so it is deleted. */
+/** A trace with another outcome would show what did not happen, so it is deleted, as is that of a canceled run. */
 async function recordIfSame(
-  command: ScheduledCommand,
-  usualErrors: readonly string[],
+  { command, usualErrors, signal }: Recorder,
   run: Run,
   order: readonly DecidingEvent[],
   trace: string,
 ): Promise<string | null> {
+  if (signal.aborted) return null;
   const marks = order.map(({ thread, lineage, text }, index) => ({
     thread,
     lineage,
     text: `${orderMarks[index]}${translateText(text)}`,
   }));
-  if (haveSameOutcome(classifyRun(await command.replay(run.schedule, { trace, marks }), usualErrors), run)) return trace;
+  const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
+  if (recorded !== null && haveSameOutcome(classifyRun(recorded, usualErrors), run)) return trace;
   removeOwn(trace);
   return null;
 }

@@ -23,7 +23,8 @@ import type { Installation } from '../../installation.ts';
 import { standalonePage } from '../../output/htmlExport.ts';
 import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
-import { type ExploreRequest, jobsOf, startClock, unlessCanceled } from '../exploreCommand.ts';
+import { unlessCanceled } from '../cancelation.ts';
+import { type ExploreRequest, jobsOf, startClock } from '../exploreCommand.ts';
 import type { Checks } from './options.ts';
 import { defaultLimitMs, Session } from './session.ts';
 

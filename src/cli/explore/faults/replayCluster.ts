@@ -25,7 +25,7 @@ import { exitCodes } from '../../exitCodes.ts';
 import { linesAsText } from '../../output/renderLines.ts';
 import { printable, printableJson } from '../../terminal/printable.ts';
 import { styleFor } from '../../terminal/style.ts';
-import { unlessCanceled } from '../exploreCommand.ts';
+import { unlessCanceled } from '../cancelation.ts';
 import { readCount, readMs } from '../optionValues.ts';
 import { defaultLimitMs, Session } from './session.ts';
 

@@ -16,7 +16,7 @@ import type { Fault, FaultPlan, RunRules } from '../../../model/schedule/faults.
 import type { StorySentence } from '../../../model/schedule/report.ts';
 import type { ClusterScheduleFile } from '../../../model/schedule/scheduleFile.ts';
 import { translateText } from '../../../text/translate.ts';
-import { unlessCanceled } from '../exploreCommand.ts';
+import { unlessCanceled } from '../cancelation.ts';
 import { type Checks, followingExpected, loadChecks } from './options.ts';
 
 export type SessionRequest = Omit<ClusterRequest, 'fields' | 'included'> & {

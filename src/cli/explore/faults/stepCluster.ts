@@ -16,7 +16,7 @@ import { translateText } from '../../../text/translate.ts';
 import type { Installation } from '../../installation.ts';
 import { printable, printableJson } from '../../terminal/printable.ts';
 import { showPath } from '../../terminal/style.ts';
-import { unlessCanceled } from '../exploreCommand.ts';
+import { unlessCanceled } from '../cancelation.ts';
 import type { BreakRequest } from './breakCluster.ts';
 import { createPrinter } from './replayCluster.ts';
 import { defaultLimitMs, Session } from './session.ts';
