@@ -55,6 +55,16 @@ export function describeCall(thread: LoggedThread, id: StepId, isNumbered = fals
   return translatableText('{0} ({1}, called from {2})', name, call, userCode);
 }
 
+/** If a helper such as `now()` has made both readings, only their callers tell them apart. */
+export function describeReading(thread: LoggedThread, id: string, other: string): DecidingEvent {
+  const event = eventOf(thread, id, describeCall(thread, id));
+  const [site, { caller }] = [siteOf(thread, id), originOf(thread, id)];
+  const hasOwnCaller = caller && JSON.stringify(caller) !== JSON.stringify(originOf(thread, other).caller);
+  if (!hasOwnCaller || !site?.call || !isSameCall(site, siteOf(thread, other))) return event;
+  const text = translatableText('{0} ({1}, called from {2})', site.api, shortLocation(site.call), shortLocation(caller));
+  return { ...event, text, place: caller };
+}
+
 /** Whether only their numbers distinguish the two steps. */
 export function describeAlike(threadOfA: LoggedThread, a: Step, threadOfB: LoggedThread, b: Step): boolean {
   return a.kind === b.kind && isSameCall(namedSite(threadOfA, a.id), namedSite(threadOfB, b.id));

@@ -6,7 +6,8 @@ import type { ExplorationProgress, FailureExplanation } from '../model/schedule/
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
-import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner } from './run.ts';
+import { aimTicks, withNewSecond } from './newSecond.ts';
+import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner, saysNoTestHasRun } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
 import { aimDelays, planFor } from './strategies.ts';
 
@@ -80,6 +81,7 @@ export class Exploration {
   get doubts(): readonly TranslatableText[] {
     if (!this.hasPassed || this.failure !== undefined || this.unconfirmed.length > 0) return [];
     if (this.#hasFailed) return [canceledAfterFailure];
+    if (saysNoTestHasRun(this.baseline!)) return [translatableText('The test runner says that no test has run. Check its filter.')];
     if (this.orders > 1) return [];
     return [
       this.runs === 1
@@ -90,7 +92,7 @@ export class Exploration {
 
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
-    this.#aims = aimDelays(this.baseline!);
+    this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found !== undefined && (await this.#investigate(found.seed, found.run, this.baseline!))) return;
@@ -119,7 +121,7 @@ export class Exploration {
       while (changed.length + errors.length === 0 && this.#mayContinue(started)) {
         const aim = started++ % 2 === 1 ? this.#aims.shift() : undefined;
         const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
-        const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), false));
+        const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), { usesSourceMaps: false }));
         if (differInPassing(run, baseline)) changed.push({ seed, run });
         if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) continue;
         const recorded = await this.#runner.findVariables?.(baseline);
@@ -172,17 +174,27 @@ export class Exploration {
     const story = explainFailure(failing, passing, shrinker.samples, shrinker.readings);
     const isKept = await this.#keepIfRepeatable({ seed, failing, passing, story: { ...story, delays: [] } });
     if (!isKept) this.failure = earlier;
-    else if (story.delays.length > 0 && (await this.#doPlansDecide([shrinker.changed, undelayed], repeats.ofDelays)))
-      this.failure = { seed, failing, passing, story };
+    else this.failure = { seed, failing, passing, story: { ...story, delays: await this.#confirmDelays(story, shrinker, undelayed) } };
     return isKept;
   }
 
+  /** Returns what is enough to change the outcome. A tick may only be enough if it starts a new second. */
+  async #confirmDelays(
+    { delays, order }: FailureExplanation,
+    { changed, readings }: Shrinker,
+    undelayed: Run,
+  ): Promise<FailureExplanation['delays']> {
+    if (delays.length === 0 || (await this.#doPlansDecide([changed, undelayed], repeats.ofDelays))) return delays;
+    if (readings === undefined || order === null || !(await this.#doPlansDecide([changed, undelayed], repeats.ofDelays, true))) return [];
+    return [{ ...order[1], text: translatableText('A new second starts between these two readings.') }];
+  }
+
   /** Whether their seeds and delays alone repeat their outcomes. A replay can't show that, because it also forces the order of a database's answers. */
-  async #doPlansDecide(runs: readonly Run[], times: number): Promise<boolean> {
+  async #doPlansDecide(runs: readonly Run[], times: number, startsSecond = false): Promise<boolean> {
     for (let count = 0; count < times; count++)
       // The order changes, so that an outcome that merely alternates does not pass.
       for (const run of count % 2 === 0 ? runs : runs.toReversed())
-        if (!haveSameOutcome(await this.#run(planOf(run.schedule.seed, delaysOf(run.schedule))), run)) return false;
+        if (!haveSameOutcome(await this.#run(planOf(run.schedule.seed, delaysOf(run.schedule)), { startsSecond }), run)) return false;
     return true;
   }
 
@@ -202,8 +214,9 @@ export class Exploration {
     return true;
   }
 
-  async #run(plan: Plan, usesSourceMaps = true): Promise<Run> {
-    return this.#classify(await this.#runner.run(plan, usesSourceMaps));
+  async #run(plan: Plan, { usesSourceMaps = true, startsSecond = true } = {}): Promise<Run> {
+    const timed = startsSecond && this.baseline ? withNewSecond(plan, this.baseline.schedule) : plan;
+    return this.#classify(await this.#runner.run(timed, usesSourceMaps));
   }
 
   #classify(run: ScheduledRun): Run {

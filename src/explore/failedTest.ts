@@ -25,7 +25,7 @@ export function findFailedTest(output: string, root: string): { readonly test?: 
       const rest = lines.slice(at);
       const end = rest.findIndex((each) => failedTestLine.test(each));
       const [place = null] = rest.slice(1, end < 0 ? undefined : end).flatMap((each) => placeIn(each, root) ?? []);
-      return { test: { name, error: joinMessage(rest.slice(0, 3)) }, place };
+      return { test: { name, error: joinMessage(rest) }, place };
     }
   }
   return {};

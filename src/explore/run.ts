@@ -31,7 +31,14 @@ export const errorLine: RegExp =
   /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert(\.\w+)?)\((received|[\w.]+\(\)\))|^thrown: |^error: |^'test timed out/;
 /** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
 export const failedTestLine: RegExp = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
+/** The summaries of Mocha, Jest, Vitest and node:test without a test that has passed. */
+const noTestLine = /^(0 passing|Tests:? +\d+ skipped(?!.*passed)|[ℹ#] pass 0$)/;
 const maxErrorLength = 200;
+const maxDiffLines = 20;
+
+export function saysNoTestHasRun({ output }: Run): boolean {
+  return linesOf(output).some((line) => noTestLine.test(line));
+}
 
 /** The errors that a run prints although it passes, without their details. */
 export function findUsualErrors(output: string): readonly string[] {
@@ -45,11 +52,16 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
   const lines = linesOf(run.output);
   // A schedule has their checksums.
   const isUsual = (line: string): boolean => usual.has(line) || usual.has(checksumOf(line));
-  const find = (pattern: RegExp): number => lines.findIndex((line) => pattern.test(line) && !isUsual(withoutDetails(line)));
+  const find = (pattern: RegExp, from = 0): number =>
+    lines.findIndex((line, at) => at >= from && pattern.test(line) && !isUsual(withoutDetails(line)));
   const [errorAt, testAt] = [find(errorLine), find(failedTestLine)];
   const ending = describeEnd(run.ended);
-  const error = errorAt < 0 ? undefined : joinMessage(lines.slice(errorAt, errorAt + 3));
-  const text = run.ended === 'timeLimit' ? ending : (error ?? lines[testAt] ?? ending);
+  // An error before the name of the test may only have been logged. The signature keeps it, as in stored schedules.
+  const shownAt = Math.max(errorAt, find(errorLine, testAt));
+  const error = shownAt < 0 ? undefined : joinMessage(lines.slice(shownAt));
+  // Jest prints a plain error without its class, below the name of the test.
+  const test = lines[testAt]?.startsWith('●') ? lines.slice(testAt, testAt + 2).join(': ') : lines[testAt];
+  const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };
 }
@@ -73,6 +85,10 @@ export function byOutcome(a: Run, b: Run): { readonly failing: Run; readonly pas
 /** "Expected values to be strictly equal:" continues in the next line. TAP puts such a message after "error: |-". */
 export function joinMessage([first = '', ...rest]: readonly string[]): string {
   if (first === 'error: |-') return joinMessage(rest);
+  if (rest[0] === '+ actual - expected') {
+    const changes = ['+ ', '- '].flatMap((sign) => rest.slice(1, maxDiffLines).find((line) => line.startsWith(sign)) ?? []);
+    return [first, ...changes].join(' ').replaceAll(/ +/g, ' ');
+  }
   return first.endsWith(':') ? `${first} ${rest[0] ?? ''}` : first;
 }
 

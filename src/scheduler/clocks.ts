@@ -32,7 +32,7 @@ export class Clocks {
     const seen = new WeakSet<object>();
     intercept(vm, 'createContext', (createContext, self, args) => {
       const context = Reflect.apply(createContext, self, args) as object;
-      if (!seen.has(context)) this.#replaceGlobals(vm.runInContext('globalThis', context));
+      if (!seen.has(context)) this.#replaceGlobals(vm.runInContext('globalThis', context), Object(args[0]));
       seen.add(context);
       return context;
     });
@@ -60,15 +60,17 @@ export class Clocks {
     return this.#started === undefined ? this.#realUptimeMs() : this.#started.uptimeMs + this.#started.time.read();
   }
 
-  #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>): void {
+  /** @param given - the globals that the program has put into the context, which stay as they are */
+  #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>, given: object = {}): void {
+    replaceCalendars(globals, () => this.readDate());
+    if (!('Math' in given)) intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
+    if ('Date' in given) return;
     const RealDate = globals.Date;
     intercept(RealDate, 'now', () => this.readDate());
     interceptNew(globals, 'Date', (target, args, newTarget) =>
       Reflect.construct(target, args.length > 0 ? args : [this.readDate()], newTarget),
     );
     intercept(globals, 'Date', () => new RealDate(this.#now()).toString());
-    replaceCalendars(globals, () => this.readDate());
-    intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
   }
 
   #replaceMonotonicClocks(): void {

@@ -46,10 +46,10 @@ export class DelayPlan implements Latencies {
     return this.#delayOf(id, site, maxPauseMs);
   }
 
-  /** A line gets fewer random ticks the more often it reads the clock, so that they don't add up in a loop. */
-  tickBefore(id: string, countReading: () => number): number {
+  /** Only equal readings get random ticks, and a line gets fewer the more often it reads the clock, so that they don't add up. */
+  tickBefore(id: string, areEqual: boolean, countReading: () => number): number {
     const { seed, random } = this.#plan;
-    const isChosen = random !== undefined && createRandom(`${seed} ${this.#log.name} ${id}`)() < 0.5 / countReading();
+    const isChosen = areEqual && random !== undefined && createRandom(`${seed} ${this.#log.name} ${id}`)() < 0.5 / countReading();
     return this.#apply(id, isChosen || id in this.#given ? tickMs : 0);
   }
 

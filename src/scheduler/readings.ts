@@ -40,9 +40,9 @@ export function createDateReader({ time, wallClock, steps, delays, sites, log, l
     const site = sites.current(clockApis.date, undefined);
     if (!site.userCode || site.isBackground) return dateMs;
     const id = `${site.key}.${++site.count}`;
-    if (previous?.dateMs === dateMs) {
-      log.write(['origin', id, { previous: previous.id }]);
-      const pauseMs = delays.tickBefore(tickId(previous.id, id), () => countReading(site));
+    log.write(['origin', id, { previous: previous?.id, atMs: dateMs - wallClock.epochMs, caller: sites.findUserCode(1) }]);
+    if (previous !== undefined) {
+      const pauseMs = delays.tickBefore(tickId(previous.id, id), previous.dateMs === dateMs, () => countReading(site));
       time.pause(pauseMs);
       if (pauseMs > 0) dateMs = wallClock.now();
     }

@@ -10,6 +10,7 @@ import type { ThreadSchedule } from '../model/schedule/schedule.ts';
 import { logAwaitingLines } from './awaitingLines.ts';
 import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './children/passOn.ts';
 import { findUnseenPrograms } from './children/unseenPrograms.ts';
+import { withoutCaches } from './children/watchTool.ts';
 import type { Clocks } from './clocks.ts';
 import { DelayPlan } from './delays.ts';
 import { watchWrites } from './files/realWrites.ts';
@@ -38,7 +39,7 @@ import { ThreadPool } from './sources/threadPool.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
-import { WallClock } from './wallClock.ts';
+import { WallClock, waitUntilBeforeSecond } from './wallClock.ts';
 
 export interface Thread {
   readonly folder: string;
@@ -79,7 +80,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
-  watchFilesAndChildren(thread, logLimit, actsForUser);
+  watchFilesAndChildren(thread, isInTool ? withoutCaches(logLimit) : logLimit, actsForUser);
   replaceRequestTimeouts(internals, () => time.nowMs);
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
@@ -134,7 +135,10 @@ function createParts(
   notify: () => void,
 ): LoopParts & { readonly delays: DelayPlan } {
   const time = new VirtualTime();
-  const wallClock = new WallClock(time, parent?.aheadMs, recorded);
+  const { newSecond } = contract.plan;
+  // A parent would notice the wait.
+  const startMs = newSecond?.thread === log.name && parent === undefined ? waitUntilBeforeSecond(newSecond.atMs) : undefined;
+  const wallClock = new WallClock(time, parent?.aheadMs, recorded, startMs);
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, wallClock, delays, notify);
   const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));

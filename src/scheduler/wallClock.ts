@@ -5,6 +5,14 @@ import type { VirtualTime } from './virtualTime.ts';
 
 const realDateNow = Date.now;
 
+/** Waits for the real date that is `ms` before a whole second, and returns it. A shifted date would disagree with other programs. */
+export function waitUntilBeforeSecond(ms: number): number {
+  const nowMs = realDateNow();
+  const dateMs = Math.ceil((nowMs + ms) / 1000) * 1000 - ms;
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, dateMs - nowMs);
+  return dateMs;
+}
+
 export class WallClock {
   readonly epochMs: number;
   readonly #time: VirtualTime;
@@ -16,11 +24,16 @@ export class WallClock {
   #aheadMs: number | undefined;
 
   /** @param aheadMs - of the parent, if that is scheduled */
-  constructor(time: VirtualTime, aheadMs: number | undefined, recorded: Pick<ThreadSchedule, 'epochMs' | 'steps'> | undefined) {
+  constructor(
+    time: VirtualTime,
+    aheadMs: number | undefined,
+    recorded: Pick<ThreadSchedule, 'epochMs' | 'steps'> | undefined,
+    startMs: number = realDateNow(),
+  ) {
     this.#time = time;
     this.#aheadMs = aheadMs;
     this.#recorded = recorded && new Map(recorded.steps.map(({ id, dateMs }) => [id, dateMs]));
-    this.epochMs = this.#originMs = recorded?.epochMs ?? realDateNow() + (aheadMs ?? 0);
+    this.epochMs = this.#originMs = recorded?.epochMs ?? startMs + (aheadMs ?? 0);
   }
 
   now(): number {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { explainFailure } from '../../src/explore/explainFailure.ts';
 import { explainTick } from '../../src/explore/explainTick.ts';
+import { Exploration } from '../../src/explore/exploration.ts';
 import { byOutcome, classifyRun } from '../../src/explore/run.ts';
 import { planOf, Shrinker } from '../../src/explore/shrink.ts';
 import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
@@ -21,6 +22,13 @@ it('a program can replace the Date of a context, as jsdom and fake timers do', a
     window.Date = 'assigned';
     console.log(window.Date, Object.defineProperty(window, 'Date', { value: 'defined', configurable: true }).Date);`;
   expect((await withScheduledCommand(program(source), (command) => command.run(calm, false))).output).toBe('assigned defined\n');
+});
+
+it('a context keeps the Date and Math that the program has given it', async () => {
+  const source = `const vm = require('node:vm');
+    vm.createContext({ Date: undefined, Math: undefined });
+    console.log(vm.runInContext('Date.now() + Math.random()', vm.createContext({ Date: { now: () => 5 }, Math: { random: () => 1 } })));`;
+  expect((await withScheduledCommand(program(source), (command) => command.run(calm, false))).output).toBe('6\n');
 });
 
 it('a schedule moves the clock between two readings, replays that, and names both lines', () =>
@@ -45,7 +53,7 @@ it('a tick is blamed on the readings that are compared, and not on those around 
       const run = async (plan) => classifyRun(await command.run(plan, false), []);
       const usual = await run(calm);
       const [{ name, origins }] = usual.schedule.threads;
-      const [later, { previous }] = Object.entries(origins)[1];
+      const [later, { previous }] = Object.entries(origins)[2];
       const shrinker = new Shrinker(await run(planOf(0, [{ thread: name, id: tickId(previous, later), ms: 1 }])), usual, run, () => false);
       await shrinker.shrink();
       expect(explainTick(shrinker.changed.schedule, usual.schedule, shrinker.readings).order.map(({ place }) => place.line)).toEqual([
@@ -73,6 +81,35 @@ it.each([
     const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
     const { order, delays } = explainFailure(failing, passing, shrinker.samples);
     expect([order?.map(({ place }) => place.line), delays[0].place.line]).toEqual([lines, 4]);
+  });
+});
+
+it.each([
+  ['in one callback', '(check) => check()'],
+  ['around a sleep', '(check) => setTimeout(check, 3)'],
+])('a search starts a new second between two readings %s, and names the callers of their helper @variant %#', (_, later) => {
+  // Without the tick, a second starts there in a few of 1,000 runs. The condition on the duration leaves those out.
+  const source = `const now = () => Date.now();
+    const from = now();
+    const check = (to = now()) => (process.exitCode = Number(Math.floor(to / 1000) > Math.floor(from / 1000) && (to - from) % 3 === 1));
+    (${later})(check);`;
+  return withScheduledCommand(program(source), async (command) => {
+    const never = () => false;
+    const search = new Exploration(command, {
+      seed: 0,
+      maxRuns: 2,
+      jobs: 1,
+      isTimeUp: never,
+      startShrinking: () => never,
+      onProgress() {},
+    });
+    await search.explore();
+    const { order, delays } = search.failure.story;
+    expect([...order, ...delays].map(({ text, place }) => [translateText(text), place.line])).toEqual([
+      ['Date (app.cjs:1, called from app.cjs:2) is read', 2],
+      ['the clock ticks before Date (app.cjs:1, called from app.cjs:3) is read', 3],
+      ['A new second starts between these two readings.', 3],
+    ]);
   });
 });
 

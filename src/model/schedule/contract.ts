@@ -22,6 +22,8 @@ export interface Plan {
   readonly delays: Readonly<Record<string, Delays>>;
   /** Delays this share of all other steps, by a duration between the two limits. All orders of magnitude are equally likely. */
   readonly random?: { readonly share: number; readonly minMs: number; readonly maxMs: number };
+  /** The date of this thread reaches a whole second at this virtual time. */
+  readonly newSecond?: { readonly thread: string; readonly atMs: number };
 }
 
 export interface SchedulerContract {

@@ -66,8 +66,10 @@ export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record
 export interface Origin {
   /** Of an accepted connection: the operation of its other end, or null if that has no line in this thread. */
   readonly client?: string | null;
-  /** Of a reading of `Date`: the one before it, if a tick could come between them. */
-  readonly previous?: string;
+  /** Of a reading of `Date`: the one before it, its whole milliseconds since the thread's start, and the line that has called its function. */
+  readonly previous?: string | undefined;
+  readonly atMs?: number;
+  readonly caller?: SourceLocation | null;
   /** The user's line whose promise has started it. */
   readonly userCode?: SourceLocation;
 }

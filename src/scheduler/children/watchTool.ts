@@ -15,6 +15,12 @@ import { findUnseenPrograms } from './unseenPrograms.ts';
 /** Where npm and test runners keep their own logs and caches. */
 const caches = /\/(?:node_modules\/\.(?:cache|vite[^/]*)|\.npm|_cacache|_update-notifier-last-checked|_logs\/[^/]+-debug-\d+\.log)(?:\/|$)/;
 
+export function withoutCaches(logLimit: LogLimit): LogLimit {
+  return (kind, name) => {
+    if (kind !== 'realFile' || !caches.test(name.replaceAll(sep, '/'))) logLimit(kind, name);
+  };
+}
+
 interface WatchedRun extends Inheritance {
   /** The folder of its logs. */
   readonly folder: string;
@@ -25,9 +31,9 @@ interface WatchedRun extends Inheritance {
 export function watchTool(internals: Internals, run: WatchedRun, isScheduled: () => boolean): void {
   const isOfUser = process.env[startedByUserVariable] !== undefined;
   const logLimit = openLimitLog(internals, run.folder);
-  const logWrite: LogLimit = (kind, path) => {
-    if (!isScheduled() && !caches.test(path.replaceAll(sep, '/'))) logLimit(kind, path);
-  };
+  const logWrite = withoutCaches((kind, path) => {
+    if (!isScheduled()) logLimit(kind, path);
+  });
   const lookup = isOfUser ? watchWrites(internals, run.folders, logWrite) : new FileLookup(internals);
   beforeSpawn(internals, (spawned) => {
     // A tool gives the user's scripts to a shell, and starts its own helpers, such as esbuild, directly.

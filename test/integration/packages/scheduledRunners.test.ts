@@ -44,6 +44,22 @@ const setups = Object.entries(windows).flatMap(([dom, window]) => [
   ['node:test', dom, '--test', `{ it, mock } = require('node:test'), fake = ${mock}, window = ${window}`],
 ]);
 
+it('the cache of Vitest is no real file, also if a global setup runs in its main process', async () => {
+  const cwd = makeFolder({
+    'vitest.config.mjs': "export default { test: { globals: true, globalSetup: 'setup.mjs', testTimeout: 0 } };",
+    'setup.mjs': 'export default () => {};',
+    'a.test.js': "it('passes', () => {});",
+  });
+  symlinkSync(join(ensureRunners('current'), 'node_modules'), join(cwd, 'node_modules'), 'junction');
+  await withScheduledCommand(
+    { command: [process.execPath, 'node_modules/vitest/vitest.mjs', 'run'], cwd, isInPlace: false },
+    async (command) => {
+      const { ended, output } = await command.run({ seed: 0, delays: {} }, false);
+      expect([ended, command.limits.realFiles], output).toEqual([0, []]);
+    },
+  );
+});
+
 it.each(setups)('%s with %s', async (_runner, _dom, args, constants) => {
   const cwd = makeFolder({ 'package.json': '{}', 'a.test.js': `const ${constants}; ${tests}` });
   symlinkSync(join(ensureRunners('current'), 'node_modules'), join(cwd, 'node_modules'), 'junction');
