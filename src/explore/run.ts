@@ -60,7 +60,8 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
   const shownAt = Math.max(errorAt, find(errorLine, testAt));
   const error = shownAt < 0 ? undefined : joinMessage(lines.slice(shownAt));
   // Jest prints a plain error without its class, below the name of the test.
-  const test = lines[testAt]?.startsWith('●') ? lines.slice(testAt, testAt + 2).join(': ') : lines[testAt];
+  const jestAt = find(/^● (?!Console$)/);
+  const test = jestAt < 0 ? lines[testAt] : lines.slice(jestAt, jestAt + 2).join(': ');
   const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };

@@ -144,6 +144,21 @@ describe('what a release has stored', () => {
     expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure')]);
   });
 
+  it.each([
+    ['a tick of the clock', 'a861978b', 'tick'],
+    ['a socket whose data was not scheduled', 'b60a7be9', 'otherBuffers'],
+  ])('replays a schedule with %s', async (_, release, name) => {
+    const { code, stderr } = await runCliHere(
+      makeProject(),
+      'replay',
+      join(releasesFolder, release, `${name}.schedule.json`),
+      '--',
+      process.execPath,
+      `${name}.mjs`,
+    );
+    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
+  });
+
   it('replays the failure of a cluster', async () => {
     const schedule = join(clusterRelease, 'counter.schedule.json');
     const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');

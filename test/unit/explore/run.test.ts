@@ -20,7 +20,11 @@ it.each([
     'expect(received).toBe(expected) // Object.is equality',
   ],
   ['Vitest', ' FAIL  a.test.ts > adds\n\u001b[31mError: Test timed out in 5000ms.\u001b[39m\n', 'Error: Test timed out in 5000ms.'],
-  ['Jest, for an error without its class', 'FAIL ./a.test.ts\n  ● adds\n\n    no total\n', '● adds: no total'],
+  [
+    'Jest, for an error without its class',
+    'FAIL ./a.test.ts\n  ● Console\n    console.log\n  ● adds\n\n    no total\n',
+    '● adds: no total',
+  ],
   ['a runner that only names the test', 'not ok 1 - adds\n1..1\n', 'not ok 1 - adds'],
   ['a test that logs another error first', 'Error: cache miss\n  1) adds\n  TypeError: no total\n', 'TypeError: no total'],
   [
