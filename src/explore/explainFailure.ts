@@ -8,7 +8,7 @@ import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
 import { describeAlike, describeCall, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
 import { explainTick } from './explainTick.ts';
 import type { Run } from './run.ts';
-import { type Delay, delaysOf, isPause } from './shrink.ts';
+import { type Delay, delaysOf, isPause, sumOf } from './shrink.ts';
 
 const maxListedDelays = 5;
 
@@ -68,10 +68,6 @@ function describeDelays(failing: Schedule, passing: Schedule): readonly Deciding
     ns: delay.ms * 1e6,
   });
   return [eventOf(thread, delay.id, text)];
-}
-
-function sumOf(delays: readonly Delay[]): number {
-  return delays.reduce((sum, { ms }) => sum + ms, 0);
 }
 
 function describeDelay(schedule: Schedule, delay: Delay): DecidingEvent {

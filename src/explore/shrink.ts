@@ -1,7 +1,7 @@
 // Reduces the delays that change the outcome of a run to the fewest, and the last of them to the shortest.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import { beforeStart, type Schedule, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { beforeStart, type Schedule, type Step, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, readsClock, resolutionMs } from './crossings.ts';
@@ -21,6 +21,10 @@ export function delaysOf({ threads }: Schedule): readonly Delay[] {
   return threads.flatMap(({ name, delays }) => Object.entries(delays).map(([id, ms]) => ({ thread: name, id, ms })));
 }
 
+export function sumOf(delays: readonly Delay[]): number {
+  return delays.reduce((sum, { ms }) => sum + ms, 0);
+}
+
 export function planOf(seed: number, delays: readonly Delay[]): Plan {
   const byThread = [...Map.groupBy(delays, ({ thread }) => thread)];
   return {
@@ -36,6 +40,7 @@ const maxDelaysToMerge = 4;
 const maxPredictions = 12;
 /** Enough to swap two steps that are next to each other. */
 const swapMs = 1;
+const maxControls = 3;
 
 /** Delays that may each replace all those of `changed`: they put a delayed step behind the last one that has overtaken it. Longest first. */
 export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonly Delay[] {
@@ -52,13 +57,13 @@ export function singleDelaysFor(changed: Schedule, undelayed: Schedule): readonl
   return delays.sort((a, b) => b.ms - a.ms);
 }
 
-/** If the time is up, or a duration decides instead of an order, it keeps what it has reached, without samples. */
+/** If the time is up, or no order withstands its control run, it keeps what it has reached, without samples. */
 export class Shrinker {
   /** The run with the fewest delays that still has the changed outcome. */
   changed: Run;
   /** The most similar run that has the outcome of the run without delays. */
   unchanged: Run;
-  /** The runs that differ from these two only in the duration of one delay. */
+  /** The runs that differ from these two only in the duration of one delay, and the control runs that have refuted an order. */
   readonly samples: Run[] = [];
   /** If the only delay is a tick: the outermost readings between which it changes the outcome. */
   readings: Readings | undefined;
@@ -80,24 +85,36 @@ export class Shrinker {
     await this.#mergeDelays();
     await this.#findThreshold();
     await this.#findReadings();
-    if (await this.#isOrderCoincidence()) this.samples.splice(0);
+    if (this.samples.length > 0 && !(await this.#addControls())) this.samples.splice(0);
   }
 
   /**
-   * If a test allows a read 5 ms, some turn of an unrelated loop also overtakes the read at 5 ms. One more run therefore keeps the delay,
-   * but makes that turn late too. If the two are back in their usual order and the outcome is not, their order does not decide.
+   * A step can overtake at the threshold by coincidence: a turn of an unrelated loop at a deadline, or the end of a child's stderr with its
+   * exit. A control run keeps the delays, but makes that step late too. If the usual order is back and the usual outcome is not, the run
+   * refutes the pair as one more sample, and the next pair needs a control of its own. Returns false if no pair has withstood that.
    */
-  async #isOrderCoincidence(): Promise<boolean> {
+  async #addControls(): Promise<boolean> {
     const { failing, passing } = byOutcome(this.changed, this.unchanged);
-    const pair = this.samples.length === 0 ? null : findDecidingPair(failing, passing, this.samples);
-    if (pair === null || !readsClock(pair.failing)) return false;
-    const [thread, ahead, overtaken] =
-      failing === this.changed ? [pair.failing, pair.first, pair.second] : [pair.passing, pair.second, pair.first];
-    const id = stepTraits[ahead.kind].delay === 'pause' ? ahead.id + beforeStart : ahead.id;
-    const late = { thread: thread.name, id, ms: (thread.delays[id] ?? 0) + swapMs };
-    const run = await this.#run(planOf(this.changed.schedule.seed, [...this.#delays, late]));
-    const positions = positionsOf(run.schedule.threads.find(({ name }) => name === thread.name)?.steps ?? []);
-    return haveSameOutcome(run, this.changed) && isBefore(positions, overtaken.lineage, ahead.lineage) === true;
+    const late: Delay[] = [];
+    while (late.length < maxControls) {
+      const pair = findDecidingPair(failing, passing, this.samples);
+      if (pair === null) return true;
+      const [thread, ahead, overtaken] =
+        failing === this.changed ? [pair.failing, pair.first, pair.second] : [pair.passing, pair.second, pair.first];
+      const isInRealTime = ahead.dateMs !== undefined;
+      if (!isInRealTime && !readsClock(thread)) return late.length === 0;
+      // In real time, a delay at the threshold is enough only in some runs.
+      const delays = this.#delays.map((delay) => ({ ...delay, ms: (isInRealTime ? 2 : 1) * delay.ms }));
+      const id = delayIdFor(thread, ahead);
+      late.push({ thread: thread.name, id, ms: swapMs + (isInRealTime ? sumOf(delays) : (thread.delays[id] ?? 0)) });
+      const run = await this.#run(planOf(this.changed.schedule.seed, [...delays, ...late]));
+      const positions = positionsOf(run.schedule.threads.find(({ name }) => name === thread.name)?.steps ?? []);
+      const isRestored = isBefore(positions, overtaken.lineage, ahead.lineage) === true;
+      if (!isRestored || !haveSameOutcome(run, this.changed))
+        return late.length === 1 || (isRestored && haveSameOutcome(run, this.unchanged));
+      this.samples.push(run);
+    }
+    return false;
   }
 
   async #findReadings(): Promise<void> {
@@ -124,7 +141,7 @@ export class Shrinker {
   async #mergeDelays(): Promise<void> {
     const delays = this.#delays;
     if (delays.length === 1 || delays.length > maxDelaysToMerge || this.#isTimeUp()) return;
-    const sumMs = delays.reduce((sum, delay) => sum + delay.ms, 0);
+    const sumMs = sumOf(delays);
     const sums = delays.filter((one) => !isPause(this.changed.schedule, one)).map((delay) => ({ ...delay, ms: sumMs }));
     for (const delay of [...singleDelaysFor(this.changed.schedule, this.unchanged.schedule), ...sums])
       if ((await this.#try([delay])) === this.changed) return;
@@ -152,6 +169,13 @@ export class Shrinker {
       if ((run.failure === null) === (this.unchanged.failure === null)) this.unchanged = run;
     }
   }
+}
+
+/** The delay that makes a step late. One that can't be slow itself, such as the closing of a pipe, is late if its cause is. */
+function delayIdFor({ steps }: ThreadSchedule, step: Step): string {
+  let slow = step;
+  for (const earlier of steps.toReversed()) if (stepTraits[slow.kind].delay === 'none' && earlier.id === slow.cause) slow = earlier;
+  return stepTraits[slow.kind].delay === 'pause' ? slow.id + beforeStart : slow.id;
 }
 
 function middleOf(lowMs: number, highMs: number): number {
