@@ -31,13 +31,14 @@ export const errorLine: RegExp =
   /^(Uncaught |Unhandled )?[\w.]*(Error|Exception)( \[\w+\])?: |^(expect|assert(\.\w+)?)\((received|[\w.]+\(\)\))|^thrown: |^error: |^'test timed out/;
 /** The names of failed tests in node:test, TAP, Vitest, Jest and Mocha. */
 export const failedTestLine: RegExp = /^(✖|not ok|FAIL(?= .* > )|×|●|\d+\)) /;
-/** The summaries of Mocha, Jest, Vitest and node:test without a test that has passed. */
-const noTestLine = /^(0 passing|Tests:? +\d+ skipped(?!.*passed)|[ℹ#] pass 0$)/;
+/** The numbers of tests in Mocha, Jest, Vitest and node:test. */
+const summaryLine = /^(\d+ passing|Tests:? +\d+ (passed|skipped|todo)|[ℹ#] pass \d+$)/;
 const maxErrorLength = 200;
 const maxDiffLines = 20;
 
 export function saysNoTestHasRun({ output }: Run): boolean {
-  return linesOf(output).some((line) => noTestLine.test(line));
+  const summaries = linesOf(output).filter((line) => summaryLine.test(line));
+  return summaries.length > 0 && !summaries.some((line) => /[1-9]\d* pass|pass [1-9]/.test(line));
 }
 
 /** The errors that a run prints although it passes, without their details. */
@@ -56,11 +57,11 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
     lines.findIndex((line, at) => at >= from && pattern.test(line) && !isUsual(withoutDetails(line)));
   const [errorAt, testAt] = [find(errorLine), find(failedTestLine)];
   const ending = describeEnd(run.ended);
+  const jestAt = find(/^● (?!Console$)/);
   // An error before the name of the test may only have been logged. The signature keeps it, as in stored schedules.
-  const shownAt = Math.max(errorAt, find(errorLine, testAt));
+  const shownAt = Math.max(errorAt, find(errorLine, Math.max(testAt, jestAt)));
   const error = shownAt < 0 ? undefined : joinMessage(lines.slice(shownAt));
   // Jest prints a plain error without its class, below the name of the test.
-  const jestAt = find(/^● (?!Console$)/);
   const test = jestAt < 0 ? lines[testAt] : lines.slice(jestAt, jestAt + 2).join(': ');
   const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));

@@ -32,6 +32,7 @@ it.each([
     'AssertionError: Not equal:\n+ actual - expected\n\n  {\n+   a: 1\n-   a: 2\n  }\n',
     'AssertionError: Not equal: + a: 1 - a: 2',
   ],
+  ['Jest, after a logged error', '● Console\nError: cache miss\n● adds\nTypeError: no total\n', 'TypeError: no total'],
   ['a silent program', '', 'Exit code 1'],
 ])('finds the error in the output of %s', (_runner, output, error) => {
   expect(failWith(output).failure?.error).toBe(error);
