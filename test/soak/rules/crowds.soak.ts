@@ -45,12 +45,18 @@ export async function* soak() {
   }
 }
 
+/** A wait is slow only if it takes half of the run, so it must grow with the time that the crowd has taken. */
+function sourceBehindCrowd(program) {
+  const source = sourceOf(program);
+  return dirname(program) === 'slow-await' ? source.replace('sleep(800)', 'sleep(800 + 2 * performance.now())') : source;
+}
+
 async function checkBehindCrowd(program, folder) {
   const rule = dirname(program);
   const crowd = Object.keys(rulesByCrowd).find((name) => rulesByCrowd[name].includes(rule)) ?? 'calls';
   writeFileSync(join(folder, rule, 'crowd.ts'), `import { ${crowd} } from '../../crowds.ts';\nawait ${crowd}();`);
   // An import runs first wherever it stands, so the lines of the example stay the same.
-  writeFileSync(join(folder, program), `${sourceOf(program)}import './crowd.ts';`);
+  writeFileSync(join(folder, program), `${sourceBehindCrowd(program)}import './crowd.ts';`);
   const trace = await freshTrace(program, { folder });
   const findings = collectFindings(trace).filter((each) => each.rule === rule);
   const isKept = findings.some(

@@ -5,6 +5,8 @@ import http from 'node:http';
 const server = http.createServer((_request, response) => setTimeout(() => response.end('1'), 100)).listen(0, '127.0.0.1');
 await once(server, 'listening');
 const url = `http://127.0.0.1:${server.address().port}`;
+// The first call loads `fetch`. On a slow machine, that would be most of the time of the loop.
+await (await fetch(url)).text();
 
 async function holeNutzer(id) {
   const response = await fetch(`${url}/${id}`);
