@@ -193,6 +193,8 @@ describe.runIf(process.getuid?.() === 0)('a program under register that changes 
     const [victim, samples] = [join(cwd, 'victim'), join(cwd, '.trace-concurrency', traces(cwd)[0], `${server.child.pid}.stall`)];
     writeFileSync(victim, '');
     chmodSync(victim, 0o666);
+    // On a slow machine, the first request is a stall too. Its file is removed when it has ended.
+    await waitUntil(() => !existsSync(samples));
     linkSync(victim, samples);
     void request(server, '/spin');
     // The tracer removes the link before it creates its own file.
