@@ -21,6 +21,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   INPUT_MISSING: exitCodes.wrongUsage,
   OUTPUT_UNWRITABLE: exitCodes.wrongUsage,
   COMMAND_NOT_FOUND: exitCodes.wrongUsage,
+  RESET_FAILED: exitCodes.wrongUsage,
   INSTALL_FAILED: exitCodes.wrongUsage,
   NODE_NOT_USABLE: exitCodes.cannotStart,
   NODE_MISSING: exitCodes.cannotStart,

@@ -15,7 +15,8 @@ export interface SearchOptions {
   /** The seed of the baseline run. The others follow it. */
   readonly seed: number;
   readonly maxRuns: number | null;
-  readonly jobs: number;
+  /** How many runs may be pending at a time. What the runs do can lower it. */
+  readonly jobs: () => number;
   readonly isTimeUp: () => boolean;
   /** Returns whether the time for shrinking is up, which starts with this call. */
   readonly startShrinking: () => () => boolean;
@@ -54,13 +55,15 @@ export class Exploration {
   /** The run without delays. */
   baseline: Run | undefined;
   hasPassed = false;
+  /** Whether the baseline run has passed, and has failed when it was repeated on the data that other runs had used. */
+  hasFailedOnUsedData = false;
   usualErrors: readonly string[] = [];
   /** Failures that neither their delays nor a replay could repeat. */
   readonly unconfirmed: Run[] = [];
   readonly #runner: Runner;
   readonly #options: SearchOptions;
   readonly #orders = new Set<number>();
-  #jobs: number;
+  #runsAlone = false;
   #aims: Delay[] = [];
   #seedCount = 0;
   #unshrinkable = 0;
@@ -69,7 +72,6 @@ export class Exploration {
   constructor(runner: Runner, options: SearchOptions) {
     this.#runner = runner;
     this.#options = options;
-    this.#jobs = options.jobs;
   }
 
   /** The number of different orders among the runs. */
@@ -95,8 +97,28 @@ export class Exploration {
     this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
-      if (found !== undefined && (await this.#investigate(found.seed, found.run, this.baseline!))) return;
+      if (found === undefined) continue;
+      if (await this.#isDataSpoiled(this.baseline!)) return;
+      if (await this.#investigate(found.seed, found.run, this.baseline!)) return;
     }
+  }
+
+  get #jobs(): number {
+    return this.#runsAlone ? 1 : this.#options.jobs();
+  }
+
+  /** Whether the order that has passed at first now fails every time. No later run could then say anything about orders. */
+  async #isDataSpoiled(baseline: Run): Promise<boolean> {
+    if (baseline.failure !== null || !this.#runner.sharesData?.()) return false;
+    const failed: Run[] = [];
+    while (failed.length < verifications) {
+      const repeated = await this.#run({ seed: baseline.schedule.seed, delays: {} });
+      if (repeated.failure === null) return false;
+      this.hasFailedOnUsedData = true;
+      failed.push(repeated);
+    }
+    this.unconfirmed.push(failed[0]!);
+    return true;
   }
 
   #setBaseline(run: Run): void {
@@ -117,8 +139,8 @@ export class Exploration {
     const changed: { readonly seed: number; readonly run: Run }[] = [];
     const errors: unknown[] = [];
     let started = this.runs;
-    const work = async (): Promise<void> => {
-      while (changed.length + errors.length === 0 && this.#mayContinue(started)) {
+    const work = async (job: number): Promise<void> => {
+      while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
         const aim = started++ % 2 === 1 ? this.#aims.shift() : undefined;
         const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
         const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), { usesSourceMaps: false }));
@@ -128,7 +150,7 @@ export class Exploration {
         if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
       }
     };
-    await Promise.all(Array.from({ length: this.#jobs }, () => work().catch((error: unknown) => errors.push(error))));
+    await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
     if (errors.length > 0) throw errors[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
   }
@@ -153,7 +175,7 @@ export class Exploration {
     if (this.failure === undefined && !(await this.#keepIfRepeatable({ seed, ...runs, story: unknownOrder })))
       this.unconfirmed.push(runs.failing);
     // The runs may have shared a port or a database, or the first one may have failed for a reason of its own.
-    this.#jobs = 1;
+    this.#runsAlone = true;
     if (undelayed.failure === null) this.#setBaseline(undelayed);
     return false;
   }

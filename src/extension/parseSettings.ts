@@ -29,6 +29,8 @@ export interface Settings {
   readonly exploreRuns: number;
   /** Whether these schedules run in the project's folder instead of in copies. */
   readonly exploreInPlace: boolean;
+  /** Empty for none. */
+  readonly exploreReset: string;
 }
 
 const defaultKeepRuns = 50;
@@ -50,6 +52,7 @@ export function parseSettings(getValue: (name: string) => unknown): Settings {
     invariants: text('invariants'),
     exploreRuns: asCount(getValue('explore.runs')) || defaultRuns,
     exploreInPlace: getValue('explore.inPlace') === true,
+    exploreReset: asText(getValue('explore.reset')).trim(),
   };
 }
 

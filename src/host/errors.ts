@@ -10,6 +10,7 @@ export type HostCode =
   | 'ATTACH_FAILED'
   | 'INPUT_MISSING'
   | 'OUTPUT_UNWRITABLE'
+  | 'RESET_FAILED'
   | 'INSTALL_FAILED';
 
 /** `message` is one line that says what failed and where. The caller adds advice. */

@@ -31,7 +31,12 @@ export interface ToolInputs {
   };
   readonly find_concurrent: { readonly trace?: string; readonly target: string };
   readonly compare: { readonly traceA: string; readonly traceB: string };
-  readonly explore: Omit<ToolInputs['record'], 'deep'> & { readonly runs?: number; readonly seed?: number; readonly jobs?: number };
+  readonly explore: Omit<ToolInputs['record'], 'deep'> & {
+    readonly runs?: number;
+    readonly seed?: number;
+    readonly jobs?: number;
+    readonly reset?: string;
+  };
 }
 
 export type ToolName = keyof ToolInputs;
@@ -167,7 +172,13 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
         type: 'integer',
         minimum: 1,
         maximum: 64,
-        description: 'The number of runs at a time. Use 1 if they share a port or a database. Default: one per processor, at most 8.',
+        description:
+          'The number of runs at a time. Use 1 if they share a port. Default: one per processor, at most 8, and 1 with a database or another real server.',
+      },
+      reset: {
+        type: 'string',
+        description:
+          'A shell command that restores the data of a test database before each run (--reset). Databases and other servers are not copied, so each run writes to the real ones. Use only a command that the user has approved.',
       },
       timeoutSeconds: {
         type: 'integer',

@@ -3,37 +3,39 @@
 import type { DecidingEvent, ExplorationReport, FailureExplanation } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
+import { serverLines, usedDataLine } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
 export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
   const schedules = translateCount(report.runs, 'schedule', 'schedules');
   const duration = formatDuration(report.durationMs * 1e6);
   const doubts = doubtLines(report.doubts);
+  const caveats = [...doubts, ...serverLines(report)];
   switch (report.kind) {
     case 'failure': {
       const { seed, error, story } = report.failure;
       const note = story.order === null ? t('Canceled before its cause was found.') : t('The search was canceled.');
       const canceled = report.isCanceled ? [{ text: note }] : [];
       const text = t('Found a failure in {0} ({1}).', schedules, t('seed {0}, {1}', String(seed), duration));
-      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...doubts, ...canceled], orderLines(story), delayLines(story)];
+      return [[{ text, emphasis: 'bad' }, { text: error, kind: 'error' }, ...caveats, ...canceled], orderLines(story), delayLines(story)];
     }
     case 'alwaysFails': {
       const text = t('It failed every time, in {0} ({1}).', schedules, duration);
       const reason = report.isCanceled ? [] : [unscheduledLine(report.passesUnscheduled)];
-      return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...doubts], reason];
+      return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...caveats], reason];
     }
     case 'noFailure': {
-      if (report.runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.'), ...doubts]];
+      if (report.runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.'), ...caveats]];
       const effort = `${translateCount(report.orders, 'different order', 'different orders')}, ${duration}`;
       const unconfirmed = t(
         '{0} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.',
         formatCount(report.unconfirmed),
       );
       return [
-        [noFailureLine(report, doubts, schedules, effort), ...doubts],
+        [noFailureLine(report, doubts, schedules, effort), ...caveats],
         report.error === null
           ? [{ text: '', editorText: t('An order that was not tried can still fail.') }]
-          : [{ text: unconfirmed }, { text: report.error, kind: 'error' }],
+          : [report.hasFailedOnUsedData ? usedDataLine(report) : { text: unconfirmed }, { text: report.error, kind: 'error' }],
       ];
     }
   }

@@ -51,7 +51,7 @@ export interface Internals {
   readonly streams: { readonly streamBaseState: Int32Array } & Readonly<
     Record<'kReadBytesOrError' | 'kArrayBufferOffset' | 'kBytesWritten' | 'kLastWriteWasAsync', number>
   >;
-  readonly symbols: { readonly handle_onclose: symbol };
+  readonly symbols: { readonly handle_onclose: symbol; readonly owner_symbol: symbol };
   readonly errors: { readonly overrideStackTrace: WeakMap<object, (error: object, frames: NodeJS.CallSite[]) => unknown> };
   /** Runs the pending ticks and microtasks. */
   readonly runTicks: () => void;
@@ -98,7 +98,7 @@ export function loadInternals(): Internals {
       'kBytesWritten',
       'kLastWriteWasAsync',
     ]),
-    symbols: fromBinding('symbols', ['handle_onclose']),
+    symbols: fromBinding('symbols', ['handle_onclose', 'owner_symbol']),
     errors: fromModule('internal/errors', ['overrideStackTrace']),
     // `process._tickCallback` is the same function, but warns or throws under `--pending-deprecation`.
     runTicks: fromModule<TaskQueues>('internal/process/task_queues', ['setupTaskQueue']).setupTaskQueue().runNextTicks,

@@ -21,6 +21,8 @@ export interface Operation {
   isClosed?: boolean;
   /** Of a stream: whether its end, or an error, has arrived. */
   hasEnded?: boolean;
+  /** Of a stream that reads into a buffer of the program. No step has more bytes than fit into it. */
+  userBuffer?: Uint8Array | undefined;
   /** Of a file operation that is called with a path. */
   path?: string;
   /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
@@ -138,10 +140,11 @@ export class Operations {
     return this.#waiting.get(id);
   }
 
-  /** Removes the next callback. With `length`, it has that many bytes, which must have arrived. */
+  /** Removes the next callback. With `length`, it has up to that many bytes, which must have arrived. */
   take(operation: Operation, length?: number): Callback {
-    const { held } = operation;
-    const callback = length === undefined ? held.shift()! : takeBytes(held, length);
+    const { held, userBuffer } = operation;
+    const wanted = length ?? held[0]!.bytes?.length;
+    const callback = wanted === undefined ? held.shift()! : takeBytes(held, Math.min(wanted, userBuffer?.length ?? wanted));
     if (held.length === 0) this.#waiting.delete(operation.id);
     return callback;
   }

@@ -8,6 +8,7 @@ import {
   type SchedulerContract,
   schedulerVariable,
   slotVariable,
+  startedByUserVariable,
   unsupportedFileName,
 } from '../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
@@ -21,6 +22,7 @@ import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
 import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
+import { watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';
 import { startScheduling, type Thread } from './startScheduling.ts';
 import { openThreadLog, threadName } from './threadLog.ts';
@@ -79,6 +81,8 @@ function prepare(folder: string): void {
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
   const { scheduler, folders } = contract;
   const inheritance = { scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
+  const isStartedByUser = process.env[startedByUserVariable] !== undefined;
+  watchServers(internals, folder, () => isStarted || isStartedByUser);
   if (isInTool && folders) watchTool(internals, { ...inheritance, folder, folders }, () => isStarted);
   const thread: Thread = { folder, contract, inheritance, internals, project, parent, clocks: new Clocks(internals), scripts };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);

@@ -36,6 +36,7 @@ import { Ports } from './sources/ports.ts';
 import { Resources } from './sources/resources.ts';
 import { Sockets, watchSocketUses } from './sources/sockets.ts';
 import { ThreadPool } from './sources/threadPool.ts';
+import { holdUserBuffers } from './sources/userBuffers.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
@@ -76,6 +77,13 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const sockets = new Sockets(internals, operations, resources);
   if (replay === undefined) watchSocketUses(resources, steps);
   if (replay === undefined && contract.usesSourceMaps) logAwaitingLines(resources, sites, log);
+  holdUserBuffers(internals, resources, () => {
+    // The schedules of earlier versions have no steps for such a socket.
+    const mayHold = recorded === undefined || recorded.holdsUserBuffers === true;
+    log.write(mayHold ? ['userBuffer'] : ['uncontrolled', 'onread']);
+    return mayHold;
+  });
+  resources.onNativeWork = (name) => log.write(['uncontrolled', name]);
   const ports = new Ports(operations, resources);
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>

@@ -81,8 +81,8 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:)/)).toEqual([]);
   });
 
-  it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names and annotations', () => {
-    const ofTracer = 'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation)';
+  it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names, commands and annotations', () => {
+    const ofTracer = 'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation|services/)';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

@@ -98,7 +98,7 @@ it.each([
     const search = new Exploration(command, {
       seed: 0,
       maxRuns: 2,
-      jobs: 1,
+      jobs: () => 1,
       isTimeUp: never,
       startShrinking: () => never,
       onProgress() {},

@@ -177,3 +177,37 @@ it('Make This File Fail searches a program with the settings, and shows the erro
   search.end(undefined, 2);
   await w.prompt('Trace Concurrency: it never ends');
 });
+
+it.each([
+  ['Continue the Search', 'y\n'],
+  ['Set a Reset Command', 'n\n'],
+  [undefined, 'n\n'],
+])('a search that has reached a real server asks, and the choice %s answers %j', async (choice, answer) => {
+  const w = openBank();
+  const searched = w.execute('makeFileFail', w.uri('slow.ts'));
+  const search = await w.nextProcess();
+  const servers = [{ address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: ['INSERT users'] }];
+  search.stderr.write(`${JSON.stringify({ phase: 'exploring', runs: 0, maxRuns: null, servers })}\n`);
+  const question = await w.answer('against a real server?', choice);
+  expect(question).toMatchObject({ modal: true, detail: expect.stringContaining('localhost:5432 (Postgres: INSERT users)') });
+  expect(String(await until(() => search.stdin.read()))).toBe(answer);
+  search.end(addStoredSearch(w.folder, 'fixedRace'));
+  await searched;
+});
+
+it.each([
+  ['npm run reset', true],
+  ['psql postgres://app:hunter2@localhost/test -f reset.sql', false],
+])('the reset command "%s" is given to a search and a replay, and to a regression test: %s', async (reset, isCommitted) => {
+  const w = openBank({ 'explore.reset': reset });
+  const searched = w.execute('makeTestFail', w.uri('bank/bank.test.js'), 8);
+  const search = await w.nextProcess();
+  search.end(addStoredSearch(w.folder, 'race'));
+  await searched;
+  await w.result('exploration').click('Replay Schedule');
+  const replay = JSON.parse(w.vscode.window.terminals[0].creationOptions.shellArgs[1]);
+  for (const { args } of [search, replay]) expect(args.join(' ')).toContain(`--reset ${reset} -- node`);
+  await w.result('exploration').click('Write a Regression Test');
+  expect(w.vscode.window.activeTextEditor.document.getText().includes('--reset')).toBe(isCommitted);
+  if (!isCommitted) await w.prompt('contains a secret');
+});

@@ -118,6 +118,7 @@ describe('the tools for agents', () => {
       `cwd: "${w.path('api')}"`,
       'variables: true',
     ]);
+    expect(prepare('explore', { command: [], reset: 'make db' }).message.value).toContain('reset: "make db"');
     expect([prepare('explore', { command: [] }).title, prepare('findings', {})]).toEqual(['Run this command many times?', undefined]);
   });
 

@@ -34,16 +34,17 @@ export function explorationMarkdown(report: ExplorationReport): string {
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   const { tried, file } = report;
   const verdict = tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, tried);
-  if (report.kind === 'failure') return [...verdict, nextSteps(report.failure)];
+  if (report.kind === 'failure') return [...verdict, nextSteps(report.failure, report)];
   if (file === null) return verdict;
   const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
-  return [...verdict, [{ text }, ...nextSteps({ file, timelines: null })]];
+  return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report)]];
 }
 
-function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>): Paragraph {
+function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, { hasReset }: ExplorationReport): Paragraph {
   const paths = [timelines?.passing, timelines?.failing].map((path) => path && quoteForShell(showPath(path)));
   const lines = [
     { text: 'Replay it:', code: `trace-concurrency replay ${quoteForShell(showPath(file))}` },
+    ...(hasReset ? [{ text: 'Add the same --reset to a replay. The schedule does not contain it.' }] : []),
     ...(timelines === null ? [] : [{ text: 'Timeline:', code: showPath(timelines.html) }]),
     ...(paths[0] ? [{ text: 'Compare:', code: `trace-concurrency diff ${paths.join(' ')}` }] : []),
   ];

@@ -9,6 +9,7 @@ import { HostError } from '../../host/errors.ts';
 import { passingPathOf, prepareSchedulePath, rememberFile, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { LimitListener } from '../../host/explore/seenLimits.ts';
+import type { ServerListener } from '../../host/explore/seenServers.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type {
   DecidingEvent,
@@ -25,7 +26,7 @@ import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 import { recordTimelines } from './timelines.ts';
 
-export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener {
+export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener, ServerListener {
   readonly seed: number;
   readonly maxRuns: number | null;
   readonly searchMs: number | null;
@@ -55,7 +56,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   let restoreFile: (() => void) | undefined;
   const exploration: Exploration = new Exploration(createRunner(command, request), {
     ...request,
-    jobs: jobsOf(request),
+    jobs: () => jobsOf(request, command.servers.all.length > 0),
     isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     onFailure(found: ExplainedFailure): void {
@@ -69,6 +70,9 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     ...outcome,
     doubts: [...exploration.doubts, ...command.limits.doubts],
     realFiles: command.limits.realFiles,
+    servers: command.servers.all,
+    hasReset: request.reset !== undefined,
+    hasFailedOnUsedData: exploration.hasFailedOnUsedData,
     file: path,
     runs: exploration.runs,
     orders: exploration.orders,
@@ -94,8 +98,10 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   }
 }
 
-export function jobsOf({ isInPlace, jobs }: ExploreRequest): number {
-  return isInPlace ? 1 : (jobs ?? Math.min(availableParallelism(), maxDefaultJobs));
+export function jobsOf({ isInPlace, jobs, reset }: ExploreRequest, hasOutsideServer = false): number {
+  if (isInPlace) return 1;
+  const wouldDisturbEachOther = hasOutsideServer || reset !== undefined;
+  return jobs ?? (wouldDisturbEachOther ? 1 : Math.min(availableParallelism(), maxDefaultJobs));
 }
 
 /** Returns a function that says whether this time has passed. */
@@ -110,6 +116,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
   command.limitMs = limitMs ?? firstLimitMs;
   return {
     replay: (schedule) => command.replay(schedule),
+    sharesData: () => command.servers.all.length > 0 || command.limits.realFiles.length > 0,
     findVariables: (run) => findVariables(command, run),
     async run(plan, usesSourceMaps) {
       if (!isFirst) return command.run(plan, usesSourceMaps);

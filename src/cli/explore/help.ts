@@ -9,6 +9,7 @@ in another order that Node.js could produce. Stops at a failure, names the two
 events whose order decides, and saves the schedule for "replay".
 
 Each run has its own copy of the current folder, with links to its packages.
+Databases and other servers are not copied: each run writes to the real ones.
 Select as few tests as you can:
 
   trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
@@ -17,8 +18,14 @@ Options (must come before the program)
   --runs N       Try at most N schedules. Default: 100, or no limit with --for
   --for 30s      Start no further schedule after this time
   --seed S       Start with this seed, to try other schedules. Default: 0
-  --jobs N       Run N schedules at a time. Use 1 if the runs share a port or a
-                 database. Default: the number of processors, at most 8
+  --jobs N       Run N schedules at a time. Use 1 if the runs share a port.
+                 Default: the number of processors, at most 8, and 1 with
+                 --reset or once a run has reached a real server
+  --reset COMMAND
+                 Run this shell command before each run, to restore the data
+                 of a database. The search stops if it fails
+  --ask          If a run has reached a real server, go on only after "y" on
+                 the standard input
   --timeout 20s  A run that takes longer has failed. Default: ten times the
                  duration of the first run, and at least 10 s
   --in-place     Run in the current folder itself, one schedule at a time
@@ -86,6 +93,8 @@ from another machine, pass the command, which then runs in the current folder.
   --variables    With --trace: record values too, for "why"
   --variables-in GLOB
                  Record values only in these files, as for "run"
+  --reset COMMAND
+                 Run this shell command before each run, as for "explore"
   --in-place     Run in the folder itself, instead of a copy
   --timeout 20s  A run that takes longer has failed. Default: 15 s more than
                  in "explore"

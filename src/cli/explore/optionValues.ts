@@ -2,6 +2,7 @@
 
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readQuantity } from '../../host/options/readRecording.ts';
+import { UsageError } from '../../host/options/usageError.ts';
 import { parseCount, parseDuration } from '../../model/texts/quantities.ts';
 
 /** Timers can't wait longer. */
@@ -15,4 +16,16 @@ export function readMs(parsed: ParsedOptions, option: string): number | null {
 
 export function readCount(parsed: ParsedOptions, option: string): number | null {
   return readQuantity(parsed, option, parseCount, 'a number greater than 0');
+}
+
+/** An empty command is probably a variable that is not set. @throws UsageError */
+export function readReset({ values }: ParsedOptions): string | undefined {
+  const command = values.get('reset');
+  if (command?.trim() === '') throw new UsageError('--reset: expected a command, found nothing');
+  return command;
+}
+
+/** @throws UsageError */
+export function refuseResetOfCluster({ values }: ParsedOptions): void {
+  if (values.has('reset')) throw new UsageError("--reset can't be used with a simulated cluster, which reaches no outside server");
 }

@@ -4,7 +4,9 @@ import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
+import type { OutsideServer } from '../../model/schedule/servers.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
+import { serverLines } from '../../report/outsideServers.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { exitAfterOutput } from '../arguments/invariantsOption.ts';
@@ -17,7 +19,8 @@ import { type BreakRequest, breakCluster } from '../explore/faults/breakCluster.
 import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFoundNodes } from '../explore/faults/options.ts';
 import { stepCluster } from '../explore/faults/stepCluster.ts';
 import { exploreHelp } from '../explore/help.ts';
-import { readCount, readMs } from '../explore/optionValues.ts';
+import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
+import { readsYes } from '../explore/question.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
@@ -30,6 +33,8 @@ export const exploreSubcommand: Subcommand = {
     for: 'value',
     seed: 'value',
     jobs: 'value',
+    reset: 'value',
+    ask: 'flag',
     timeout: 'value',
     'in-place': 'flag',
     out: 'value',
@@ -57,11 +62,20 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
       lastProgress = progress;
       printProgress(progress, flags);
     },
-    onRealFiles: printWarning,
+    onRealFiles: (warning: TranslatableText) => printWarning(translateText(warning)),
   };
   const given = readCluster(parsed);
   const failsOnDoubt = readFailOn(parsed).includes('doubt');
-  const signal = await watchCancelation();
+  const ending = new AbortController();
+  const signal = AbortSignal.any([await watchCancelation(), ending.signal]);
+  const onServers = async (servers: readonly OutsideServer[]): Promise<void> => {
+    const isForProgram = flags.has('json') && flags.has('progress') && !process.stderr.isTTY;
+    if (isForProgram) printProgress({ ...lastProgress, servers }, flags);
+    else for (const { text } of serverLines({ servers, hasReset: request.reset !== undefined })) printWarning(text);
+    if (!flags.has('ask') || signal.aborted) return;
+    if (!isForProgram) printWarning('Go on with the search? (y/n)');
+    if (!(await readsYes(signal))) ending.abort();
+  };
   const checks = given && (await withFoundNodes(given.checks, { ...request, ...installation, signal }));
   const cluster = given && checks && { ...given, checks };
   if (given !== null && cluster === null) {
@@ -83,9 +97,11 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   const onInterim = flags.has('json') && !process.stderr.isTTY ? printLine : format ? undefined : print;
   const search =
     cluster === null
-      ? exploreCommand({ ...request, signal, onInterim }, installation)
+      ? exploreCommand({ ...request, signal, onInterim, onServers }, installation)
       : breakCluster({ ...request, ...cluster, signal }, installation);
   const report = await search.finally(() => {
+    // A question about the last run needs no answer.
+    ending.abort();
     if (process.stderr.isTTY) process.stderr.write(clearLine);
     if (cluster?.checks.invariants) exitAfterOutput();
   });
@@ -100,7 +116,10 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
 /** Null if no cluster is simulated. */
 function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'losesInner' | 'repeatsInner' | 'rules' | 'checks'> | null {
   const { values, flags, lists } = parsed;
-  if (values.has('faults') || flags.has('step')) return { ...readKinds(parsed), rules: readRules(parsed), checks: readChecks(parsed) };
+  if (values.has('faults') || flags.has('step')) {
+    refuseResetOfCluster(parsed);
+    return { ...readKinds(parsed), rules: readRules(parsed), checks: readChecks(parsed) };
+  }
   const ofCluster = Object.keys(clusterOptions).filter((name) => name !== 'fail-on' || !readFailOn(parsed).includes('doubt'));
   const stray = ofCluster.find((name) => values.has(name) || lists?.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs --faults all, or --step`);
@@ -120,14 +139,15 @@ function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'on
     maxRuns: readCount(parsed, 'runs') ?? (searchMs === null ? defaultRuns : null),
     searchMs,
     jobs: readCount(parsed, 'jobs'),
+    reset: readReset(parsed),
     limitMs: readMs(parsed, 'timeout'),
     out: parsed.values.get('out'),
     recordsTimelines: !parsed.flags.has('no-timeline'),
   };
 }
 
-function printWarning(warning: TranslatableText): void {
-  process.stderr.write(`${process.stderr.isTTY ? clearLine : ''}trace-concurrency: ${printable(translateText(warning))}\n`);
+function printWarning(warning: string): void {
+  process.stderr.write(`${process.stderr.isTTY ? clearLine : ''}trace-concurrency: ${printable(warning)}\n`);
 }
 
 function printProgress(progress: ExplorationProgress, flags: ParsedOptions['flags']): void {

@@ -1,9 +1,7 @@
 // `trace-concurrency replay`: runs a command in the order of a saved failure.
 
 import { resolve } from 'node:path';
-import { type Divergence, findDivergence } from '../../explore/divergence.ts';
-import { classifyRun, type Run } from '../../explore/run.ts';
-import { isSavedAs, noFailure } from '../../explore/savedErrors.ts';
+import { classifyRun } from '../../explore/run.ts';
 import { findExploredCommand, orPassingRun, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -14,14 +12,16 @@ import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import { type ClusterScheduleFile, isOfCluster, type ScheduleFile } from '../../model/schedule/scheduleFile.ts';
-import { formatCount } from '../../text/format.ts';
+import type { OutsideServer } from '../../model/schedule/servers.ts';
+import { serverLines } from '../../report/outsideServers.ts';
 import { translateText } from '../../text/translate.ts';
 import { namesCommand, readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { replayCluster } from '../explore/faults/replayCluster.ts';
 import { replayHelp } from '../explore/help.ts';
-import { readCount, readMs } from '../explore/optionValues.ts';
+import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
+import { describeReplay } from '../explore/replayText.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
@@ -35,6 +35,7 @@ export const replaySubcommand: Subcommand = {
     debug: 'flag',
     trace: 'value',
     'in-place': 'flag',
+    reset: 'value',
     timeout: 'value',
     node: 'value',
     ...variablesOptions,
@@ -60,10 +61,18 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const request = { ...chooseCommand(parsed, file), ...variables, environment: process.env, node: values.get('node'), preload, scheduler };
   const signal = await watchCancelation();
   const isInPlace = flags.has('in-place');
-  if (isOfCluster(file)) return replayCluster(parsed, file, { ...request, isInPlace, signal });
+  if (isOfCluster(file)) {
+    refuseResetOfCluster(parsed);
+    return replayCluster(parsed, file, { ...request, isInPlace, signal });
+  }
   const stray = Object.keys(clusterOptions).find((name) => values.has(name) || flags.has(name) || parsed.lists?.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs a schedule from "explore --faults"`);
-  const command = new ScheduledCommand({ ...request, isInPlace, signal });
+  const reset = readReset(parsed);
+  const onServers = async (servers: readonly OutsideServer[]): Promise<void> => {
+    for (const { text } of serverLines({ servers, hasReset: reset !== undefined }))
+      process.stderr.write(`trace-concurrency: ${printable(text)}\n`);
+  };
+  const command = new ScheduledCommand({ ...request, isInPlace, signal, reset, onServers });
   command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs, maxSavedLimitMs) + externalTimeoutMs);
   const options = {
     onOutput: times === null ? (text: string) => process.stdout.write(text) : undefined,
@@ -74,7 +83,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   try {
     for (let count = 0; count < (times ?? 1); count++) {
       const run = classifyRun(await command.replay(file, options), file.usualErrors);
-      const text = describeResult(file, run);
+      const text = describeReplay(file, run, command.servers.all);
       results.set(text, (results.get(text) ?? 0) + 1);
       if (run.failure !== null) process.exitCode = exitCodes.commandFailed;
     }
@@ -102,26 +111,4 @@ function chooseCommand(parsed: ParsedOptions, file: ScheduleFile | ClusterSchedu
   throw new UsageError(
     `expected the command, because this file is from another machine, or secrets were removed from it. If you trust it, add: ${command}`,
   );
-}
-
-function describeResult(file: ScheduleFile, { failure, schedule }: Run): string {
-  const divergence = findDivergence(file, schedule);
-  const hadPassed = file.failure.signature === noFailure.signature;
-  if (hadPassed && failure === null && divergence === null) return 'The same run, in the same order. It passed.';
-  const isSame = failure !== null && isSavedAs(file.failure.signature, failure.signature);
-  // A process that is ended by another one may get less far.
-  if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
-  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
-  const lines = [outcome, ...(divergence === null ? ['All recorded steps ran in their order.'] : describeDivergence(divergence))];
-  if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
-  return lines.map(printable).join('\n');
-}
-
-function describeDivergence({ step, steps, expected, found, otherData }: Divergence): readonly string[] {
-  return [
-    `The run differs from the recording at step ${formatCount(step)} of ${formatCount(steps)}.`,
-    `  Recorded: ${translateText(expected.text)}`,
-    `  Now: ${found === null ? 'the thread ends' : translateText(found.text)}`,
-    ...(otherData === null ? [] : [`  Before that, the bytes are different when ${translateText(otherData.text)}.`]),
-  ];
 }

@@ -98,7 +98,7 @@ function latestTrace({ tracesFolder }: ToolOptions): string {
  */
 async function exploreProgram(input: ToolInputs['explore'], options: ToolOptions): Promise<string> {
   const { tracesFolder, installation, recordsOutput, recordsNames } = options;
-  const { runs = defaultRuns, seed = 0, jobs = null, timeoutSeconds = defaultExploreSeconds } = input;
+  const { runs = defaultRuns, seed = 0, jobs = null, reset, timeoutSeconds = defaultExploreSeconds } = input;
   const command = { ...commandOf(input), ...variablesOf(input, options), recordsOutput, recordsNames };
   makeTracesFolder(tracesFolder);
   // With the process id, because several calls can start in the same second.
@@ -107,7 +107,7 @@ async function exploreProgram(input: ToolInputs['explore'], options: ToolOptions
   const signal = AbortSignal.any([await watchCancelation(), timeLimit]);
   const limits = { maxRuns: runs, searchMs: null, limitMs: null, signal };
   const report = await exploreCommand(
-    { ...command, ...limits, seed, jobs, out, isInPlace: false, recordsTimelines: true, onProgress: () => undefined },
+    { ...command, ...limits, seed, jobs, reset, out, isInPlace: false, recordsTimelines: true, onProgress: () => undefined },
     installation,
   );
   return joinBlocks(

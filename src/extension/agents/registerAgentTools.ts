@@ -11,7 +11,7 @@ import { pathOf } from '../pathOf.ts';
 import { findNode } from '../programs/findNode.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 
-type Input = Partial<ToolInputs['record']>;
+type Input = Partial<ToolInputs['record'] & ToolInputs['explore']>;
 
 /** Editors that are derived from VS Code may lack either API. */
 export function registerAgentTools(context: vscode.ExtensionContext): vscode.Disposable {
@@ -38,12 +38,13 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
 /** Shows the input as JSON, in which an argument can't end the code block or hide a part of the command. */
 function confirmationOf(
   name: ToolName,
-  { command, cwd = '.', variables, variablesIn, deep }: Input,
+  { command, cwd = '.', variables, variablesIn, deep, reset }: Input,
 ): vscode.LanguageModelToolConfirmationMessages {
   const root = toolFolder();
   const folder = resolve(root === undefined ? '' : pathOf(root.uri), cwd);
   const values = variables || variablesIn || deep ? '\nvariables: true' : '';
-  const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}${values}`.replaceAll(
+  const resetLine = reset === undefined ? '' : `\nreset: ${JSON.stringify(reset)}`;
+  const code = `command: ${JSON.stringify(command)}\ncwd: ${JSON.stringify(folder)}${resetLine}${values}`.replaceAll(
     /[\p{Cf}\p{Zl}\p{Zp}]/gu,
     '\ufffd',
   );

@@ -7,6 +7,7 @@ import { type CommandLineProcess, startCommandLine } from '../../host/system/com
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { formatCount } from '../../text/format.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { Program } from '../program.ts';
@@ -63,6 +64,8 @@ interface SearchRequest {
   /** Shown during the baseline run. */
   readonly firstMessage: string;
   readonly onInterim?: (report: ExplorationReport) => void;
+  /** Answers the question of `--ask`. */
+  readonly mayUseServers?: (servers: readonly OutsideServer[]) => Promise<boolean>;
 }
 
 /** One search runs at a time, because each uses all processors. */
@@ -71,7 +74,7 @@ let isSearching = false;
 /** Resolves to null if nothing has run. @throws Error with the message of the command line */
 export async function launchSearch(
   launcher: Launcher,
-  { runs, seed, args, firstMessage, onInterim }: SearchRequest,
+  { runs, seed, args, firstMessage, onInterim, mayUseServers }: SearchRequest,
 ): Promise<ExplorationReport | null> {
   if (isSearching) {
     void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
@@ -86,9 +89,12 @@ export async function launchSearch(
       shown.report({ message: progressText(progress, runs), increment: (100 * (done - shownRuns)) / runs });
       shownRuns = done;
       if (progress.report !== undefined) onInterim?.(progress.report);
+      if (progress.servers !== undefined) void mayUseServers?.(progress.servers).then(answer);
     };
     shown.report({ message: firstMessage });
-    return readReport<ExplorationReport>(launchCommand(launcher, ['explore', ...options, ...args], onProgress), signal);
+    const command = launchCommand(launcher, ['explore', ...options, ...args], onProgress);
+    const answer = (isYes: boolean): boolean => command.child.stdin!.write(isYes ? 'y\n' : 'n\n');
+    return readReport<ExplorationReport>(command, signal);
   });
   return Promise.resolve(search).finally(() => (isSearching = false));
 }

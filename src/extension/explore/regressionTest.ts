@@ -20,6 +20,8 @@ export interface RegressionRequest {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly isInPlace: boolean;
+  /** The option `--reset` with its command, if the test is to have it. */
+  readonly reset?: readonly string[];
   readonly schedule: ScheduleFile;
   /** The seed that has found the failure, and the number of schedules to try around it. */
   readonly seed: number;
@@ -55,7 +57,7 @@ export function regressionTest(request: RegressionRequest): readonly [test: Gene
     args,
     replay: ['replay', portablePath(cwd, schedulePath)],
     explore: ['explore', '--runs', String(runs), '--seed', String(Math.max(0, request.seed - Math.floor(runs / 2))), '--no-timeline'],
-    options: request.isInPlace ? ['--in-place'] : [],
+    options: [...(request.isInPlace ? ['--in-place'] : []), ...(request.reset ?? [])],
   });
   return [
     { path: join(dirname(file), `${name}${infix ?? '.test'}${extension}`), text },

@@ -10,16 +10,17 @@ import type { TerminalRun } from '../terminal/terminalRun.ts';
 import { findWorkspaceFile } from '../workspaceFile.ts';
 import { DebuggedReplay } from './debuggedReplay.ts';
 import { type FailedExploration, replayArguments } from './exploration.ts';
+import { resetOptions } from './realServers.ts';
 
 export async function replayFailure(failed: FailedExploration, dist: string): Promise<void> {
-  const { program, node, environment, isInPlace } = failed;
+  const { program, node, environment } = failed;
   await vscode.workspace.saveAll();
   const run: TerminalRun = {
     parentPid: process.pid,
     report: null,
     findings: null,
     stop: null,
-    args: replayArguments(failed, ...(isInPlace ? ['--in-place'] : [])),
+    args: replayArguments(failed, ...optionsFor(failed)),
     closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };
   const terminal = vscode.window.createTerminal({
@@ -32,6 +33,11 @@ export async function replayFailure(failed: FailedExploration, dist: string): Pr
     isTransient: true,
   });
   terminal.show(true);
+}
+
+function optionsFor({ isInPlace, program, replayTail }: FailedExploration): readonly string[] {
+  const isOfCluster = replayTail !== undefined;
+  return [...(isInPlace ? ['--in-place'] : []), ...(isOfCluster ? [] : resetOptions(program))];
 }
 
 function showDebugConsole(): Thenable<unknown> {
@@ -78,7 +84,7 @@ export async function debugFailure(failed: FailedExploration, dependencies: RunD
     name,
     runtimeExecutable: node,
     program: join(dist, 'cli.cjs'),
-    args: replayArguments(failed, '--debug', '--trace', file, ...(failed.isInPlace ? ['--in-place'] : [])),
+    args: replayArguments(failed, '--debug', '--trace', file, ...optionsFor(failed)),
     cwd: program.cwd,
     env: environment,
     // The command line prints the output of the program, so the console of the program would repeat it.

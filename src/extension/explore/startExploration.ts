@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { readSettings } from '../settings.ts';
 import type { Exploration, ExploreOptions } from './exploration.ts';
 import { launchSearch, prepareLauncher, programArguments } from './launchSearch.ts';
+import { confirmServers, resetOptions } from './realServers.ts';
 
 export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed'>>;
 type WatchedRequest = ExploreRequest & { readonly onInterim: (known: Exploration) => void };
@@ -15,6 +16,14 @@ export async function startExploration(request: WatchedRequest, context: vscode.
   if (launcher === null) return null;
   const firstMessage = vscode.l10n.t('running it without delays');
   const onInterim = (known: Exploration['report']): void => request.onInterim({ ...launcher, program, runs, seed, report: known });
-  const report = await launchSearch(launcher, { runs, seed, args: programArguments(program), firstMessage, onInterim });
+  const reset = resetOptions(program);
+  const report = await launchSearch(launcher, {
+    runs,
+    seed,
+    args: ['--ask', ...reset, ...programArguments(program)],
+    firstMessage,
+    onInterim,
+    mayUseServers: (servers) => confirmServers(servers, reset.length > 0),
+  });
   return report && { ...launcher, program, runs, seed, report };
 }

@@ -8,11 +8,13 @@ import * as vscode from 'vscode';
 import { readFailure } from '../../host/explore/savedFailure.ts';
 import { runNpm } from '../../host/nodes/runNpm.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import { describeProject } from '../tests/testCommand.ts';
 import { findAddCommand, findPackageFolder, packCommandLine } from './commandLinePackage.ts';
 import type { ExploredProgram, FailedExploration } from './exploration.ts';
+import { resetOptions } from './realServers.ts';
 import { regressionTest } from './regressionTest.ts';
 
 const runs = 30;
@@ -23,7 +25,7 @@ export async function writeRegressionTest({ program, failure, isInPlace }: Faile
   const source = readFileSync(file, 'utf8');
   const { runner, isModulePackage } = describeProject(file, source);
   const args = program.kind === 'program' ? program.args : program.args.slice(1);
-  const found = { schedule: readFailure(failure.file), seed: failure.seed, runs, isInPlace };
+  const found = { schedule: readFailure(failure.file), seed: failure.seed, runs, isInPlace, reset: resetToCommit(program) };
   const request = { file, source, name, cwd, args, runner: runner ?? 'node:test', isModulePackage, home: homedir(), ...found };
   let files = regressionTest({ ...request, ordinal: 1 });
   for (let ordinal = 2; files.some(({ path }) => existsSync(path)); ordinal++) files = regressionTest({ ...request, ordinal });
@@ -34,6 +36,18 @@ export async function writeRegressionTest({ program, failure, isInPlace }: Faile
   const isInstalled = valueOrNull(() => createRequire(file).resolve('trace-concurrency/package.json')) !== null;
   if (isInstalled) void vscode.window.showInformationMessage(message);
   else void offerToInstall(message, program, extension);
+}
+
+/** The test is committed, so it gets no command with a secret. A masked command would be another command. */
+function resetToCommit(program: ExploredProgram): readonly string[] {
+  const options = resetOptions(program);
+  if (String(maskCommand(options)) === String(options)) return options;
+  void vscode.window.showWarningMessage(
+    vscode.l10n.t(
+      'The test does not run your reset command, which contains a secret. Move the secret to a variable, and write the test again.',
+    ),
+  );
+  return [];
 }
 
 async function offerToInstall(message: string, program: ExploredProgram, extension: string): Promise<void> {

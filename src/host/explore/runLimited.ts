@@ -8,6 +8,8 @@ import { endTree } from '../system/processTree.ts';
 
 export interface LimitedCommand {
   readonly line: CommandLine;
+  /** Whether the file of `line` is a line for the shell of the system. */
+  readonly shell?: boolean;
   readonly cwd: string;
   /** Null for no limit. */
   readonly limitMs: number | null;
@@ -18,6 +20,7 @@ export interface LimitedCommand {
 /** Resolves with how it ended. @throws HostError COMMAND_NOT_FOUND; the reason of `signal` */
 export async function runLimited({
   line: [file, args, env],
+  shell = false,
   cwd,
   limitMs,
   signal,
@@ -25,7 +28,7 @@ export async function runLimited({
 }: LimitedCommand): Promise<ScheduledRun['ended']> {
   signal.throwIfAborted();
   // In a process group of its own, which also contains the processes whose parent has ended.
-  const { child, started } = startCommand(file, args, { cwd, env, isCaptured: true, hasOwnGroup: true });
+  const { child, started } = startCommand(file, args, { cwd, env, shell, isCaptured: true, hasOwnGroup: true });
   let isTimedOut = false;
   const stop = (): void => void endTree(child, 'SIGKILL');
   const onLimit = (): void => {

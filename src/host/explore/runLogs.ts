@@ -16,6 +16,13 @@ import type { OperationSite, Origin, Step, ThreadSchedule, Touch } from '../../m
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError, reportAsUnwritable } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+
+/** What the logs of all threads add to. */
+interface RunFacts {
+  readonly touches: Map<string, Touch[]>;
+  readonly uncontrolled: Set<string>;
+}
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
 export function prepareLogs(folder: string, contract: SchedulerContract, recorded: readonly ThreadSchedule[]): void {
@@ -26,18 +33,25 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
 }
 
 /** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled, or OUTPUT_UNWRITABLE */
-export function readLogs(folder: string): Readonly<{ threads: ThreadSchedule[]; touches: Map<string, Touch[]>; isEndless: boolean }> {
+export function readLogs(folder: string): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean } {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
-  const touches = new Map<string, Touch[]>();
-  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), touches));
-  return { threads, touches, isEndless: existsSync(join(folder, endlessFileName)) };
+  const facts: RunFacts = { touches: new Map(), uncontrolled: new Set() };
+  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts));
+  return { threads, ...facts, isEndless: existsSync(join(folder, endlessFileName)) };
 }
 
-function parseLog(name: string, text: string, touches: Map<string, Touch[]>): ThreadSchedule {
+/** Returns what the threads of a run have appended to this file so far. */
+export function readSharedLog<Entry>(path: string): readonly Entry[] {
+  const lines = valueOrNull(() => readFileSync(path, 'utf8').split('\n')) ?? [];
+  // A process can be killed in the middle of a line.
+  return lines.map((line) => valueOrNull(() => JSON.parse(line) as Entry)).filter((entry) => entry !== null);
+}
+
+function parseLog(name: string, text: string, { touches, uncontrolled }: RunFacts): ThreadSchedule {
   const thread = {
     name,
     epochMs: 0,
@@ -46,6 +60,7 @@ function parseLog(name: string, text: string, touches: Map<string, Touch[]>): Th
     steps: [] as Step[],
     delays: {} as Record<string, number>,
   };
+  let holdsUserBuffers = false;
   // Without the last line, which is empty or incomplete.
   for (const json of text.split('\n').slice(0, -1)) {
     const line = JSON.parse(json) as LogLine;
@@ -54,7 +69,9 @@ function parseLog(name: string, text: string, touches: Map<string, Touch[]>): Th
     else if (line[0] === 'touch') entryOf(touches, `${name} ${line[1]}`, () => []).push(line[2]);
     else if (line[0] === 'origin') thread.origins[line[1]] = line[2];
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
+    else if (line[0] === 'userBuffer') holdsUserBuffers = true;
+    else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
     else thread.steps.push(line[1]);
   }
-  return thread;
+  return holdsUserBuffers ? { ...thread, holdsUserBuffers } : thread;
 }

@@ -15,7 +15,9 @@ import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
+import { runReset } from './runReset.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
+import { SeenServers, type ServerListener } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
 interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced'>> {
@@ -35,6 +37,7 @@ export class ScheduledCommand {
   limitMs: number | null = null;
   /** Of all runs that have ended. */
   readonly limits: SeenLimits;
+  readonly servers: SeenServers;
   readonly #request: CommandRequest;
   readonly #slots: Slots;
   /** The real paths of the folders to which the tracer writes. */
@@ -42,9 +45,10 @@ export class ScheduledCommand {
   #hasRun = false;
 
   /** @throws HostError */
-  constructor(request: CommandRequest & LimitListener) {
+  constructor(request: CommandRequest & LimitListener & ServerListener) {
     this.#request = request;
     this.limits = new SeenLimits(request);
+    this.servers = new SeenServers(request);
     this.#slots = new Slots(request);
   }
 
@@ -77,7 +81,13 @@ export class ScheduledCommand {
   }
 
   #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
-    return this.#slots.use((slot) => this.#runInSlot(slot, plan, recorded, options));
+    const { reset, signal } = this.#request;
+    return this.#slots.use(async (slot) => {
+      await this.servers.told;
+      signal.throwIfAborted();
+      if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
+      return this.#runInSlot(slot, plan, recorded, options);
+    });
   }
 
   async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
@@ -115,15 +125,17 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, touches, isEndless } = readLogs(slot.logs);
+      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),
         schedule: { seed: plan?.seed ?? 0, threads },
         touches,
+        uncontrolled: [...uncontrolled],
       };
     } finally {
       this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));
+      this.servers.addRun(slot.logs);
       // A debugger has helper processes among them.
       if (debuggedThread === null) killLeftovers(slot.logs);
     }

@@ -1,11 +1,10 @@
 // Collects what the runs of a command have done beyond the reach of their copy or their simulation.
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { entryOf } from '../../model/entryOf.ts';
 import { describeLimit, type Limit, type LimitKind, limitsFileName } from '../../model/schedule/limits.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
-import { valueOrNull } from '../valueOrNull.ts';
+import { readSharedLog } from './runLogs.ts';
 
 export interface LimitListener {
   /** Is called once, as soon as the first run that has written to a real file has ended. */
@@ -38,7 +37,5 @@ export class SeenLimits {
 
 /** Returns what the threads of a run have logged in this folder so far. */
 export function readLimits(folder: string): readonly Limit[] {
-  const lines = valueOrNull(() => readFileSync(join(folder, limitsFileName), 'utf8').split('\n')) ?? [];
-  // A process can be killed in the middle of a line.
-  return lines.map((line) => valueOrNull(() => JSON.parse(line) as Limit)).filter((limit) => limit !== null);
+  return readSharedLog(join(folder, limitsFileName));
 }

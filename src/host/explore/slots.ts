@@ -20,6 +20,8 @@ export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'c
   readonly scheduler: string;
   /** Runs in `cwd` itself, which allows only one run at a time. */
   readonly isInPlace: boolean;
+  /** A line for the shell, which runs before each run. It comes from the user, and never from a schedule. */
+  readonly reset?: string | undefined;
   /** Ends all runs. */
   readonly signal: AbortSignal;
 }

@@ -52,7 +52,7 @@ export function isExecutable(path: string): boolean {
   }
 }
 
-export interface CommandOptions extends Pick<SpawnOptions, 'cwd' | 'env'> {
+export interface CommandOptions extends Pick<SpawnOptions, 'cwd' | 'env' | 'shell'> {
   /** Its output is piped, and it has no input. Otherwise, it has the streams of this process. */
   readonly isCaptured: boolean;
   /** Signals of the terminal do not reach it, and `endTree` also finds its orphans. It is killed if this process dies. Windows has no such groups. */

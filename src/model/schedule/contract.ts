@@ -69,4 +69,6 @@ export type LogLine =
   | readonly ['touch', step: string, touch: Touch]
   | readonly ['origin', operation: string, origin: Origin]
   | readonly ['delay', id: string, ms: number]
+  | readonly ['userBuffer']
+  | readonly ['uncontrolled', name: string]
   | readonly ['step', step: Step];

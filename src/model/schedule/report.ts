@@ -4,6 +4,7 @@ import type { FailureKind, FaultKind } from '../kinds/faultKinds.ts';
 import type { TranslatableText } from '../texts/translatableText.ts';
 import type { SourceLocation } from '../trace/sourceLocation.ts';
 import type { Fault } from './faults.ts';
+import type { OutsideServer } from './servers.ts';
 
 export const defaultRuns = 100;
 
@@ -117,6 +118,12 @@ export type ExplorationReport = ExplorationOutcome & {
   readonly doubts: readonly TranslatableText[];
   /** Absolute paths of the files outside of the copy to which the program has written. A doubt names the first of them. */
   readonly realFiles?: readonly string[];
+  /** These three are missing with `--faults`, which lets no run reach an outside server. */
+  readonly servers?: readonly OutsideServer[];
+  /** Whether a command of `--reset` has run before each run. */
+  readonly hasReset?: boolean;
+  /** Whether the first order has passed, and then failed on a server or a real file that other runs had used. */
+  readonly hasFailedOnUsedData?: boolean;
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
   /** Only with `--faults`. */
@@ -130,4 +137,6 @@ export interface ExplorationProgress {
   readonly maxRuns: number | null;
   /** A line is repeated with what is known of a failure. Its schedule is saved, but a later report can refute it. */
   readonly report?: ExplorationReport;
+  /** A line is repeated with the outside servers when a run has reached them. With `--ask`, the search then waits for an answer. */
+  readonly servers?: readonly OutsideServer[];
 }

@@ -58,6 +58,8 @@ export interface ThreadSchedule {
   readonly sites: Readonly<Record<string, OperationSite>>;
   readonly steps: readonly Step[];
   readonly delays: Delays;
+  /** Set if the reads of sockets with the option `onread` are among its steps. */
+  readonly holdsUserBuffers?: boolean;
 }
 
 export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record<string, Origin>> };
@@ -106,6 +108,8 @@ export interface ScheduledRun {
   readonly ended: number | `SIG${string}` | 'timeLimit';
   /** Standard output and error; only their end if they are long. */
   readonly output: string;
+  /** What has made callbacks that were not scheduled, such as `HTTP/2`. */
+  readonly uncontrolled?: readonly string[];
   /** By `<thread> <step id>`. They are never saved. */
   readonly touches?: ReadonlyMap<string, readonly Touch[]>;
 }

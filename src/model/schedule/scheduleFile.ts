@@ -26,8 +26,8 @@ import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
 import { readingsOfTick } from './ticks.ts';
 
-/** Versions 1 and 8 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
-export const scheduleFileVersion = 8;
+/** Versions 1, 8 and 9 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
+export const scheduleFileVersion = 9;
 export const clusterScheduleVersion = 7;
 const clusterVersions: readonly unknown[] = [2, 3, 4, 5, 6, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
@@ -92,6 +92,7 @@ const thread = shape({
   sites: recordOf(shape({ api: isText, call: location, userCode: location, isIndirect: isBoolean, isBackground: isBoolean })),
   steps: listOf(step),
   delays: recordOf(isAmount),
+  holdsUserBuffers: optional(isBoolean),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
 const failure = shape({ error: isText, signature: isText });
@@ -158,12 +159,17 @@ export function problemOfFault(value: unknown): string | null {
   return problemOf(fault, value, 'the fault');
 }
 
-/** The lowest version that has these rules or ticks, so that earlier releases can replay what they understand. */
+/** The lowest version that has these rules or steps, so that earlier releases can replay what they understand. */
 export function versionFor(schedule: Schedule | Pick<ClusterScheduleFile, 'rules' | 'fields'>): number {
-  if ('threads' in schedule)
-    return schedule.threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick)) ? scheduleFileVersion : 1;
+  if ('threads' in schedule) return versionForThreads(schedule);
   const { rules, fields } = schedule;
   return fields.instances !== undefined ? clusterScheduleVersion : rules.namesByShape ? 5 : 4;
+}
+
+function versionForThreads({ threads }: Schedule): number {
+  if (threads.some(({ holdsUserBuffers }) => holdsUserBuffers)) return scheduleFileVersion;
+  const hasTicks = threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick));
+  return hasTicks ? 8 : 1;
 }
 
 export function isOfCluster(schedule: ScheduleFile | ClusterScheduleFile): schedule is ClusterScheduleFile {

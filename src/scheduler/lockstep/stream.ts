@@ -3,6 +3,7 @@
 import { type Address, type Input, type KeepAliveTimes, windowBytes } from '../../model/schedule/lockstep.ts';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation } from '../operations.ts';
+import { readIntoUserBuffer } from '../sources/userBuffers.ts';
 import { requestIn, StreamNamer } from './messageNamer.ts';
 import type { Endpoint, NativeHandle, World } from './world.ts';
 
@@ -137,14 +138,7 @@ export class Stream implements Endpoint {
   read(owner: Pick<StreamHandle, 'onread'>, result: Uint8Array | number): void {
     const { streamBaseState: state, kReadBytesOrError, kArrayBufferOffset } = this.#world.internals.streams;
     const isError = typeof result === 'number';
-    for (let rest = isError ? undefined : result; rest !== undefined && this.userBuffer !== undefined; ) {
-      const length = Math.min(rest.length, this.userBuffer.length);
-      this.userBuffer.set(rest.subarray(0, length));
-      state[kReadBytesOrError] = length;
-      this.userBuffer = owner.onread(undefined) ?? this.userBuffer;
-      rest = rest.subarray(length);
-      if (rest.length === 0 || this.isClosed) return;
-    }
+    if (!isError && this.userBuffer !== undefined) return readIntoUserBuffer(this.#world.internals, this, result, owner);
     state[kReadBytesOrError] = isError ? result : result.length;
     state[kArrayBufferOffset] = isError ? 0 : result.byteOffset;
     owner.onread(isError ? undefined : result.buffer);

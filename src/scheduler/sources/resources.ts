@@ -62,10 +62,16 @@ const types: Readonly<Record<string, ResourceType>> = {
 };
 
 /** Types that are not scheduled, and whose work in native code takes real time. */
-const nativeWork = /^(HTTP2SESSION|QUIC_|DTLS_|LOCKS)/;
+const nativeWork: readonly { readonly prefix: string; readonly name: string }[] = [
+  { prefix: 'HTTP2SESSION', name: 'HTTP/2' },
+  { prefix: 'QUIC_', name: 'QUIC' },
+  { prefix: 'DTLS_', name: 'DTLS' },
+  { prefix: 'LOCKS', name: 'Web Locks' },
+];
 
 export class Resources {
   onTick: ((tick: object) => void) | undefined;
+  onNativeWork: ((name: string) => void) | undefined;
   readonly #parts: LoopParts;
   readonly #sites: Sites;
   readonly #known = new WeakMap<object, Resource>();
@@ -123,7 +129,11 @@ export class Resources {
     if (type === 'TickObject' || type === 'PROMISE') return;
     const { time, timers, operations } = this.#parts;
     if (type === 'Timeout' || type === 'Immediate') return timers.onCreate(type, resource);
-    if (nativeWork.test(type)) time.stopSkipping();
+    const work = nativeWork.find(({ prefix }) => type.startsWith(prefix));
+    if (work !== undefined) {
+      time.stopSkipping();
+      this.onNativeWork?.(work.name);
+    }
     const traits = findResourceType(type);
     // Node.js gives a reused socket a new async id, with another object as its resource.
     if (traits === undefined || resource.constructor?.name === 'ReusedHandle') return;

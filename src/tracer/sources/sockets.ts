@@ -1,9 +1,8 @@
 // The source of the events of servers, sockets and pipes, and of their native handles.
 
-import { type Part, subscribe } from '../base/guard.ts';
+import { subscribe } from '../base/guard.ts';
 import { getPrototypeOf, hasOwn, SafeWeakMap } from '../base/intrinsics.ts';
-import { type Observer, observe, observeInstance } from '../base/patch.ts';
-import { symbolOf } from '../base/properties.ts';
+import { type Observer, observe } from '../base/patch.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Feature } from './feature.ts';
 import { topicOf } from './topics.ts';
@@ -39,15 +38,6 @@ export const socketSource: Feature = {
 /** When `connect` of the socket was last called; 0 if that is unknown. */
 export function connectTimeOf(socket: object | null | undefined): number {
   return connectTimes.get(socket!) ?? 0;
-}
-
-/** Reports the bytes that one socket reads, after TLS, and its end. With the option `onread`, Node.js calls its callback instead of `push`. */
-export function observeReads(part: Part, socket: object, onRead: (bytes: Buffer, length: number) => void, onClose: () => void): void {
-  const callback = symbolOf(socket, 'kBufferCb');
-  if (callback !== undefined)
-    observeInstance(part, socket, callback, { before: (_, args) => onRead(args[1] as Buffer, args[0] as number) });
-  observeInstance(part, socket, 'push', { before: (_, { 0: bytes }) => bytes && onRead(bytes as Buffer, (bytes as Buffer).length) });
-  observeInstance(part, socket, '_destroy', { before: onClose });
 }
 
 const patched = new WeakSet<object>();

@@ -14,10 +14,13 @@ export const storedProject: string = '/home/user/project'.padEnd(48, '_');
 
 /** The folder in the project in which each search has run, and its arguments after those that the editor passes to all searches. */
 export const searches = {
-  race: { cwd: 'bank', args: ['--runs', '10', '--seed', '0', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'] },
+  race: {
+    cwd: 'bank',
+    args: ['--runs', '10', '--seed', '0', '--ask', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
+  },
   fixedRace: {
     cwd: 'bank',
-    args: ['--runs', '10', '--seed', '0', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
+    args: ['--runs', '10', '--seed', '0', '--ask', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
   },
   takeover: {
     cwd: 'takeover',

@@ -44,7 +44,7 @@ async function explore(timersMs: readonly number[], fails: (lateMs: number, runs
   const never = (): boolean => false;
   const exploration = new Exploration(
     { run: ({ delays }) => run(delays.main), replay: ({ threads }) => run(threads[0].delays) },
-    { seed: 0, maxRuns: 2, jobs: 1, isTimeUp: never, startShrinking: () => never, onProgress() {}, onFailure: () => print(false) },
+    { seed: 0, maxRuns: 2, jobs: () => 1, isTimeUp: never, startShrinking: () => never, onProgress() {}, onFailure: () => print(false) },
   );
   await exploration.explore();
   print(true);
@@ -88,7 +88,7 @@ it.each([
     return run();
   };
   const never = (): boolean => false;
-  const options = { seed: 0, maxRuns, jobs: 2, isTimeUp: never, startShrinking: () => never, onProgress() {} };
+  const options = { seed: 0, maxRuns, jobs: () => 2, isTimeUp: never, startShrinking: () => never, onProgress() {} };
   const exploration = new Exploration({ run, replay: run, findVariables }, options);
   await exploration.explore();
   expect(recordedAfter).toEqual(expected);
@@ -105,7 +105,7 @@ it.each([
   ['      Tests  1 passed | 2 skipped (3)', false],
 ])('a search whose runner prints %j doubts that a test has run: %s', async (output, isDoubted) => {
   const run = async () => ({ ended: 0, output, schedule: scheduleOf([5], {}) });
-  const exploration = new Exploration({ run }, { seed: 0, maxRuns: 1, jobs: 1, onProgress() {} });
+  const exploration = new Exploration({ run }, { seed: 0, maxRuns: 1, jobs: () => 1, onProgress() {} });
   await exploration.explore();
   expect(exploration.doubts[0].english.includes('no test')).toBe(isDoubted);
 });

@@ -16,7 +16,7 @@ async function explain(runOf: (plan: Plan) => ScheduledRun): Promise<readonly st
   const exploration = new Exploration(runner, {
     seed: 0,
     maxRuns: 50,
-    jobs: 1,
+    jobs: () => 1,
     isTimeUp: never,
     startShrinking: () => never,
     onProgress() {},

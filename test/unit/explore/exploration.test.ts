@@ -15,7 +15,7 @@ function explorationOf(exitCodeOf: (count: number) => number, jobs = 1): Explora
   const never = (): boolean => false;
   return new Exploration(
     { run, replay: run },
-    { seed: 0, maxRuns: 50, jobs, isTimeUp: never, startShrinking: () => never, onProgress() {} },
+    { seed: 0, maxRuns: 50, jobs: () => jobs, isTimeUp: never, startShrinking: () => never, onProgress() {} },
   );
 }
 
@@ -48,7 +48,7 @@ it('does not blame Math.random for the order in which a database answers, which 
   const never = (): boolean => false;
   const exploration = new Exploration(
     { run: async ({ seed }) => runOf(seed, Number(++count > 1 && count < 6)), replay: async ({ seed }) => runOf(seed, Number(seed > 0)) },
-    { seed: 0, maxRuns: 2, jobs: 1, isTimeUp: never, startShrinking: () => never, onProgress() {} },
+    { seed: 0, maxRuns: 2, jobs: () => 1, isTimeUp: never, startShrinking: () => never, onProgress() {} },
   );
   await exploration.explore();
   expect(exploration.failure?.story.sentence.english).toContain('the two events whose order causes the failure were not found');

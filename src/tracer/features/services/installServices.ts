@@ -2,8 +2,9 @@
 
 import type { Socket } from 'node:net';
 import { apply } from '../../base/intrinsics.ts';
+import { observeInstance } from '../../base/patch.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
-import { connectTimeOf, observeReads } from '../../sources/sockets.ts';
+import { connectTimeOf } from '../../sources/sockets.ts';
 import { HandleStamp } from '../messages/handleStamp.ts';
 import { linksOf } from '../messages/links.ts';
 import { namesOf } from '../messages/names/naming.ts';
@@ -16,6 +17,7 @@ import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
 import { isPostgresNegotiation } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
+import { observeReads } from './readBytes.ts';
 import { ServiceConnection } from './serviceConnection.ts';
 import { type BytesListener, visitWrittenBytes } from './writtenBytes.ts';
 
@@ -143,6 +145,7 @@ class Services {
       const closed = connection();
       if (closed && this.#open.delete(closed)) closed.end('lost');
     };
-    observeReads('services', socket, (bytes, length) => connection()?.read(bytes, length), onClose);
+    observeReads('services', socket, (bytes, length) => connection()?.read(bytes, length));
+    observeInstance('services', socket, '_destroy', { before: onClose });
   }
 }

@@ -1,0 +1,16 @@
+// The question of `explore --ask`, which a user at a terminal or the editor answers on the standard input.
+
+import { createInterface } from 'node:readline';
+
+/** Resolves to whether the next line is "y" or "yes". The end of the input and the signal both mean no. */
+export function readsYes(signal: AbortSignal): Promise<boolean> {
+  if (process.stdin.readableEnded) return Promise.resolve(false);
+  const lines = createInterface({ input: process.stdin, signal });
+  return new Promise((resolve) => {
+    lines.once('close', () => resolve(false));
+    lines.once('line', (line) => {
+      resolve(/^y(es)?$/i.test(line.trim()));
+      lines.close();
+    });
+  });
+}

@@ -1,0 +1,53 @@
+// Says how a replay compares with its recording. It claims an order only for what the scheduler has controlled.
+
+import { type Divergence, findDivergence } from '../../explore/divergence.ts';
+import type { Run } from '../../explore/run.ts';
+import { isSavedAs, noFailure } from '../../explore/savedErrors.ts';
+import { maxSteps, userSteps } from '../../model/schedule/schedule.ts';
+import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
+import type { OutsideServer } from '../../model/schedule/servers.ts';
+import { formatCount } from '../../text/format.ts';
+import { translateText } from '../../text/translate.ts';
+import { printable } from '../terminal/printable.ts';
+
+export function describeReplay(file: ScheduleFile, run: Run, servers: readonly OutsideServer[]): string {
+  const { failure } = run;
+  const divergence = findDivergence(file, run.schedule);
+  const uncontrolled = listUncontrolled(run, servers);
+  const hadPassed = file.failure.signature === noFailure.signature;
+  const isSame = failure !== null && isSavedAs(file.failure.signature, failure.signature);
+  if (uncontrolled.length === 0) {
+    if (hadPassed && failure === null && divergence === null) return 'The same run, in the same order. It passed.';
+    // A process that is ended by another one may get less far.
+    if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
+  }
+  const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
+  const lines = [outcome, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
+  if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
+  return lines.map(printable).join('\n');
+}
+
+function listUncontrolled({ schedule, uncontrolled = [] }: Run, servers: readonly OutsideServer[]): readonly string[] {
+  const isCut = schedule.threads.some(({ steps }) => steps.length >= maxSteps);
+  return [
+    ...servers.map(({ address }) => `the data and the order of commands in ${address}`),
+    ...uncontrolled.map((name) => `the callbacks of ${name}`),
+    ...(isCut ? [`the callbacks after the first ${formatCount(maxSteps)}`] : []),
+  ];
+}
+
+function describeKeptOrder({ schedule }: Run, uncontrolled: readonly string[]): string {
+  const hasSeveralThreads = schedule.threads.filter((thread) => userSteps(thread).length > 0).length > 1;
+  const open = hasSeveralThreads ? [...uncontrolled, 'the order between threads, beyond their messages'] : uncontrolled;
+  if (open.length === 0) return 'All recorded steps ran in their order.';
+  return `The recorded callbacks kept their order, but the replay did not control ${open.join(', or ')}.`;
+}
+
+function describeDivergence({ step, steps, expected, found, otherData }: Divergence): readonly string[] {
+  return [
+    `The run differs from the recording at step ${formatCount(step)} of ${formatCount(steps)}.`,
+    `  Recorded: ${translateText(expected.text)}`,
+    `  Now: ${found === null ? 'the thread ends' : translateText(found.text)}`,
+    ...(otherData === null ? [] : [`  Before that, the bytes are different when ${translateText(otherData.text)}.`]),
+  ];
+}

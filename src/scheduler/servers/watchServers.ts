@@ -1,0 +1,117 @@
+// Logs where a thread listens, which servers it connects to, and what it sends them. The launcher finds the outside servers in that log.
+
+import { Socket } from 'node:net';
+import { join, resolve } from 'node:path';
+import { type Endpoint, type Peer, type SentCommand, type ServerLogLine, serversFileName } from '../../model/schedule/servers.ts';
+import { observe, observeInstance } from '../../tracer/base/patch.ts';
+import { observeReads } from '../../tracer/features/services/readBytes.ts';
+import { visitWrittenBytes } from '../../tracer/features/services/writtenBytes.ts';
+import type { Internals, Methods } from '../internals.ts';
+import { openSharedLog } from '../sharedLog.ts';
+import { CommandReader } from './commandReader.ts';
+
+interface Handle {
+  /** Of a TLS handle: the one that carries its bytes. */
+  readonly _parent?: Handle;
+  getsockname?(result: object): number;
+  getpeername?(result: object): number;
+}
+
+interface NodeSocket {
+  readonly _handle?: Handle | null;
+  /** The name that was looked up. */
+  readonly _host?: string | null;
+}
+
+const part = 'servers';
+
+/**
+ * @param isProgram - whether the thread runs the user's code by now, or was started by it. Otherwise it is a tool, of which only the
+ * databases count: a migration is the user's business, but npm's check for updates is not.
+ */
+export function watchServers(internals: Internals, folder: string, isProgram: () => boolean): void {
+  const log = openSharedLog<ServerLogLine>(internals, join(folder, serversFileName));
+  const peers = new WeakMap<Handle, Peer>();
+  const peerOf = (handle: Handle | undefined): Peer | undefined => handle && (peers.get(handle) ?? peerOf(handle._parent));
+  const logContact = (handle: Handle, command: SentCommand | null, isDatabase = false): void => {
+    const peer = peerOf(handle);
+    if (peer !== undefined && (isDatabase || isProgram())) log({ kind: 'contact', peer, command });
+  };
+  watchListeners(internals, (endpoint) => log({ kind: 'listener', endpoint }));
+  watchConnections(internals, (handle, peer) => {
+    peers.set(handle, peer);
+    logContact(handle, null);
+  });
+  watchCommands((handle) => peerOf(handle) !== undefined, logContact);
+  // It writes to its socket in native code.
+  observe(part, prototypeOf(internals, 'http2', 'Http2Session'), 'consume', {
+    before: (_, [handle]) => logContact(handle as Handle, { protocol: 'HTTP/2', name: null, effect: 'unknown' }),
+  });
+}
+
+function watchListeners(internals: Internals, onListen: (endpoint: Endpoint) => void): void {
+  observe<Handle>(part, prototypeOf(internals, 'tcp_wrap', 'TCP'), 'listen', {
+    after: (handle, _, error) => !error && onListen(endpointOf(handle, 'getsockname')),
+  });
+  observe(part, prototypeOf(internals, 'pipe_wrap', 'Pipe'), 'bind', {
+    after: (_, [path], error) => !error && onListen(peerAtPath(path as string)),
+  });
+}
+
+function watchConnections(internals: Internals, onConnect: (handle: Handle, peer: Peer) => void): void {
+  const watch = (prototype: object, method: string, findPeer: (handle: Handle, target: string) => Peer): void =>
+    observe<Handle>(part, prototype, method, {
+      before: (handle, [request, target]) =>
+        observeInstance(part, request as object, 'oncomplete', {
+          before: (_, [error]) => !error && onConnect(handle, findPeer(handle, target as string)),
+        }),
+    });
+  const findTcpPeer = (handle: Handle): Peer => tcpPeerOf(handle, Reflect.get(handle, internals.symbols.owner_symbol));
+  for (const method of ['connect', 'connect6']) watch(prototypeOf(internals, 'tcp_wrap', 'TCP'), method, findTcpPeer);
+  watch(prototypeOf(internals, 'pipe_wrap', 'Pipe'), 'connect', (_, path) => peerAtPath(path));
+}
+
+/** Reads the bytes above TLS. Node.js repeats a write that was made before the connection was established. */
+function watchCommands(
+  isConnectedClient: (handle: Handle) => boolean,
+  onCommand: (handle: Handle, command: SentCommand, isDatabase: boolean) => void,
+): void {
+  const readers = new WeakMap<Handle, CommandReader>();
+  const tapped = new WeakSet<NodeSocket>();
+  observe<NodeSocket>(part, Socket.prototype, '_writeGeneric', {
+    before(socket, [isList, data, encoding]) {
+      const handle = socket._handle;
+      if (!handle || !isConnectedClient(handle)) return;
+      const reader: CommandReader = readers.get(handle) ?? new CommandReader((command) => onCommand(handle, command, reader.isDatabase));
+      readers.set(handle, reader);
+      visitWrittenBytes(isList === true, data, encoding, reader);
+      if (!reader.isDatabase || tapped.has(socket)) return;
+      tapped.add(socket);
+      observeReads(part, socket, (bytes, length) => readers.get(socket._handle!)?.read(bytes, length));
+    },
+  });
+}
+
+function tcpPeerOf(handle: Handle, socket: NodeSocket | undefined): Peer {
+  const { host, port } = endpointOf(handle, 'getpeername');
+  const name = socket?._host ?? host;
+  const isOnThisMachine = host.startsWith('127.') || host === endpointOf(handle, 'getsockname').host;
+  return { host, port, address: name.includes(':') ? `[${name}]:${port}` : `${name}:${port}`, isOnThisMachine };
+}
+
+/** A name that starts with a null character is no path. */
+function peerAtPath(path: string): Peer {
+  const host = path.startsWith('\0') ? `@${path.slice(1)}` : resolve(path);
+  return { host, port: null, address: host, isOnThisMachine: true };
+}
+
+/** @throws Error if the connection has been reset already */
+function endpointOf(handle: Handle, method: 'getsockname' | 'getpeername'): Endpoint {
+  const result = { address: '', port: 0 };
+  if (handle[method]?.(result) !== 0) throw new Error(`${method} has failed`);
+  return { host: result.address.replace('::ffff:', ''), port: result.port };
+}
+
+function prototypeOf({ binding }: Internals, name: string, type: string): object {
+  return (binding(name)[type] as Methods).prototype as object;
+}

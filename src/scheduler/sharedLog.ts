@@ -1,0 +1,28 @@
+// A file of JSON lines to which all threads of a run append.
+
+import { constants } from 'node:fs';
+import type { Method } from '../tracer/base/patch.ts';
+import type { Internals } from './internals.ts';
+
+// Captured at startup, because the program may replace it.
+const { stringify } = JSON;
+
+/**
+ * The returned function writes at once, so that a killed process loses nothing, and logs each entry only once.
+ * Open the log before the functions for files are replaced.
+ */
+export function openSharedLog<Entry>({ binding }: Internals, path: string): (entry: Entry) => void {
+  const files = binding('fs');
+  const writeFile = (files.writeFileUtf8 as Method).bind(files);
+  const logged = new Set<string>();
+  return (entry) => {
+    const line = `${stringify(entry)}\n`;
+    if (logged.has(line)) return;
+    try {
+      writeFile(path, line, constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND, 0o600);
+      logged.add(line);
+    } catch {
+      // The process has outlived its run, or has no free descriptor. Neither may fail the call of the program.
+    }
+  };
+}

@@ -1,0 +1,38 @@
+// Which servers are outside of a run, and what its commands do to them.
+
+import { expect, it } from 'vitest';
+import { findOutsideServers } from '../../../src/model/schedule/servers.ts';
+import { CommandReader } from '../../../src/scheduler/servers/commandReader.ts';
+
+const peer = { host: '127.0.0.1', port: 80, address: 'localhost:80', isOnThisMachine: true };
+const redis = (verb) => `*2\r\n$${verb.length}\r\n${verb}\r\n$1\r\nk\r\n`;
+const http = (method) => `${method} / HTTP/1.1\r\n\r\n`;
+
+it.each([
+  [[], 'unknown', []],
+  [['hello'], 'unknown', []],
+  [[http('GET'), http('HEAD')], 'read', ['GET', 'HEAD']],
+  [[http('GET'), 'a frame of a WebSocket'], 'unknown', []],
+  [[http('GET'), http('PUT'), 'its body', http('GET')], 'write', ['PUT']],
+  [[http('CONNECT')], 'unknown', ['CONNECT']],
+  [[redis('AUTH'), redis('GET')], 'read', ['GET']],
+  [[redis('GET'), redis('FLUSHDB')], 'unknown', ['FLUSHDB']],
+  [[redis('GET'), 'DEL k\r\n'], 'unknown', []],
+  [[redis('PING'), redis('DEL')], 'write', ['DEL']],
+])('the writes %j have the effect %s', (writes, effect, commands) => {
+  const lines = [{ kind: 'contact', peer, command: null }];
+  const reader = new CommandReader((command) => lines.push({ kind: 'contact', peer, command }));
+  for (const text of writes) reader.written(Buffer.from(text), text.length);
+  expect(findOutsideServers(lines)).toMatchObject([{ effect, commands }]);
+});
+
+it.each([
+  [{ host: '::', port: 80 }, {}, 0],
+  [{ host: '127.0.0.1', port: 80 }, {}, 0],
+  [{ host: '127.0.0.2', port: 80 }, {}, 1],
+  [{ host: '::', port: 81 }, {}, 1],
+  [{ host: '::', port: 80 }, { isOnThisMachine: false }, 1],
+])('with a listener at %j and a peer with %j, %d servers are outside', (endpoint, changes, count) => {
+  const contact = { kind: 'contact', peer: { ...peer, ...changes }, command: null };
+  expect(findOutsideServers([contact, { kind: 'listener', endpoint }])).toHaveLength(count);
+});
