@@ -116,7 +116,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
   command.limitMs = limitMs ?? firstLimitMs;
   return {
     replay: (schedule) => command.replay(schedule),
-    sharesData: () => command.servers.all.length > 0 || command.limits.realFiles.length > 0,
+    sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
     async run(plan, usesSourceMaps) {
       if (!isFirst) return command.run(plan, usesSourceMaps);

@@ -122,7 +122,7 @@ export type ExplorationReport = ExplorationOutcome & {
   readonly servers?: readonly OutsideServer[];
   /** Whether a command of `--reset` has run before each run. */
   readonly hasReset?: boolean;
-  /** Whether the first order has passed, and then failed on a server or a real file that other runs had used. */
+  /** Whether the first order has passed, and then failed on a server that other runs had used. */
   readonly hasFailedOnUsedData?: boolean;
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
