@@ -7,7 +7,6 @@ import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
 import { writeLicenses } from './licenses.mjs';
 import { packTemplates } from './packTemplates.mjs';
-import { trimTypeScript } from './trimTypeScript.mjs';
 
 const isDevelopment = process.argv.includes('--development');
 const { version } = JSON.parse(await readFile('package.json', 'utf8'));
@@ -44,7 +43,7 @@ const workers = {
   compareWorker: 'src/extension/compare/compareWorker.ts',
 };
 
-/** No stack of a traced program shows these bundles, and short names keep the package below its maximum size. */
+/** No stack of a traced program shows these bundles, and short names make them smaller. */
 const withShortNames = [
   'adoptMain',
   'commandLine',
@@ -61,7 +60,7 @@ const withShortNames = [
 ];
 
 /** As in a browser, TypeScript then neither loads modules of Node.js nor changes the process. */
-const compilerOptions = { define: { 'process.browser': 'true' }, plugins: [trimTypeScript] };
+const compilerOptions = { define: { 'process.browser': 'true' } };
 
 /** `input`: the options of esbuild that name the entry point. */
 async function buildForNode(name, input) {

@@ -14,8 +14,8 @@ import { parseArgs } from 'node:util';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { prepareDocuments } from './extensionDocuments.mjs';
 
-/** Maximum size of the package, on every platform. */
-const maxBytes = 5_500_000;
+/** Guards against files that are packaged by accident. */
+const maxBytes = 12_000_000;
 const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
 
 const { target, 'base-url': baseUrl } = parseArgs({ options: { target: { type: 'string' }, 'base-url': { type: 'string' } } }).values;

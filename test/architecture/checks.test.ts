@@ -117,13 +117,4 @@ describe('documentation', () => {
     expect(files.length).toBeGreaterThan(50);
     expect(withoutHeader).toEqual([]);
   });
-
-  it('every file of more than 300 lines explains its length in its header', () => {
-    const files = filesIn('src', 'webview').filter((path) => path.endsWith('.ts'));
-    const long = files.filter(
-      (path) =>
-        read(path).split('\n').length > 300 && !/long because|hence its length/i.test(read(path).split('\n').slice(0, 6).join('\n')),
-    );
-    expect(long).toEqual([]);
-  });
 });

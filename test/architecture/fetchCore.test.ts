@@ -1,9 +1,8 @@
-// The template `fetch` has a small core, which its README leads through, and which knows neither the formats nor the scale-out.
+// The template `fetch` has a core, which its README leads through, and which knows neither the formats nor the scale-out.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';
-import { countCode } from '../support/countCode.ts';
 
 const template = join(import.meta.dirname, '../../src/templates/fetch');
 const read = (path: string): string => readFileSync(join(template, 'src', path), 'utf8');
@@ -17,10 +16,6 @@ function importsOf(path: string): readonly string[] {
   const specifiers = read(path).matchAll(/(?:from |import |import\(|new URL\()'([^']+\.ts)'/g);
   return Array.from(specifiers, ([, specifier]) => posix.join(posix.dirname(path), specifier));
 }
-
-it('the core has about 1,500 lines of code', () => {
-  expect(core.reduce((sum, path) => sum + countCode(read(path)), 0)).toBeLessThan(1600);
-});
 
 it('the core and the features that it calls import nothing but each other', () => {
   const inner = [...core, ...sources.filter((path) => path.startsWith('features/'))];

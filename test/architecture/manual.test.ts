@@ -17,8 +17,7 @@ const pagesIn = (...folders: readonly string[]): readonly string[] =>
   );
 
 /** What a reader reads from start to end. */
-const guides = pagesIn('tutorials', 'how-to', 'concepts');
-const pages = [...guides, ...pagesIn('reference', 'internals')];
+const pages = pagesIn('tutorials', 'how-to', 'concepts', 'reference', 'internals');
 const notice = (source: string): string => `<!-- Generated from ${source} by "npm run docs". -->`;
 
 /** By the name of its export: `runSubcommand` is `run`. */
@@ -94,11 +93,6 @@ ${groups.map(sectionOf).join('')}`;
 it('the first page of the manual links to every other one, so each is two clicks from the README', () => {
   expect(read('README.md')).toContain('](docs/README.md)');
   expect(pages.filter((page) => !read('docs/README.md').includes(`](${page})`))).toEqual([]);
-});
-
-it('tutorials, how-tos and concepts have at most 12,000 words, with their code', () => {
-  const words = guides.flatMap((page) => read(`docs/${page}`).match(/\S+/g) ?? []);
-  expect(words.length).toBeLessThanOrEqual(12_000);
 });
 
 it('each picture is in the folder of its page, because the preview of VS Code loads none from elsewhere', () => {

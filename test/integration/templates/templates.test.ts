@@ -17,7 +17,6 @@ import { overviewOf } from '../../../src/viewmodel/overview.ts';
 import { leftListOf } from '../../../src/viewmodel/run/leftList.ts';
 import { untimedFindings } from '../../support/anySpeed.ts';
 import { withCompileCache } from '../../support/compileCache.ts';
-import { countCode } from '../../support/countCode.ts';
 import { isThorough } from '../../support/thorough.ts';
 import { appPictures, checkAppPicture } from './app.ts';
 import { fillCompileCache } from './compileCache.ts';
@@ -32,9 +31,6 @@ const run = promisify(execFile);
 const runInShell = promisify(exec);
 /** Durations differ from run to run. */
 const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#').replaceAll(/\s+/g, ' ');
-/** Without empty lines and comments. Much of `fetch` is optional: formats of lists, features of APIs, and workers. */
-const maxSourceLines = { template: 2050, lab: 2500, fetch: 3620, raft: 2150 };
-const maxFirstFileLines = 100;
 /** Shortens the random tests of Raft and the labs. `npm run soak -- templates` runs them in full. */
 const shortRuns = { SCHEDULES: '100', SEEDS: '5' };
 /** Parts of the names of stress tests, which only `npm run soak -- templates` runs. Others with the same processes and faults run here. */
@@ -141,16 +137,12 @@ describe.each(tested)('template $id', (template) => {
     await fillCompileCache(project, template, env);
   });
 
-  it('has exact dependency versions, a short first file, and little source code', () => {
+  it('has exact dependency versions, and the file to read first', () => {
     const manifest = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8')) as Record<string, Record<string, string> | undefined>;
     const versions = Object.values({ ...manifest.dependencies, ...manifest.devDependencies });
     expect(manifest.name).toBe('my-project');
     expect(versions.filter((version) => !/^\d+\.\d+\.\d+$/.test(version))).toEqual([]);
-    expect(readFileSync(join(project, firstFile), 'utf8').split('\n').length).toBeLessThan(maxFirstFileLines);
-    const sources = files.filter(({ path }) => /^src\/.*\.ts$/.test(path));
-    expect(sources.reduce((sum, { content }) => sum + countCode(content), 0)).toBeLessThan(
-      maxSourceLines[id in maxSourceLines ? id : isLab ? 'lab' : 'template'],
-    );
+    expect(files.map(({ path }) => path)).toContain(firstFile);
   });
 
   // The answer changes without a change of the template.

@@ -123,8 +123,8 @@ export class Engine implements Fetcher {
     const exchange = new Exchange(connection, this.#settings, (answer) => {
       const nowMs = performance.now();
       call.spentMs += nowMs - startMs;
-      // The engine has risked this refusal to look for a higher limit, so it does not cost the URL an attempt.
-      if (answer.status === 503 && origin.inFlight > origin.ceiling.accepted && call.refusals < maxRefusals) call.refusals++;
+      // The engine has risked this refusal, so it does not cost the URL an attempt.
+      if (answer.status === 503 && origin.isProbed && call.refusals < maxRefusals) call.refusals++;
       origin.record(answer, startMs, nowMs);
       if (!this.#credentials.takes(call, origin, answer, startMs))
         this.#handle(call, origin, cache?.update(key, cached, answer) ?? answer, exchange.isSent, startMs);

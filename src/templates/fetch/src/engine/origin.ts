@@ -29,10 +29,10 @@ export class Origin {
   readonly #settings: Settings;
   readonly #concurrency: Concurrency;
   readonly #pace: Pace;
-  readonly ceiling = new Ceiling();
+  readonly #ceiling = new Ceiling();
   /** While its credentials are refreshed. */
   isBlocked = false;
-  inFlight = 0;
+  #inFlight = 0;
   /** What is left of the quota. */
   #remaining = Infinity;
   #remainingAtMs = 0;
@@ -56,7 +56,7 @@ export class Origin {
   }
 
   get isIdle(): boolean {
-    return this.inFlight + this.waiting.length === 0;
+    return this.#inFlight + this.waiting.length === 0;
   }
 
   hasLongPause(nowMs: number): boolean {
@@ -66,8 +66,8 @@ export class Origin {
   /** If it is only too early, the origin wakes when it is time. */
   canStart(nowMs: number): boolean {
     if (this.waiting.length === 0 || this.isBlocked) return false;
-    const limit = this.#isFailing ? 1 : Math.min(this.#concurrency.limit, this.ceiling.limitAt(nowMs), this.#remaining || 1);
-    if (this.inFlight >= limit) return false;
+    const limit = this.#isFailing ? 1 : Math.min(this.#concurrency.limit, this.#ceiling.limitAt(nowMs), this.#remaining || 1);
+    if (this.#inFlight >= limit) return false;
     const waitMs = this.#pace.waitMs(nowMs);
     if (waitMs > 0 && waitMs < Infinity) this.#timer ??= setTimeout(() => this.#onTimer(), Math.ceil(waitMs));
     return waitMs === 0;
@@ -76,14 +76,19 @@ export class Origin {
   start(nowMs: number): Call {
     if (this.#pausedSinceMs !== undefined) measure(`pause of ${this.name}`, this.#pausedSinceMs);
     this.#pausedSinceMs = undefined;
-    this.inFlight++;
+    this.#inFlight++;
     this.#pace.take(nowMs);
     // Neighbors in the input often fail for the same reason, which says little about the origin.
     return this.#isFailing ? this.waiting.takeRandom() : this.waiting.shift();
   }
 
+  /** Whether more requests are in flight than it accepted at its last refusal, to find out whether its limit has risen. */
+  get isProbed(): boolean {
+    return this.#ceiling.isExceededBy(this.#inFlight);
+  }
+
   record({ outcome, status, error, headers }: Answer, startMs: number, nowMs: number): void {
-    const inFlight = this.inFlight--;
+    const inFlight = this.#inFlight--;
     this.#lastAnswerMs = nowMs;
     const { isTransient } = outcomes[outcome];
     const [isRefusal, wasPaused] = [outcome === 'rateLimited', nowMs < this.#pace.pausedUntilMs];
@@ -96,7 +101,7 @@ export class Origin {
     const askedMs = Math.min(retryMs ?? resetMs ?? 0, this.#settings.maxPauseMs);
     if (askedMs > 0) this.#pause(nowMs, askedMs);
     const hasKnownReset = resetMs !== undefined;
-    if ((isRefusal || status === 503) && !hasKnownReset && this.ceiling.explains(inFlight, startMs, nowMs, askedMs)) return;
+    if ((isRefusal || status === 503) && !hasKnownReset && this.#ceiling.explains(inFlight, startMs, nowMs, askedMs)) return;
     this.#concurrency.record(isTransient && !hasKnownReset);
     if (!isTransient) {
       this.#failures = 0;
@@ -125,7 +130,7 @@ export class Origin {
       return `${this.name} has been failing for ${Math.round((nowMs - this.#failingSinceMs) / 1000)} s (${this.#lastFailure})`;
     const pauseMs = this.#pace.pausedUntilMs - nowMs;
     if (pauseMs > 0) return `${this.name} is paused for ${Math.ceil(pauseMs / 1000)} s`;
-    const ceiling = this.ceiling.limitAt(nowMs);
+    const ceiling = this.#ceiling.limitAt(nowMs);
     if (ceiling < this.#concurrency.limit) return `${this.name} is limited to ${ceiling} in flight after refusals`;
     const [rate, { limit, isStarting }] = [this.#pace.rateAt(nowMs), this.#concurrency];
     if (rate < (this.#settings.rate || Infinity)) return `${this.name} is limited to ${Math.ceil(rate)} requests/s after status 429`;
