@@ -41,6 +41,7 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
   expect(readdirSync(folder).sort()).toEqual(['.trace-concurrency', bank, bankTest].sort());
 
   const [failing, passing] = [timelines!.failing, timelines!.passing!].map(exportLines);
+  expect([...failing, ...passing].filter((line) => JSON.stringify(line).includes('scheduler.cjs'))).toEqual([]);
   const marksIn = (lines: typeof failing): unknown => lines.flatMap(({ name }) => /^(First|Second): \w+/.exec(String(name))?.[0] ?? []);
   expect([failing, passing].map(marksIn)).toEqual([
     ['First: readFile', 'Second: writeFile'],

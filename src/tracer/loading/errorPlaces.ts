@@ -158,7 +158,7 @@ export class ErrorPlaces {
 
   /** `isFormatted`: whether the frame comes from the text of a stack. `isFirst`: whether no frame of user code is above it in that text. */
   #placeOf({ script, line, column, name: qualifiedName }: Frame, isFormatted: boolean, isFirst = false): ErrorPlace | undefined {
-    if (script.length + qualifiedName.length > maxPlaceLength) return undefined;
+    if (script.length + qualifiedName.length > maxPlaceLength || this.#callSites.corrector.isOwnScript(script)) return undefined;
     const file = script.startsWith('file:') ? fileURLToPath(script) : script;
     if (!isAbsolute(file) && this.#files.get(script) === undefined) return undefined;
     const name = simpleName(qualifiedName);

@@ -1,5 +1,6 @@
 // Corrects the call sites of a stack: maps them to the original source and removes those that exist only because of the tracer.
 
+import { dirname, sep } from 'node:path';
 import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { exceedsProgramLimit } from '../base/stackTraceLimit.ts';
@@ -40,6 +41,7 @@ export class StackCorrector {
   readonly #native: CallSiteMethods;
   /** The file name in the tracer's own frames. */
   readonly tracerFile: unknown;
+  readonly #ownFolder: string;
 
   /** @param sample - a call site in the tracer */
   constructor(sample: object, files: LoadedSources, hookFrames: HookFrames) {
@@ -48,6 +50,12 @@ export class StackCorrector {
     const prototype = Object.getPrototypeOf(sample) as object;
     this.#native = Object.fromEntries(methodNames.map((name) => [name, Reflect.get(prototype, name)])) as CallSiteMethods;
     this.tracerFile = this.#call('getFileName', sample);
+    this.#ownFolder = dirname(String(this.tracerFile)) + sep;
+  }
+
+  /** Whether it is the tracer or a bundle beside it, such as the scheduler, which calls all callbacks in a replay. */
+  isOwnScript(script: unknown): boolean {
+    return script === this.tracerFile || (typeof script === 'string' && script.startsWith(this.#ownFolder));
   }
 
   /**
@@ -71,8 +79,7 @@ export class StackCorrector {
     const script = this.#scriptOf(site);
     const line = this.#call('getLineNumber', site);
     const column = this.#call('getColumnNumber', site);
-    if (typeof script !== 'string' || script === this.tracerFile || typeof line !== 'number' || typeof column !== 'number')
-      return undefined;
+    if (typeof script !== 'string' || this.isOwnScript(script) || typeof line !== 'number' || typeof column !== 'number') return undefined;
     return {
       script,
       name: this.functionNameOf(site),
@@ -83,7 +90,7 @@ export class StackCorrector {
   /** Returns the position in the running script, which is empty for a built-in function; undefined in the tracer. */
   locateRunning(site: object): Frame | undefined {
     const script = this.#scriptOf(site) ?? '';
-    if (script === this.tracerFile) return undefined;
+    if (this.isOwnScript(script)) return undefined;
     const [line, column] = [this.#call('getLineNumber', site), this.#call('getColumnNumber', site)];
     return { script: `${script}`, name: this.functionNameOf(site), line: Number(line), column: Number(column) };
   }
@@ -110,10 +117,10 @@ export class StackCorrector {
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
   locateInUserCode(site: object, above?: object): Frame | undefined {
     const script = this.#scriptOf(site);
-    if (typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || script === this.tracerFile) return undefined;
+    if (typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || this.isOwnScript(script)) return undefined;
     const frame = this.locate(site);
     const callee = above && this.#scriptOf(above);
-    return frame && typeof callee === 'string' && callee !== this.tracerFile ? { ...frame, callee } : frame;
+    return frame && typeof callee === 'string' && !this.isOwnScript(callee) ? { ...frame, callee } : frame;
   }
 
   /** Returns the frames that are not hidden, corrected. */
@@ -130,7 +137,9 @@ export class StackCorrector {
 
   #findHidden(frames: readonly object[]): readonly boolean[] {
     const named = frames.map((site) => ({ file: this.#call('getFileName', site), name: this.#call('getFunctionName', site) }));
-    return this.#hookFrames.findHidden(named, this.tracerFile).map((isHidden, at) => isHidden || isBodyName(named[at - 1]?.name));
+    return this.#hookFrames
+      .findHidden(named, this.tracerFile)
+      .map((isHidden, at) => isHidden || this.isOwnScript(named[at]!.file) || isBodyName(named[at - 1]?.name));
   }
 
   /**
