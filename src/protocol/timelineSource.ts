@@ -310,6 +310,8 @@ export interface Detail {
   readonly kind: string;
   /** The line of the item itself, as opposed to links in its facts. Null if unknown. */
   readonly source: SourceLocation | null;
+  /** Of a message: the line that has received it, if that is known. */
+  readonly receiveSource?: SourceLocation;
   /** Sentences to read first: the item's finding, and what a wait was for. */
   readonly lead: readonly (readonly Phrase[])[];
   readonly facts: readonly { readonly name: string; readonly value: readonly Phrase[] }[];

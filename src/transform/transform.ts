@@ -13,6 +13,7 @@ import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts'
 import { markDrivers } from './drivers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
+import { addHandlerProbes } from './handlers.ts';
 import { addFrameProbes } from './instances/frameProbes.ts';
 import { addPassingProbes } from './instances/passingProbes.ts';
 import { planKeptPromiseProbes } from './keptPromises.ts';
@@ -52,8 +53,8 @@ export { findModuleFacts } from './moduleFacts.ts';
  * @throws SyntaxError if the source does not parse. Then run it unchanged, so that Node.js reports the error.
  */
 export function transform(request: TransformRequest): Instrumentation | null {
-  if (!request.instances && !request.recordsVariables && !needsTransform(request.source, request.typescript, request.stateFields))
-    return null;
+  const probesAllFunctions = request.instances || request.recordsVariables || request.probesHandlers;
+  if (!probesAllFunctions && !needsTransform(request.source, request.typescript, request.stateFields)) return null;
   return withOptionalAnalyses((optional, failures) => {
     const program = parse(request.source, request.fileName, request.format);
     const edits = findEdits(program, request, optional);
@@ -94,6 +95,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   const { instances } = request;
   const endFrames = instances && optional('the nodes of --instances', () => addFrameProbes(instances, walk));
   if (instances) optional('the nodes of --instances', () => addPassingProbes(instances, walk));
+  if (request.probesHandlers) optional('the handlers of messages', () => addHandlerProbes(walk));
   if (request.recordsVariables) optional('the values of --variables', () => planValueProbes(walk));
   const flows = optional('the shared state and the async contexts', () => findFlows(walk));
   if (flows !== undefined) {

@@ -94,6 +94,7 @@ const inOtherTests = {
     'cellAwaited',
   ],
   'e2e/sendLines.test.ts': ['sendSite'],
+  'e2e/skipFiles.test.ts': ['handlerCalled'],
   'e2e/swimLanes.test.ts': ['importsRead', 'writePutOff'],
   'e2e/suspended.test.ts': ['processStopped'],
   'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],

@@ -472,6 +472,8 @@ const rows = {
   liveAllocation: { bytes: 'number', name: 'text', file: 'text', line: 'number', userFile: 'text', userLine: 'number' },
   /** A package has set the timeout that starts at this very time. Short and very frequent ones have no record. */
   timerSet: { ms: 'number' },
+  /** The synchronous function at the site starts. Its first call came from a file of `skipFiles`. */
+  handlerCalled: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -113,6 +113,8 @@ const types = {
   delegates: 'flag',
   /** Of an `await`, or of a frame of a stack: the installed package that it calls. */
   calledPackage: 'text',
+  /** Its file is in the `skipFiles` of its project. The tracer adds it. */
+  isSkipped: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -67,6 +67,8 @@ export interface TransformRequest {
   readonly instances?: readonly string[] | undefined;
   /** Whether the file gets the probes of `--variables`. */
   readonly recordsVariables?: boolean | undefined;
+  /** Whether each synchronous function gets a probe, because a file of `skipFiles` may call it. */
+  readonly probesHandlers?: boolean | undefined;
   /** Whether the file is in an included package. */
   readonly isOfPackage?: boolean | undefined;
   /** Whether a simulation can hold the messages between the instances. */

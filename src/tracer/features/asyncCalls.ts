@@ -8,6 +8,7 @@ import { createDebugging } from './debugging/createDebugging.ts';
 import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
 import { callStackOf, withInstances } from './instances/installInstances.ts';
+import { createHandlerProbe } from './messages/handlerProbe.ts';
 import { listenersOf } from './messages/listeners.ts';
 import { withLateSenders } from './messages/names/naming.ts';
 import { followState } from './nodes/followState.ts';
@@ -35,7 +36,8 @@ export const asyncCalls: Feature = {
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
-    installProbes({ ...(debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer)), G }, loading?.instrumentBundled);
+    const H = createHandlerProbe(tracer);
+    installProbes({ ...(debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer)), G, H }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       statesRead: () => foreignTimers.record(),

@@ -17,6 +17,7 @@ import { matchSites } from './matchSites.ts';
 import type { Transform } from './resultCache.ts';
 import { shiftSourceMap } from './shiftSourceMap.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
+import { skipFiles } from './skipFiles.ts';
 import { readSource } from './sourceFiles.ts';
 import { onlyExistingSources, parseSourceMap, readRegularFile, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
 import type { NoteUninstrumented } from './uninstrumented.ts';
@@ -95,14 +96,15 @@ type LazyMap = () => SourceMapLookup | undefined;
 /** Returns undefined if the file needs no edits. */
 function findEdits(
   request: InstrumentRequest,
-  { transform, stateFields, instances, variables }: InstrumentDependencies,
+  { transform, stateFields, instances, variables, isDebugged }: InstrumentDependencies,
   map: LazyMap,
 ): Instrumentation | undefined {
   const { source, path, format, typescript, removesUnusedImports } = request;
   const edits = editBundlerFile(source, path);
   if (edits !== undefined) return { sites: [], edits };
   const recordsVariables = variables?.isChosen(path, map);
-  if (!instances && !recordsVariables && !needsTransform(source, typescript, stateFields)) return undefined;
+  const probesHandlers = getsHandlerProbes(path, isDebugged);
+  if (!instances && !recordsVariables && !probesHandlers && !needsTransform(source, typescript, stateFields)) return undefined;
   const isLibraryAt = (line: number, column: number): boolean =>
     !isInPackage(path) && map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
   // The extension selects the syntax, and a compiler has removed the types.
@@ -117,24 +119,37 @@ function findEdits(
       removesUnusedImports,
       isLibraryAt,
       recordsVariables,
+      probesHandlers,
     }) ?? undefined
   );
+}
+
+/** A debugger would stop in these probes. */
+function getsHandlerProbes(path: string, isDebugged = false): boolean {
+  return skipFiles.mayHaveHandlers(path) && !isDebugged;
 }
 
 /** For the output of a loader that has no source map. */
 function matchOriginal(
   { source, path, isCompiled }: InstrumentRequest,
   sites: readonly Site[],
-  { transform, note }: InstrumentDependencies,
+  { transform, note, isDebugged }: InstrumentDependencies,
 ): SourceMapLookup | undefined {
   const original = isCompiled === true ? readSource(path) : undefined;
   if (original === undefined || original === source) return undefined;
   const recordsVariables = sites.some(({ spots }) => spots !== undefined);
+  const probesHandlers = getsHandlerProbes(path, isDebugged);
   let originalSites: readonly Site[] = [];
   try {
     originalSites =
-      transform({ source: original, fileName: path, format: 'unambiguous', typescript: isTypeScriptFile(path), recordsVariables })?.sites ??
-      [];
+      transform({
+        source: original,
+        fileName: path,
+        format: 'unambiguous',
+        typescript: isTypeScriptFile(path),
+        recordsVariables,
+        probesHandlers,
+      })?.sites ?? [];
   } catch {
     // The loader compiles another language.
   }
@@ -160,7 +175,7 @@ export type SelectEdits = (all: Instrumentation) => readonly Edit[];
 
 export function selectEdits(transform: Transform, select: SelectEdits): Transform {
   return (request) => {
-    const all = transform(request);
+    const all = transform({ ...request, probesHandlers: false });
     return all === null ? null : { ...all, edits: select(all) };
   };
 }

@@ -62,8 +62,7 @@ export function cacheTransform(transform: Transform, folder: string, version: st
   const cache = new ResultCache(folder);
   return (request) => {
     const { source, fileName, format, typescript, removesUnusedImports = false, recordsVariables = false, isOfPackage = false } = request;
-    return cache.get([version, format, typescript, removesUnusedImports, recordsVariables, isOfPackage, extname(fileName), source], () =>
-      transform(request),
-    );
+    const options = [format, typescript, removesUnusedImports, recordsVariables, isOfPackage, request.probesHandlers === true];
+    return cache.get([version, ...options, extname(fileName), source], () => transform(request));
   };
 }

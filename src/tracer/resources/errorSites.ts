@@ -5,6 +5,7 @@ import { packageNameOf } from '../../model/packageName.ts';
 import { codeOf } from '../../model/vocabulary.ts';
 import { hasRoom } from '../base/refusals.ts';
 import type { ErrorPlace } from '../loading/errorPlaces.ts';
+import { skipFiles } from '../loading/skipFiles.ts';
 import type { Recorder } from '../recording/recorder.ts';
 
 /** Further errors have no place, so that a program with many different ones does not need more and more memory. */
@@ -25,7 +26,10 @@ export class ErrorSites {
     const known = this.#sites.get(key);
     if (known !== undefined) return known;
     if (!hasRoom(this.#sites, maxSites, 'lines')) return 0;
-    const site = this.#recorder.sourceFile(file, [{ kind: codeOf(siteKinds, 'error'), name: call || name, line, column, calledPackage }]);
+    const isSkipped = this.#recorder.withoutRecording(() => skipFiles.has(file));
+    const site = this.#recorder.sourceFile(file, [
+      { kind: codeOf(siteKinds, 'error'), name: call || name, line, column, calledPackage, isSkipped },
+    ]);
     this.#sites.set(key, site);
     return site;
   }

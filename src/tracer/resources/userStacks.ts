@@ -4,6 +4,7 @@ import { isInPackage } from '../../model/userCode.ts';
 import { refuse } from '../base/refusals.ts';
 import { currentEvent } from '../base/topic.ts';
 import type { ErrorPlaces } from '../loading/errorPlaces.ts';
+import { skipFiles } from '../loading/skipFiles.ts';
 import type { Frame } from '../loading/stackCorrector.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { ErrorSites } from './errorSites.ts';
@@ -17,6 +18,7 @@ export const refusedFrames: readonly Frame[] = [];
 
 /** Most stacks without user code come from the routine of a server, so they use up their share sooner. */
 const costWithoutUserCode = 4;
+const maxSkippedFrames = 32;
 
 export class UserStacks {
   readonly #recorder: Recorder;
@@ -52,9 +54,31 @@ export class UserStacks {
 
   /** The line of the user's code that is running, or that is `depth` calls further out; 0 if unknown. Each key has a small share. */
   readonly currentSite = (share: Share | string, depth = 0): number => {
-    const frames = this.capture(typeof share === 'string' ? this.#byKey.of(share) : share, depth + 1);
+    const frames = this.capture(this.#shareOf(share), depth + 1);
     return this.siteOf(frames?.[frames.length - 1]);
   };
+
+  /** Like {@link currentSite}, but goes on to the first caller outside the files of `skipFiles`, if there is one. */
+  senderSite(share: Share | string, depth = 0): number {
+    if (!skipFiles.isInUse) return this.currentSite(share, depth);
+    const frames = this.capture(this.#shareOf(share), depth + maxSkippedFrames) ?? refusedFrames;
+    for (let at = depth; at < frames.length; at++) if (!this.#isSkipped(frames[at]!)) return this.siteOf(frames[at]);
+    return this.siteOf(frames[depth] ?? frames[frames.length - 1]);
+  }
+
+  /** Whether the running function of the user was called from a file of `skipFiles`. It has no budget, so ask once for a function. */
+  isCalledBySkippedFile(): boolean {
+    const caller = this.places?.callers(2)[1];
+    return caller !== undefined && this.#isSkipped(caller);
+  }
+
+  #isSkipped(frame: Frame): boolean {
+    return this.#recorder.withoutRecording(() => skipFiles.has(this.places?.placeOfFrame(frame, false)?.file ?? ''));
+  }
+
+  #shareOf(share: Share | string): Share {
+    return typeof share === 'string' ? this.#byKey.of(share) : share;
+  }
 
   /** With `--deep`: the line of a package that has caused the current event, if its stack was read; otherwise 0. */
   packageSite(): number {

@@ -8,6 +8,7 @@ import { isInPackage } from '../../model/userCode.ts';
 import { guarded } from '../base/guard.ts';
 import { installLoading, type Loading } from '../loading/installLoading.ts';
 import type { ModuleScope } from '../loading/moduleScope.ts';
+import { skipFiles } from '../loading/skipFiles.ts';
 import { keyOfFile } from '../loading/sourceFiles.ts';
 import { VariableFiles } from '../loading/variableFiles.ts';
 import { recordOwnWork } from '../recording/ownWork.ts';
@@ -34,8 +35,9 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     onRead: (path, source) => topicOf('moduleRead').publish(path, source),
     onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),
     defineSourceFile: (path, sites) => {
+      const marked = skipFiles.has(path) ? sites.map((site) => ({ ...site, isSkipped: true })) : sites;
       // A process that was already running may have loaded an earlier version of the file.
-      const first = recorder.sourceFile(path, isAttached ? sites : withFileKey(path, sites));
+      const first = recorder.sourceFile(path, isAttached ? marked : withFileKey(path, marked));
       topicOf('sitesAdded').publish(first, sites);
       return first;
     },

@@ -1,5 +1,6 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
+import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { type NameOrigin, nameOrigins } from '../../model/kinds/nameOrigins.ts';
@@ -14,11 +15,11 @@ import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
 import { formatBounded, formatUncertain } from '../../text/describeClock.ts';
 import { formatBytes, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { messageTitle, plainText, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
+import { messageTitle, plainText, sourcePhrases, taskPhrase, threadPhrase, transportLabel } from '../labels.ts';
 import { sliceAt } from '../neighbor.ts';
 import { receivingTask } from '../swimLanes/callArrows.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { type Description, fact, noHistory, sourceOfEvent } from './description.ts';
+import { type Description, fact, noHistory, sourceOfEvent, sourceOrTask } from './description.ts';
 import { eventPhrases } from './history.ts';
 
 const unmatchedReasonTexts: Readonly<Record<UnmatchedReason, string>> = {
@@ -43,10 +44,12 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
   const [send, receive] = [messages.send[message], messages.receive[message]];
   const isNamed = messages.name[message] !== 0;
   const title = isNamed || send < 0 ? messageTitle(index.trace, message) : plainText(eventPhrases(index, send, message));
+  const receiveSource = sourceOrTask(index.trace, ownSourceOf(index.trace, receive), receivingTask(index, message));
   return {
     title: labelOfMessage(index.trace, message, title),
     kind: t('{0} message', transportLabel(messages.transport[message])),
     source: sourceOfEvent(index.trace, send < 0 ? receive : send),
+    ...(receiveSource && { receiveSource }),
     facts: factsOf(index, message),
     history: noHistory,
     messages: [message],
@@ -64,9 +67,13 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const latency = receivedNs.at(message) - sentNs.at(message);
   const reason = unmatchedText(index.trace, message);
   const peer = strings[messages.peer[message]];
+  const receiver = endpointPhrases(index, messages.receive[message], latency, receivingTask(index, message));
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
-    { name: t('received'), value: endpointPhrases(index, messages.receive[message], latency, receivingTask(index, message)) },
+    {
+      name: t('received'),
+      value: [...receiver, ...sourcePhrases(index.trace, ownSourceOf(index.trace, messages.receive[message]), ' · ')],
+    },
     ...(Number.isNaN(latency) || !hasRealTimes(index.trace) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),

@@ -1,5 +1,6 @@
 // The details of a selected item without its vector clock.
 
+import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { eventCode } from '../../model/codes.ts';
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -17,8 +18,8 @@ export function sourceOrTask(trace: Trace, source: SourceIndex, task: TaskIndex)
 
 /** The location of an event; if it is unknown, that of its task, which would mislead for a send. `event`: −1 if there is none. */
 export function sourceOfEvent(trace: Trace, event: EventIndex): SourceLocation | null {
-  if (trace.events.kind[event] === eventCode.send) return sourceLocation(trace, trace.events.source[event]);
-  return event < 0 ? null : sourceOrTask(trace, trace.events.source[event], trace.events.task[event]);
+  if (trace.events.kind[event] === eventCode.send) return sourceLocation(trace, ownSourceOf(trace, event));
+  return event < 0 ? null : sourceOrTask(trace, ownSourceOf(trace, event), trace.events.task[event]);
 }
 
 export function fact(name: string, text: string): Detail['facts'][number] {

@@ -1,6 +1,7 @@
 // Describes a point of a diagram: what happened, what became of it, and the states at its cut.
 
 import { nearestUserCode } from '../../analysis/blocks/nearestUserCode.ts';
+import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { endingCallsOf } from '../../analysis/endedByParents.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
 import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
@@ -39,6 +40,7 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
   const moment = call ?? { task: trace.events.task[event], timeNs: trace.events.timeNs.at(event) };
   const code = nearestUserCode(trace, moment.task, moment.timeNs);
   const isSend = kind[point] === pointCode.send;
+  const source = ownSourceOf(trace, event);
   const near = isOfThread || isSend ? null : code.location;
   const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
@@ -53,15 +55,13 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
       (shown[point] === shownCode.hidden && arrangement.folds.some(({ fromX, toX }) => x[point] > fromX && x[point] < toX)),
     title: titleOf(arrangement, point),
     sentences: [
-      ...(isSend && trace.events.source[event] === 0 && code.name !== ''
-        ? [t('It was sent in {0}. Its line was not recorded.', code.name)]
-        : []),
+      ...(isSend && source === 0 && code.name !== '' ? [t('It was sent in {0}. Its line was not recorded.', code.name)] : []),
       ...describeFaults(graph, point),
       ...describeFates(trace, graph, point),
       ...describeBasis(trace, graph, point),
       ...describeChanges(before, after),
     ],
-    source: call === undefined ? (sourceLocation(trace, trace.events.source[event]) ?? near) : near,
+    source: call === undefined ? (sourceLocation(trace, source) ?? near) : near,
     isWiderCut: points.length > 1,
     states: tableOf(arrangement.nodes.map((each) => (kind[cut[each]] === pointCode.end ? 'ended' : statuses[each]))),
     ...(graph.simulation && {

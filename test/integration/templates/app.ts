@@ -4,22 +4,33 @@ import { execFile } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { expect } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { listArrowEnds } from '../../support/arrowEnds.ts';
 
 interface Picture {
   readonly edit?: readonly [file: string, from: string, to: string];
   /** How many lines of the Mermaid diagram match each pattern. */
   readonly lines: readonly (readonly [RegExp, number])[];
+  /** Some of `listArrowEnds`. */
+  readonly ends: readonly RegExp[];
 }
 
 export const appPictures: Readonly<Record<string, Picture>> = {
   raft: {
+    ends: [/client sent POST .* @ main.ts: /, /client received 200 .* @ main.ts: /, / @ machine.ts: apply\(/],
     lines: [
       [/ as (client|server [abc])$/, 4],
       [/peers\.ts|requestVoteReply/, 0],
     ],
   },
   rpc: {
+    ends: [
+      /sent addNote to .* @ main.ts: .*buy tea/,
+      /received addNote from .* @ server.ts: addNote/,
+      /sent search: item .* @ server.ts: .*yield/,
+      /received getNote: result .* @ main.ts: .*getNote/,
+    ],
     edit: ['main.ts', "nameNode('client');", ''],
     lines: [
       [/participant/, 2],
@@ -29,6 +40,7 @@ export const appPictures: Readonly<Record<string, Picture>> = {
     ],
   },
   actors: {
+    ends: [/sent add .* @ main.ts: .*tell/, /received add .* @ actors.ts: .*addUp/],
     edit: ['actors.ts', 'message.reply(total);', 'if (total === 0) process.exit(3);\nmessage.reply(total);'],
     lines: [
       [/: crashed$/, 1],
@@ -38,6 +50,7 @@ export const appPictures: Readonly<Record<string, Picture>> = {
     ],
   },
   fetch: {
+    ends: [/sent POST .* @ main.ts: .*fetchAll/, /received 429 .* @ main.ts: .*fetchAll/],
     lines: [
       [/: POST \/orders\/search/, 5],
       [/>>.*: .*429/, 1],
@@ -45,7 +58,7 @@ export const appPictures: Readonly<Record<string, Picture>> = {
   },
 };
 
-export async function checkAppPicture({ edit, lines }: Picture, project: string, commandLine: string): Promise<void> {
+export async function checkAppPicture({ edit, lines, ends }: Picture, project: string, commandLine: string): Promise<void> {
   const run = (...args: readonly string[]) => promisify(execFile)(process.execPath, [commandLine, ...args], { cwd: project });
   const copy = join(project, 'edited');
   cpSync(join(project, 'app'), copy, { recursive: true });
@@ -53,8 +66,12 @@ export async function checkAppPicture({ edit, lines }: Picture, project: string,
     const [file, from, to] = edit;
     writeFileSync(join(copy, file), readFileSync(join(copy, file), 'utf8').replace(from, to));
   }
-  await run('run', '--quiet', '--out', 'app.ctrace', 'edited/main.ts').finally(() => rmSync(copy, { recursive: true }));
+  onTestFinished(() => rmSync(copy, { recursive: true }));
+  await run('run', '--quiet', '--out', 'app.ctrace', 'edited/main.ts');
   const { stdout } = await run('export', 'app.ctrace', '--format', 'mermaid', '-o', '-');
   const found = lines.map(([pattern]) => [pattern, stdout.split('\n').filter((line) => pattern.test(line)).length]);
   expect(found, stdout).toEqual(lines);
+  const opened = listArrowEnds(loadTrace(join(project, 'app.ctrace')).trace).join('\n');
+  for (const end of ends) expect(opened).toMatch(end);
+  expect(opened).not.toContain('@ annotations.ts');
 }

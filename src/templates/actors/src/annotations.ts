@@ -65,7 +65,7 @@ export class TracedMailbox extends Mailbox<unknown> {
 
   override take(): unknown {
     const message = super.take();
-    if (isEnvelope(message)) trace.publish({ node: this.#node, receive: message.tracedSendId });
+    if (isEnvelope(message)) trace.publish({ node: this.#node, receive: message.tracedSendId, depth: 1 });
     return contentOf(message);
   }
 
@@ -85,7 +85,9 @@ export function replied(end: 'send' | 'receive', { asker }: ReplyAddress, outcom
   if (asker === undefined || ('code' in outcome && outcome.code !== 'crashed')) return;
   const [id, name] = [asker.replyId, `${asker.kind} ${'code' in outcome ? 'error' : 'reply'}`];
   trace.publish(
-    end === 'send' ? { node: currentNode(), send: id, to: asker.node, name, reply: true, depth: 3 } : { node: asker.node, receive: id },
+    end === 'send'
+      ? { node: currentNode(), send: id, to: asker.node, name, reply: true, depth: 3 }
+      : { node: asker.node, receive: id, depth: 1 },
   );
 }
 
@@ -99,8 +101,8 @@ export function markFailure(request: object, reply: Promise<unknown>): Promise<u
 /** An actor that is spawned has a supervisor of the same name, which needs no arrows. */
 export function signal(node: string, to: string, name: 'start' | 'started' | 'stop' | 'stopped' | 'crashed'): void {
   if (!trace.hasSubscribers || node === to) return;
-  trace.publish({ node, send: name, to, name });
-  trace.publish({ node: to, receive: name });
+  trace.publish({ node, send: name, to, name, depth: 2 });
+  trace.publish({ node: to, receive: name, depth: 2 });
 }
 
 export function starting(supervisor: string, node: string): void {

@@ -47,5 +47,5 @@ export function publishState(node: RaftState): void {
 
 export function publishDropped(messages: readonly PeerMessage[]): void {
   if (!trace.hasSubscribers) return;
-  for (const each of messages) trace.publish({ node: nodeOf(each.from), dropped: true, to: nodeOf(each.to), name: nameOf(each) });
+  for (const each of messages) trace.publish({ node: nodeOf(each.from), dropped: true, to: nodeOf(each.to), name: nameOf(each), depth: 1 });
 }

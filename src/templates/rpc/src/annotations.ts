@@ -68,7 +68,8 @@ export function annotate(write: (text: string) => void): Annotator | undefined {
     received(text) {
       const message = Object(JSON.parse(text)) as Message;
       if (message.kind === 'introduction') peer = message;
-      else if (peer !== undefined && nameOf(message) !== undefined) trace.publish({ receive: `${peer.end} ${++counts.received}` });
+      else if (peer !== undefined && nameOf(message) !== undefined)
+        trace.publish({ receive: `${peer.end} ${++counts.received}`, depth: 1 });
     },
   };
 }

@@ -27,7 +27,7 @@ export class SendSites {
 
   /** 0 if the level or the budget allows no stack, or if that has no user code. */
   current(channel: Channel): number {
-    return this.#recorder.hasFullDetail ? this.#stacks.currentSite(this.#shares.of(channel)) : 0;
+    return this.#recorder.hasFullDetail ? this.#stacks.senderSite(this.#shares.of(channel)) : 0;
   }
 
   /** `owner`: the request or the socket whose next send is meant. */

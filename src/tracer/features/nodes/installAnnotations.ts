@@ -35,7 +35,7 @@ export interface Annotations {
 }
 
 export const annotationsOf: (tracer: Tracer) => Annotations | undefined = shared(({ recorder, contract, stacks }) =>
-  contract.recordsNames ? installAnnotations(recorder, stacks.currentSite) : undefined,
+  contract.recordsNames ? installAnnotations(recorder, stacks) : undefined,
 );
 
 export const annotations: Feature = {
@@ -44,8 +44,7 @@ export const annotations: Feature = {
   start: (tracer) => ({ checkpoint: annotationsOf(tracer)?.repeat }),
 };
 
-/** `siteOf`: the line of the running code, at a limited cost for each key. */
-function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: number) => number): Annotations {
+function installAnnotations(recorder: Recorder, stacks: Tracer['stacks']): Annotations {
   let ownName = '';
   let ownTime = 0;
   let depth = 0;
@@ -56,6 +55,12 @@ function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: num
     const isThread = node === '' || node === ownName;
     recorder.observe('annotation', site, { step, node: node || ownName, isThread, text, id, to, ownTime, isFollowed });
     recorder.requestFlush();
+  }
+
+  function siteOf({ step, text }: Published): number {
+    const key = `${step} ${text}`;
+    const isSend = step === 'send' || step === 'reply' || step === 'drop';
+    return isSend ? stacks.senderSite(key, depth) : stacks.currentSite(key, depth);
   }
 
   function recordState(node: string, state: RecordedState): void {
@@ -76,7 +81,7 @@ function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: num
     const state = {
       values,
       json,
-      site: site ?? siteOf(`${node} ${json.slice(0, 24)}`, depth),
+      site: site ?? stacks.currentSite(`${node} ${json.slice(0, 24)}`, depth),
       isFollowed: site !== undefined,
       checkpoints: 0,
     };
@@ -95,7 +100,7 @@ function installAnnotations(recorder: Recorder, siteOf: (key: string, depth: num
     if (published.step === 'name') ownName = published.node;
     const key = published.node === ownName ? '' : published.node;
     if (published.step === 'down') states.delete(key);
-    if (published.state === undefined) return record(published, siteOf(`${published.step} ${published.text}`, depth));
+    if (published.state === undefined) return record(published, siteOf(published));
     const problem = update(key, published.state) || published.text;
     if (problem !== '') record(malformed(problem), 0);
   });

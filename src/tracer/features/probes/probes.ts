@@ -47,6 +47,8 @@ export interface Probes extends StateProbes, CallbackProbes {
   /** A lock is requested, granted or released. `withObstacles` and `Listeners` add other kinds. */
   readonly l: LockProbe;
   readonly G?: GeneratorProbes;
+  /** A synchronous function starts, in a project with `skipFiles`. */
+  readonly H?: (site: number) => void;
   /** Only with `--instances`: see instances/installInstances.ts. */
   readonly n?: object;
   /** Only with `--variables`: see values/valueProbes.ts. */
