@@ -9,8 +9,8 @@ import type { Trace } from '../../src/model/trace/trace.ts';
 import { SkipFiles } from '../../src/tracer/loading/skipFiles.ts';
 import { listArrowEnds, quoteLine } from '../support/arrowEnds.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
-import { makeFolder } from './support/runs.ts';
 import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
 
 const launchWith = (...lists: readonly unknown[]): string => `// A comment.
 { "url": "http://a/*", "configurations": [${lists.map((list) => `{ "skipFiles": ${JSON.stringify(list)}, /* , */ },`).join('')}] }`;

@@ -19,6 +19,7 @@ import { arrivalsIn } from '../blocks/arrivals.ts';
 import { actorOf, type Point, pointOfEvent, threadOfSlice } from '../blocks/blocks.ts';
 import { detailOf } from '../coverage.ts';
 import { graphOf } from '../nodes/graphOf.ts';
+import { internalTransports } from '../nodes/nameMessages.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Entry, entriesFrom, isAtOrBefore, isOwnSource, lastEntryBy } from './entries.ts';
 import { decidingHop } from './hops.ts';
@@ -29,15 +30,31 @@ const callbackCodes = taskCodesOf('callback');
 
 const skippedSitesOf = oncePerTrace(({ sources }) => sources.facts.filter(({ isSkipped }) => isSkipped));
 
-/** By event: its messages in the graph of nodes. One read can bring several. */
+/** An end is −1 if it is unknown. */
+interface Arrow {
+  readonly send: EventIndex;
+  readonly receive: EventIndex;
+  /** Whether an annotation or its protocol says so. */
+  readonly isReply: boolean;
+}
+
+/** By event: the messages of the graph of nodes, and those that only carry declared ones. One read can bring several. */
 const endsOf = oncePerTrace((trace) => {
   const { messages, points, names } = graphOf(trace);
-  const all = Array.from({ length: messages.count }, (_, message) => message);
-  const drawn = all.filter((message) => names[messages.name[message]].aside === undefined);
-  return {
-    sends: Map.groupBy(drawn, (message) => points.event[messages.send[message]]),
-    receives: Map.groupBy(drawn, (message) => points.event[messages.receive[message]]),
-  };
+  const arrows: Arrow[] = [];
+  for (let message = 0; message < messages.count; message++) {
+    const { aside, isReply } = names[messages.name[message]];
+    const send = points.event[messages.send[message]] ?? -1;
+    const receive = points.event[messages.receive[message]] ?? -1;
+    if (aside === undefined) arrows.push({ send, receive, isReply });
+  }
+  const inGraph = new Set(messages.row);
+  const { count, transport, send, receive, status } = trace.messages;
+  for (let row = 0; row < count; row++) {
+    if (inGraph.has(row) || internalTransports.has(transport[row])) continue;
+    arrows.push({ send: send[row], receive: receive[row], isReply: status[row] > 0 });
+  }
+  return { sends: Map.groupBy(arrows, (arrow) => arrow.send), receives: Map.groupBy(arrows, (arrow) => arrow.receive) };
 });
 
 /** By block, in order. */
@@ -65,25 +82,28 @@ function findOwnEnd(trace: Trace, event: EventIndex): SourceIndex {
   return replier || findWaitingCaller(trace, event, point);
 }
 
-/** An annotation or HTTP says so. Any other message is a reply if it goes back to the node whose message has caused it. */
+/** HTTP or the last annotation says so. Any other message is a reply if it goes back to the thread whose message has caused it. */
 function isReply(trace: Trace, send: EventIndex, point: Point): boolean {
-  const { messages, names } = graphOf(trace);
   const { sends, receives } = endsOf(trace);
   const [message] = sends.get(send)!;
-  if (names[messages.name[message]].isReply) return true;
-  if (trace.events.kind[send] === eventCode.mark) return false;
-  const requests = receives.get(receiveBehind(trace, point, send)) ?? [];
-  return requests.length === 1 && messages.from[requests[0]] === messages.to[message];
+  if (message.isReply) return true;
+  const annotations = trace.threads[threadOfEvent(trace, send)].node?.annotations ?? [];
+  const declared = annotations.findLast(({ step, event }) => event <= send && (step === 'send' || step === 'reply'));
+  if (declared !== undefined) return declared.step === 'reply';
+  const receive = receiveBehind(trace, point, send);
+  if (receive < 0 || message.receive < 0) return false;
+  const requests = receives.get(receive) ?? [];
+  if (requests.length !== 1 || requests[0].send < 0) return false;
+  return threadOfEvent(trace, requests[0].send) === threadOfEvent(trace, message.receive);
 }
 
 function findReceiver(trace: Trace, receive: EventIndex, point: Point): SourceIndex {
-  const { messages, names } = graphOf(trace);
   const arrived = endsOf(trace).receives.get(receive)!;
   if (arrived.length > 1) return findCommonHandler(trace, receive, point);
   const entry = entriesFrom(trace, point, maxEntries).find((each) => receiveBehind(trace, each, receive) === receive);
   const handler = entry?.source ?? findCommonHandler(trace, receive, point);
   if (handler !== 0) return handler;
-  return names[messages.name[arrived[0]]].isReply ? findWaitingCaller(trace, receive, point) : 0;
+  return arrived[0].isReply ? findWaitingCaller(trace, receive, point) : 0;
 }
 
 /** For messages that arrive together, such as the items of a stream: the only own code that they have run, if it ran for each of them. */
