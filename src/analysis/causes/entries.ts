@@ -20,7 +20,7 @@ export function isOwnSource(trace: Trace, source: SourceIndex): boolean {
 }
 
 /** By thread, in order of time. An async call within own code is no entry. O(slices log slices). */
-export const entriesOf: (trace: Trace) => readonly (readonly Entry[])[] = oncePerTrace((trace) => {
+const entriesOf: (trace: Trace) => readonly (readonly Entry[])[] = oncePerTrace((trace) => {
   const { slices, tasks } = trace;
   const entries = trace.threads.map((): Entry[] => []);
   /** By thread: the depth of the entry that is running. */
