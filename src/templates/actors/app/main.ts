@@ -4,7 +4,10 @@ import type { ActorError } from '../src/errors.ts';
 import { createSystem, type SystemEvent } from '../src/system.ts';
 import * as actors from './actors.ts';
 
-const system = createSystem({ workers: { count: 1, actors: import.meta.resolve('./actors.ts') }, report });
+const system = createSystem({
+  workers: { count: 1, actors: import.meta.resolve('./actors.ts') },
+  report,
+});
 
 try {
   const { counter } = await system.supervise('supervisor', {
@@ -14,8 +17,10 @@ try {
   });
   for (const by of [2, -1, 3]) {
     await counter.tell({ kind: 'add', by });
-    // A request fails if its actor crashes on it, or is too slow. Decide here what that means for your program.
-    const total = await counter.ask({ kind: 'total' }, { timeoutMs: 30_000 }).catch(({ code }: ActorError) => `unknown (${code})`);
+    // A request fails if its actor crashes on it, or is too slow. Decide here what that means.
+    const total = await counter
+      .ask({ kind: 'total' }, { timeoutMs: 30_000 })
+      .catch(({ code }: ActorError) => `unknown (${code})`);
     console.log(`Total: ${total}`);
   }
 } finally {
@@ -23,7 +28,8 @@ try {
 }
 
 function report(event: SystemEvent): void {
-  if (event.kind === 'deadLetter') console.log(`A message to ${event.to} was not handled: ${event.reason}`);
+  if (event.kind === 'deadLetter')
+    console.log(`A message to ${event.to} was not handled: ${event.reason}`);
   else if (event.kind === 'crashed') console.log(`${event.name} crashed: ${event.error.message}`);
   else console.log(`${event.name} ${event.kind}`);
 }

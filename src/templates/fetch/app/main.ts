@@ -1,4 +1,5 @@
-// Your job: a request for each row of a list, and the fields to keep. `npm run dev` asks a stand-in, and `npm run dev -- ORIGIN` your API.
+// Your job: a request for each row of a list, and the fields to keep.
+// `npm run dev` asks a stand-in, and `npm run dev -- ORIGIN` your API.
 
 import { fork } from 'node:child_process';
 import { channel } from 'node:diagnostics_channel';
@@ -16,16 +17,20 @@ import { Store } from '../src/storage/store.ts';
 async function runJob(origin: string, out: string): Promise<void> {
   const stop = new AbortController();
   process.once('SIGINT', () => stop.abort());
-  const input = await openInput([`${origin}/orders/search`, `${import.meta.dirname}/customers.csv`], {
+  const list = `${import.meta.dirname}/customers.csv`;
+  const input = await openInput([`${origin}/orders/search`, list], {
     method: 'POST',
     body: '{"customer":{id}}',
     headers: { 'x-region': '{region}' },
     keepColumns: true,
   });
   const status = await fetchAll(input, { out, rate: 10, signal: stop.signal });
-  const rows = () => pickFields(Store.readBatches(out), { each: 'orders', fields: ['id', 'total.cents'] });
+  const selection = { each: 'orders', fields: ['id', 'total.cents'] };
+  const rows = () => pickFields(Store.readBatches(out), selection);
   await exportFile({ [Symbol.iterator]: rows }, 'results.csv');
-  console.log(`${formatRequests(status)}\n${formatCounts(status.counts)}\nThe fields are in results.csv.`);
+  console.log(formatRequests(status));
+  console.log(formatCounts(status.counts));
+  console.log('The fields are in results.csv.');
 }
 
 /** Starts from zero each time. */

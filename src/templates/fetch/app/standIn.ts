@@ -9,11 +9,16 @@ let requests = 0;
 const server = createServer(async (request, response) => {
   const { customer } = Object(await json(request).catch(() => undefined));
   if (++requests === 3) return void response.writeHead(429, { 'retry-after': '1' }).end();
-  const orders = [1, 2].map((number) => ({ id: `${customer}-${number}`, total: { cents: 450 * number }, note: 'not needed' }));
+  const orders = [1, 2].map((number) => ({
+    id: `${customer}-${number}`,
+    total: { cents: 450 * number },
+    note: 'not needed',
+  }));
   response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify({ orders }));
 });
 
-server.listen(0, '127.0.0.1', () =>
-  process.send!({ kind: 'listening', origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }),
-);
+server.listen(0, '127.0.0.1', () => {
+  const { port } = server.address() as AddressInfo;
+  process.send!({ kind: 'listening', origin: `http://127.0.0.1:${port}` });
+});
 process.once('disconnect', () => process.exit());

@@ -1,4 +1,5 @@
-// Your state machine. This one hands out locks. Each server has a copy, and applies the same commands in the same order.
+// Your state machine. This one hands out locks.
+// Each server has a copy, and applies the same commands in the same order.
 
 import type { StateMachine } from '../src/stateMachine.ts';
 

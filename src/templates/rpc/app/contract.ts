@@ -1,4 +1,5 @@
-// What the client can ask of the server. Start here: `npm run types` then shows what each side lacks.
+// What the client can ask of the server.
+// Start here: `npm run types` then shows what each side lacks.
 
 import { z } from 'zod';
 import type { Contract } from '../src/contract.ts';

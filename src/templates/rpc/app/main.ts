@@ -20,7 +20,8 @@ try {
 } catch (error) {
   // Any remote call can fail. Decide here what that means for your program.
   if (!(error instanceof RpcError)) throw error;
-  console.error(`${error.code}: ${error.message}. Whether the method ran: ${errorCodes[error.code].ran}.`);
+  const { ran } = errorCodes[error.code];
+  console.error(`${error.code}: ${error.message}. Whether the method ran: ${ran}.`);
 } finally {
   api.close();
   if (server.connected) server.disconnect();

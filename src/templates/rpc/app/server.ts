@@ -1,4 +1,5 @@
-// The server. `main.ts` starts it on a free port. Alone, it listens on the port in the environment variable PORT.
+// The server. `main.ts` starts it on a free port.
+// Alone, it listens on the port in the environment variable PORT.
 
 import { nameNode } from '../src/annotations.ts';
 import { type Handlers, RpcError } from '../src/contract.ts';
@@ -20,6 +21,7 @@ const handlers: Handlers<typeof contract> = {
 
 nameNode('server');
 const server = await serve(contract, handlers, { port: Number(process.env.PORT ?? 0) });
-for (const event of ['SIGINT', 'SIGTERM', 'disconnect']) process.once(event, () => server.stop().then(() => process.exit()));
+for (const event of ['SIGINT', 'SIGTERM', 'disconnect'])
+  process.once(event, () => server.stop().then(() => process.exit()));
 if (process.send === undefined) console.log(`Listening on port ${server.port}.`);
 else process.send(server.port);
