@@ -28,6 +28,8 @@ export interface FetcherStatus {
   readonly requests: number;
   /** The answers of this run with the outcome `rateLimited`, even if a retry has succeeded. */
   readonly rateLimited: number;
+  /** The results of this run that were redirected, with another method than GET and HEAD. */
+  readonly redirectedWrites: number;
   readonly inFlight: number;
   /** Why there may be no progress, such as "https://example.com is paused for 30 s". */
   readonly notice: string | undefined;

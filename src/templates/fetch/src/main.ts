@@ -3,7 +3,7 @@
 import { pipeline } from 'node:stream/promises';
 import { fetchCommand } from './cli/fetchCommand.ts';
 import { type Flags, help, parseCommandLine, readRedisUrl, readSettings } from './cli/options.ts';
-import { pickFields } from './export/fields.ts';
+import { selectRows } from './export/fields.ts';
 import { isFailure } from './outcomes.ts';
 import { withDefaults } from './settings.ts';
 
@@ -25,12 +25,15 @@ async function exportCommand(database: string, path: string | undefined, { faile
   function* select() {
     for (const batch of Store.readBatches(database)) yield batch.filter(({ outcome }) => !failed || isFailure(outcome));
   }
-  const rows = (field ?? each) === undefined ? select : () => pickFields(select(), { fields: field ?? ['.'], each });
-  if (path !== undefined) return exportFile({ [Symbol.iterator]: rows }, path);
-  await pipeline(toNdjson(rows()), process.stdout).catch((error) => {
+  const selection = (field ?? each) === undefined ? undefined : { fields: field ?? ['.'], each };
+  const rows = selectRows(select, selection);
+  try {
+    await (path === undefined ? pipeline(toNdjson(rows), process.stdout) : exportFile(rows, path));
+    for (const warning of rows.warnings()) console.error(warning);
+  } catch (error) {
     // A reader such as `head` has seen enough.
-    if (error.code !== 'EPIPE') throw error;
-  });
+    if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error;
+  }
 }
 
 async function workerCommand(flags: Flags, signal: AbortSignal): Promise<void> {

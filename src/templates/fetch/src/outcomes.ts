@@ -64,3 +64,8 @@ export function outcomeOfError({ code = '', name, syscall }: NodeJS.ErrnoExcepti
   if (/CERT|^ERR_(TLS|SSL)_|^UNABLE_TO_|^INVALID_(CA|PURPOSE)|^EPROTO$/.test(code)) return 'tls';
   return name === 'HTTPParserError' || code === 'UND_ERR_HEADERS_OVERFLOW' || code === 'ERR_ASSERTION' ? 'badResponse' : 'connection';
 }
+
+/** A redirect after a POST can lead to its result, but also to a login page, and the status is the same. */
+export function isRedirectedWrite({ method = 'GET', redirectedTo }: Result): boolean {
+  return redirectedTo !== null && method !== 'GET' && method !== 'HEAD';
+}

@@ -10,7 +10,14 @@ import { readMachine, sizePools } from '../src/sizing.ts';
 import { fromIterable } from '../src/urls.ts';
 import { serve, startCommand, temporaryFile } from './support/runs.ts';
 
-const status = { counts: { ok: 4990, timeout: 7, dns: 3 }, requests: 5100, rateLimited: 0, inFlight: 64, notice: undefined };
+const status = {
+  counts: { ok: 4990, timeout: 7, dns: 3 },
+  requests: 5100,
+  rateLimited: 0,
+  redirectedWrites: 0,
+  inFlight: 64,
+  notice: undefined,
+};
 
 async function read(source: string): Promise<string[]> {
   const entries = [];

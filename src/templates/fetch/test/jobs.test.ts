@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
-import { pickFields } from '../src/export/fields.ts';
+import { pickFields, selectRows } from '../src/export/fields.ts';
 import { fetchAll } from '../src/fetchAll.ts';
 import { openInput } from '../src/input/open.ts';
 import type { Result } from '../src/outcomes.ts';
@@ -19,7 +19,8 @@ test('rows are posted to one URL, the summary counts the 429s, and the export ha
   const request = ['--method=POST', '--body={"id":{id}}', '--header=X-Who: {name} {other}'];
   const { stderr } = await startCommand('fetch', origin.url, list, '--out', out, ...request).exited;
   assert.match(stderr, /sent 2 requests .* A rate limit refused 1 of them/);
-  await startCommand('export', out, csv, '--each=items', '--field=sent.id', '--field=who', '--field=none').exited;
+  const exported = await startCommand('export', out, csv, '--each=items', '--field=sent.id', '--field=who', '--field=none').exited;
+  assert.deepEqual(exported.stderr.match(/No row has the field \S+/g), ['No row has the field "none".']);
   assert.match(readFileSync(csv, 'utf8'), /"fields.sent.id","fields.who","fields.none",.*\r\n.*,"7","Ana \{other\}",,"",\r\n$/);
 });
 
@@ -39,4 +40,40 @@ test('choosing fields rounds no ID, and hides no failure or unexpected body', ()
   const [rows] = pickFields([batch], { each: '.', fields: ['id'] });
   const found = rows.map(({ fields, body }) => fields ?? String(body));
   assert.deepEqual(found, [{ id: '12345678901234567891' }, { id: null }, '[{"id":1}]', '<p>', '{}']);
+});
+
+const answerOf = (line: number, json: unknown, more = {}) =>
+  ({ line, outcome: 'ok', body: Buffer.from(JSON.stringify(json)), ...more }) as Result;
+
+test('a path can name keys with dots, and a backslash decides between two readings', () => {
+  const item = { '@odata.id': 1, a: { b: 2 }, 'a.b': 3, 'a.c': { 'd.e': 4 } };
+  const [[row]] = pickFields([[answerOf(1, { 'x.y': [item] })]], { each: 'x.y', fields: ['@odata.id', 'a.b', 'a\\.b', 'a.c.d.e'] });
+  assert.deepEqual(Object.values(row.fields!), [1, 2, 3, 4]);
+});
+
+test('an export warns of absent fields and of URLs without rows, but not of null, a rare field or an empty last page', () => {
+  const page = { number: 2, url: 'next' };
+  const batches = [
+    [answerOf(1, [{ empty: null, rare: 1 }, {}], { next: page }), answerOf(2, [], { next: page }), answerOf(3, [])],
+    [answerOf(1, [], { page }), answerOf(2, [], { page }), answerOf(4, {}), answerOf(5, {}, { outcome: 'clientError' })],
+  ];
+  const rows = selectRows(() => batches, { each: '.', fields: ['empty', 'rare', 'typo'] });
+  // A table reads its rows twice.
+  assert.deepEqual([...rows], [...rows]);
+  assert.deepEqual(rows.warnings(), [
+    'No row has the field "typo". Check its path.',
+    'URLs that gave no row, because their array is empty: 2. The first is from line 2 of the input.',
+    'Answers that keep their body, because they have no array ".": 1. The first is from line 4 of the input.',
+  ]);
+});
+
+test('the summary and the export count redirected POSTs, but no GETs', async () => {
+  const origin = await serve(({ url }, response) => response.writeHead(Number(url!.slice(1)) || 200, { location: '/login' }).end());
+  const requests = ['200,POST', '303,POST', '307,POST', '303,GET'].map((row) => `${origin.url}/${row}\n`);
+  const list = temporaryFile('.csv', `url,method\n${requests.join('')}`);
+  const out = temporaryFile('.db');
+  const fetched = await startCommand('fetch', list, '--requests', '--out', out).exited;
+  assert.match(fetched.stderr, /that were redirected: 2\./);
+  const exported = await startCommand('export', out).exited;
+  assert.match(exported.stderr, /^POST requests that were redirected .*: 2\. The first is from line 3 /m);
 });

@@ -67,9 +67,12 @@ async function fetchWithWorkers(input: Input, options: Options & { signal: Abort
   }
 }
 
-export function formatRequests({ requests, rateLimited }: Status): string {
-  const sent = `This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`;
-  return rateLimited === 0 ? sent : `${sent} A rate limit refused ${formatCount(rateLimited)} of them (status 429 or 403).`;
+export function formatRequests({ requests, rateLimited, redirectedWrites }: Status): string {
+  const sentences = [`This run sent ${counted(requests, 'request')} in ${formatDuration(process.uptime())}.`];
+  if (rateLimited > 0) sentences.push(`A rate limit refused ${formatCount(rateLimited)} of them (status 429 or 403).`);
+  if (redirectedWrites > 0)
+    sentences.push(`POSTs or other writes that were redirected: ${formatCount(redirectedWrites)}. Check their redirectedTo.`);
+  return sentences.join(' ');
 }
 
 function summarize(status: Status, out: string, isStopped: boolean): string {

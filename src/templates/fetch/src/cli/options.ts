@@ -42,7 +42,7 @@ Requests:
   --keep-header NAME       store this header of each response; can be repeated
 
 Export:
-  --field PATH             keep this field of each JSON body instead of the body, such as total.cents; can be repeated
+  --field PATH             keep this field of each JSON body instead of the body, such as total.cents or @odata.id; can be repeated
   --each PATH              write a row for each item of this array; . is the whole body
 
 Options:

@@ -8,7 +8,7 @@ import { Credentials } from '../features/credentials.ts';
 import { findNextPage } from '../features/pages.ts';
 import { type Fetcher, type FetcherStatus, hasEnough, type Paused } from '../fetcher.ts';
 import { measure } from '../marks.ts';
-import { isFailure, outcomes } from '../outcomes.ts';
+import { isFailure, isRedirectedWrite, outcomes } from '../outcomes.ts';
 import { isPaginated, type Settings } from '../settings.ts';
 import type { Batcher } from '../storage/batcher.ts';
 import { isIdempotent, type Page, type Range } from '../urls.ts';
@@ -40,6 +40,7 @@ export class Engine implements Fetcher {
   #load = performance.eventLoopUtilization();
   #isBusy = false;
   #rateLimited = 0;
+  #redirectedWrites = 0;
   unanswered = 0;
 
   constructor(settings: Settings, results: Batcher, createPace: CreatePace = () => new Pace(settings.rate)) {
@@ -92,7 +93,7 @@ export class Engine implements Fetcher {
   }
 
   status(): FetcherStatus {
-    return { ...this.#scheduler.status(), rateLimited: this.#rateLimited };
+    return { ...this.#scheduler.status(), rateLimited: this.#rateLimited, redirectedWrites: this.#redirectedWrites };
   }
 
   async close(): Promise<void> {
@@ -194,7 +195,9 @@ export class Engine implements Fetcher {
     } catch (error) {
       last = { ...answer, outcome: 'badResponse', error: `next page: ${(error as Error)?.message}` };
     }
-    this.#results.add(call.toResult(last, this.#settings.keepHeaders, page));
+    const result = call.toResult(last, this.#settings.keepHeaders, page);
+    if (isRedirectedWrite(result)) this.#redirectedWrites++;
+    this.#results.add(result);
     if (page !== undefined)
       return this.#start(Object.assign(new Call({ ...call.entry, page }, call.onDone), { earlierPages: call.earlierPages }));
     this.unanswered--;

@@ -66,7 +66,7 @@ export class Scheduler {
     return Object.fromEntries(Array.from(this.#paused, ({ name, waiting }) => [name, waiting.length]));
   }
 
-  status(): Omit<FetcherStatus, 'rateLimited'> {
+  status(): Omit<FetcherStatus, 'rateLimited' | 'redirectedWrites'> {
     const nowMs = performance.now();
     let notice: string | undefined;
     for (const origin of this.#origins.values()) notice ??= origin.notice(nowMs);

@@ -40,6 +40,7 @@ export class Reports {
     return {
       requests: [...this.#byWorker.values()].reduce((total, { requests }) => total + requests, 0),
       rateLimited: [...this.#byWorker.values()].reduce((total, { rateLimited = 0 }) => total + rateLimited, 0),
+      redirectedWrites: [...this.#byWorker.values()].reduce((total, { redirectedWrites = 0 }) => total + redirectedWrites, 0),
       inFlight: current.reduce((total, { inFlight }) => total + inFlight, 0),
       notice: current.length === 0 ? 'waiting for a worker' : current.find(({ notice }) => notice)?.notice,
     };
