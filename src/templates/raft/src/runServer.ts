@@ -2,11 +2,13 @@
 
 import { parseArgs } from 'node:util';
 import { nodeOf, trace } from './annotations.ts';
+import type { Entry } from './core/messages.ts';
+import { describeState, sendReport } from './devReports.ts';
 import { serveHttp } from './network/http.ts';
 import { connectPeers } from './network/peers.ts';
 import type { Observe } from './observation.ts';
 import { type Server, startServer } from './server.ts';
-import type { StateMachine } from './stateMachine.ts';
+import { checkMachine, type StateMachine, type Synchronous } from './stateMachine.ts';
 
 const options = {
   id: { type: 'string', default: 'a' },
@@ -19,17 +21,17 @@ const options = {
 
 /** A server of dev/cluster.ts reports to its parent process, and ends with it. */
 const isDev = process.env['RAFT_DEV_CLUSTER'] === '1';
-export type Report = { readonly kind: 'elected'; readonly term: number };
+const comparesStates = isDev && process.env['RAFT_COMPARE_STATES'] !== '0';
 
 /** Shows on the timeline who leads. */
 const observe: Observe = (_, { kind, term }) => {
   if (kind !== 'leader') return;
   performance.mark(`leader of term ${term}`);
-  if (isDev) process.send?.({ kind: 'elected', term } satisfies Report);
+  if (isDev) sendReport({ kind: 'elected', term });
 };
 
 /** Without a machine, the server is the key-value store with the interface of etcd. */
-export async function runServer(machine?: StateMachine): Promise<void> {
+export async function runServer<Machine extends StateMachine>(machine?: Synchronous<Machine>): Promise<void> {
   if (isDev && !process.connected) process.exit();
   if (isDev) process.once('disconnect', () => process.exit());
   const { values } = parseArgs({ options });
@@ -41,9 +43,12 @@ export async function runServer(machine?: StateMachine): Promise<void> {
     process.exit(2);
   }
   trace.publish({ node: nodeOf(id) });
+  const problem = machine && checkMachine(machine);
+  if (problem !== undefined) return refuseMachine(problem);
+  const applied = comparesStates && machine ? (entry: Entry) => sendReport(describeState(machine, entry)) : undefined;
   let server: Server | undefined;
   const peers = await connectPeers(id, address, (message) => server?.receive(message));
-  server = await startServer({ id, folder, members, send: peers.send, observe, machine });
+  server = await startServer({ id, folder, members, send: peers.send, observe, applied, machine });
   const stopHttp = await serveHttp(server, http);
   if (!isDev) console.log(`Server ${id} answers clients at http://${http}`);
 
@@ -56,4 +61,11 @@ export async function runServer(machine?: StateMachine): Promise<void> {
   // Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".
   process.once('SIGTERM', handOverAndEnd).once('SIGINT', handOverAndEnd);
   process.on('message', (message) => message === 'shutdown' && handOverAndEnd());
+}
+
+function refuseMachine(message: string): void {
+  // The parent shows one error for all its servers.
+  if (isDev) return sendReport({ kind: 'badMachine', message });
+  console.error(message);
+  process.exit(2);
 }

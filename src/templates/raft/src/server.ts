@@ -5,7 +5,7 @@
 import { publishState } from './annotations.ts';
 import { realClock } from './clock.ts';
 import { type ClusterChange, transferToSuccessor } from './clusterChanges.ts';
-import type { Members, ServerId } from './core/messages.ts';
+import type { Entry, Members, ServerId } from './core/messages.ts';
 import { isMember, type RaftOptions, type RaftState, type SavedState } from './core/state.ts';
 import { RequestError } from './errors.ts';
 import type { SessionCommand } from './kv/sessions.ts';
@@ -15,7 +15,7 @@ import type { Observe } from './observation.ts';
 import { Observer } from './observer.ts';
 import { Replica } from './replica.ts';
 import { type Answer, LeaderRequests, type PeerMessage, type Reply, type Request } from './requests.ts';
-import type { MachineOutput, StateMachine } from './stateMachine.ts';
+import { checkMachine, type MachineOutput, type StateMachine } from './stateMachine.ts';
 import { type Disk, realDisk } from './storage/disk.ts';
 import { Storage } from './storage/storage.ts';
 
@@ -43,6 +43,8 @@ const defaults = {
     process.exit(1);
   },
   observe: null as Observe | null,
+  /** Called when the machine has the state after this entry. */
+  applied: undefined as ((entry: Entry) => void) | undefined,
   /** Takes the place of the key-value store. Each server needs an instance of its own. */
   machine: undefined as StateMachine | undefined,
 };
@@ -52,6 +54,8 @@ export type ServerOptions = RequiredOptions & Partial<typeof defaults>;
 
 export async function startServer(givenOptions: ServerOptions): Promise<Server> {
   const options = { ...defaults, ...givenOptions };
+  const problem = options.machine && checkMachine(options.machine);
+  if (problem !== undefined) throw new TypeError(problem);
   const storage = new Storage(options.disk, options.folder, options.diskFailed);
   const snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, members: options.members, state: '' };
   return new Server(options, storage, await storage.open({ currentTerm: 0, votedFor: null, snapshot, entries: [] }));
@@ -79,7 +83,10 @@ export class Server {
         publishState(this.node);
         this.#leaderRequests.stepped(output);
       },
-      applied: (entry, answer) => this.#leaderRequests.applied(entry, answer),
+      applied: (entry, answer) => {
+        options.applied?.(entry);
+        this.#leaderRequests.applied(entry, answer);
+      },
       readable: (read) => this.#leaderRequests.readable(read),
     });
     this.#leaderRequests = new LeaderRequests(this.#replica, realClock, () => storage.isFull);

@@ -5,7 +5,8 @@ import { type TestContext, test } from 'node:test';
 import { Client } from '../src/client.ts';
 import { Store } from '../src/kv/store.ts';
 import { serveHttp } from '../src/network/http.ts';
-import type { StateMachine } from '../src/stateMachine.ts';
+import { startServer } from '../src/server.ts';
+import type { StateMachine, Synchronous } from '../src/stateMachine.ts';
 import { findFreeAddresses } from './support/freeAddresses.ts';
 import { LocalCluster } from './support/localCluster.ts';
 
@@ -66,4 +67,20 @@ test('a snapshot has the state, and the first result of a command that may be re
   restored.restore(store.save());
   assert.deepEqual(restored.apply(command(1)), { kind: 'returned', json: '{"result":[1]}' });
   assert.deepEqual(restored.apply(command(3)), { kind: 'returned', json: '{"result":[1,2,3]}' });
+});
+
+test('an async apply is a type error, and no server starts with it', async () => {
+  const withAsync = { async apply() {}, snapshot: () => 0, restore() {} };
+  // @ts-expect-error: apply must be synchronous
+  const machine: Synchronous<typeof withAsync> = withAsync;
+  await assert.rejects(startServer({ id: 'a', folder: '', members: {}, send() {}, machine }), /apply must be synchronous/);
+});
+
+test('a promise from a method that is not async is an error, and its rejection ends nothing', () => {
+  const reject = () => Promise.reject(new Error('too late'));
+  const store = new Store({ apply: reject, read: reject, snapshot: reject, restore: reject });
+  assert.match(JSON.stringify(store.apply('{"input":1}')), /"threw".*apply must be synchronous/);
+  assert.match(JSON.stringify(store.read({ input: 1 })), /"threw".*read must be synchronous/);
+  assert.throws(() => store.save(), /snapshot must be synchronous/);
+  assert.throws(() => store.restore('{}'), /restore must be synchronous/);
 });
