@@ -168,3 +168,16 @@ function checkVariant({ scene, file, from, to, shows }: (typeof variants)[number
     rmSync(cwd, { recursive: true, force: true });
   }
 }
+
+/** Stores a random number in a copy of the app, and searches it as Break… does. */
+export function checkRandomState(project: string): void {
+  const copy = join(project, 'random');
+  cpSync(join(project, 'app'), copy, { recursive: true });
+  const machine = join(copy, 'machine.ts');
+  writeFileSync(machine, readFileSync(machine, 'utf8').replace('set(lock, owner)', 'set(lock, owner + Math.random())'));
+  const search = ['explore', '--faults', 'all', '--runs', '4', '--invariants', 'invariants.ts', 'random/main.ts'];
+  const { status, stdout } = spawnSync(process.execPath, [join(root, 'dist/cli.cjs'), ...search], { cwd: project, encoding: 'utf8' });
+  rmSync(copy, { recursive: true });
+  assert.match(stdout, /The states of servers . and . differ after entry 3, the command .*"acquire".*"Alice"/);
+  assert.equal(status, 1);
+}

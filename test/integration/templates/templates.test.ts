@@ -20,6 +20,7 @@ import { withCompileCache } from '../../support/compileCache.ts';
 import { isThorough } from '../../support/thorough.ts';
 import { appPictures, checkAppPicture } from './app.ts';
 import { fillCompileCache } from './compileCache.ts';
+import { checkRandomState } from './raft.ts';
 import { checkSnippets } from './snippets.ts';
 
 vi.setConfig({ testTimeout: 900_000, hookTimeout: 300_000 });
@@ -274,6 +275,9 @@ describe.each(tested)('template $id', (template) => {
   }
 
   if (id === 'raft') {
+    if (process.platform !== 'win32')
+      traces('names the entry after which the states of a wrong machine differ', () => checkRandomState(project));
+
     traces('has the safety properties of Raft in the trace of its example', async () => {
       const { stdout } = await inProject(process.execPath, 'example/checkTrace.ts', exported);
       expect(stdout).toMatch(/^[1-9]\d{2,} observations were checked\.$/m);
