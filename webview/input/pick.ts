@@ -39,6 +39,16 @@ function pickMessage(tile: Tile, scale: Scale, x: number, y: number): Selection 
   return best < 0 ? null : { kind: 'message', index: tile.messages.message[best] };
 }
 
+/** Whether the pointer is nearer to the head of a message's arrow than to its tail. */
+export function isAtArrowhead(whole: Tile, screen: Scale, message: number, x: number, y: number): boolean {
+  const { tile, scale } = foldTile(tileOfRow(whole, rowAt(screen, y)), screen);
+  const path = messagePaths(tile, scale).find(({ line }) => tile.messages.message[line] === message);
+  if (path === undefined) return false;
+  const { x0, y0 } = path.segments[0];
+  const { x1, y1 } = path.segments.at(-1)!;
+  return Math.hypot(x1 - x, y1 - y) < Math.hypot(x0 - x, y0 - y);
+}
+
 /** The slice or strip of a row that is nearest to a time, for keyboard navigation between rows. */
 export function nearestInRow(tile: Tile, row: number, timeNs: number): Selection | null {
   const at = timeNs - tile.originNs;

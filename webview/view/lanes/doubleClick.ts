@@ -5,9 +5,12 @@ import type { ViewContext } from '../../panels/viewContext.ts';
 import { currentFinding } from '../../state/currentFinding.ts';
 
 /** The returned function acts on the selection, which the clicks of the double click have made. */
-export function doubleClick(context: ViewContext): void {
-  const { position } = context.store.get();
-  if (context.host.doubleClick === 'source') revealSelection(context);
+export function doubleClick(context: ViewContext, isAtArrowhead = false): void {
+  const { position, detail } = context.store.get();
+  const opensSource = context.host.doubleClick === 'source';
+  const receiver = isAtArrowhead ? detail?.receiveSource : undefined;
+  if (opensSource && receiver !== undefined) context.links.reveal(receiver);
+  else if (opensSource) revealSelection(context);
   else if (position !== null) context.navigation.fit(position);
 }
 

@@ -2,7 +2,7 @@
 
 import { type Fold, foldAt } from '../../../src/layout/folds.ts';
 import { rowAt, timeAt } from '../../draw/scale.ts';
-import { pickAt } from '../../input/pick.ts';
+import { isAtArrowhead, pickAt } from '../../input/pick.ts';
 import { listenToPointer } from '../../input/pointer.ts';
 import { createFlags, type Flags } from '../../panels/run/flags.ts';
 import { createStoryActions } from '../../panels/run/storyActions.ts';
@@ -50,6 +50,7 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
   const { store, navigation, selecting, onError } = context;
   /** Resolves when the clicked item is selected. Null if the last click hit no item. */
   let selected: Promise<void> | null = null;
+  let wasAtArrowhead = false;
 
   const pickNow = (x: number, y: number) => {
     const tile = tiles.tileFor(store.get().generation);
@@ -86,6 +87,8 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
     click(x, y, withShift) {
       hovering.leave();
       const pick = pickNow(x, y);
+      const tile = tiles.tileFor(store.get().generation);
+      wasAtArrowhead = tile !== null && pick?.kind === 'message' && isAtArrowhead(tile, lanes.scale(), pick.index, x, y);
       selected = null;
       if (foldUnder(x) !== undefined && pick?.kind !== 'message') unfold(foldUnder(x));
       else if (pick === null && !withShift) selecting.clear();
@@ -99,7 +102,7 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
     // Doesn't look for the item again: since the click, a new tile may show another one at this point.
     doubleClick: () =>
       void selected?.then(
-        () => doubleClick(context),
+        () => doubleClick(context, wasAtArrowhead),
         () => undefined,
       ),
     selectRange(from, to, done) {
