@@ -82,7 +82,7 @@ describe('contents of the bundles', () => {
   });
 
   it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names, commands and annotations', () => {
-    const ofTracer = 'base/|features/(messages/(names/|handleStamp)|nodes/readAnnotation|services/)';
+    const ofTracer = 'base/|sources/socketReads|features/(messages/(names/|handleStamp)|nodes/readAnnotation|services/)';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

@@ -2,8 +2,8 @@
 
 import type { Socket } from 'node:net';
 import { apply } from '../../base/intrinsics.ts';
-import { observeInstance } from '../../base/patch.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
+import { observeReads } from '../../sources/socketReads.ts';
 import { connectTimeOf } from '../../sources/sockets.ts';
 import { HandleStamp } from '../messages/handleStamp.ts';
 import { linksOf } from '../messages/links.ts';
@@ -17,7 +17,6 @@ import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
 import { isPostgresNegotiation } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
-import { observeReads } from './readBytes.ts';
 import { ServiceConnection } from './serviceConnection.ts';
 import { type BytesListener, visitWrittenBytes } from './writtenBytes.ts';
 
@@ -145,7 +144,6 @@ class Services {
       const closed = connection();
       if (closed && this.#open.delete(closed)) closed.end('lost');
     };
-    observeReads('services', socket, (bytes, length) => connection()?.read(bytes, length));
-    observeInstance('services', socket, '_destroy', { before: onClose });
+    observeReads('services', socket, (bytes, length) => connection()?.read(bytes, length), onClose);
   }
 }
