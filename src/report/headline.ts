@@ -1,5 +1,6 @@
 // The headline of a run: its failure, else its tests, bugs or requests, else the largest part of its critical path.
 
+import { cpuShortageOf } from '../analysis/account/cpuShortage.ts';
 import { withInputsOnPath } from '../analysis/calls/callInputs.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { Occasion } from '../analysis/findings/rule.ts';
@@ -58,7 +59,10 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   const duration = formatDuration(durationNs);
   if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace)) {
     const lead = t('Stopped after {0}', formatDuration(timeUntilEnding(trace)));
-    return describeStop(trace, findings) ?? (runOf(trace, last).ended === ended ? explainDuration(trace, lead, durationNs, parts) : lead);
+    return (
+      describeStop(trace, findings) ??
+      (runOf(trace, last).ended === ended ? explainDuration(trace, lead, durationNs, parts, findings) : lead)
+    );
   }
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
@@ -70,7 +74,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
     (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
     (handledStopOf(trace) === null
-      ? explainDuration(trace, duration, durationNs, parts)
+      ? explainDuration(trace, duration, durationNs, parts, findings)
       : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
 }
@@ -194,12 +198,29 @@ function wasInterrupted(trace: Trace): boolean {
   return isDetached(header.ended);
 }
 
-function explainDuration(trace: Trace, lead: string, durationNs: number, parts: readonly ActionTotal[]): string {
+/** Null if there is no finding, or if the program has caused its own wait for a CPU. */
+function findingsBeforeBusyMachine(trace: Trace, lead: string, findings: readonly Finding[]): string | null {
+  if (findings.length === 0) return null;
+  const { cause } = cpuShortageOf(trace);
+  if (cause === 'threads' || cause === 'quota') return null;
+  return t('{0}, with {1}', lead, translateCount(findings.length, 'finding', 'findings'));
+}
+
+function explainDuration(
+  trace: Trace,
+  lead: string,
+  durationNs: number,
+  parts: readonly ActionTotal[],
+  findings: readonly Finding[],
+): string {
   const shortage = describeCpuShortage(trace, parts);
-  if (shortage !== null) return `${lead}, ${shortage.text}`;
+  if (shortage !== null) return findingsBeforeBusyMachine(trace, lead, findings) ?? `${lead}, ${shortage.text}`;
   const isStartup = ({ action }: ActionTotal): boolean => action.state !== 'running' && action.state !== 'waiting';
   const startupNs = totalTime(parts.filter(isStartup));
   const largest = parts.find((part) => !isStartup(part));
+  const hasLackedCpu = largest !== undefined && isMostlyOffCpu({ ns: largest.ns, cpuWaitNs: largest.cpuWaitNs ?? 0 });
+  const ofFindings = hasLackedCpu ? findingsBeforeBusyMachine(trace, lead, findings) : null;
+  if (ofFindings !== null) return ofFindings;
   // Startup is the same in each run, and recording makes it longer. It is the answer only if the program did little else.
   const workNs = durationNs - startupNs;
   const hasWorked = workNs >= durationNs * minWorkShare;

@@ -172,6 +172,23 @@ describe('a run that has waited for a CPU', () => {
     expect([headlineOf(trace), createCheckReport(trace, null).outcome]).toEqual([text, `Exit code 0 after ${text}.`]);
   });
 
+  it.each([
+    [0, '2.00 s, with 1 finding', expect.stringContaining('the machine was busy')],
+    [7, expect.stringContaining('8 threads lacked cores'), undefined],
+  ])('names a finding before a busy machine, but not before its own threads: %i others', (others, headline, note) => {
+    const finding = {
+      id: 'slow',
+      rule: 'slow-await',
+      severity: 'information',
+      message: { english: 'slow', values: [] },
+      location: null,
+      evidence: [],
+      related: [],
+    };
+    const { ofRun } = withoutPauses(createStory(storyInputOf(new TraceIndex(runOf(busy, { ...starved, others }))), [finding]));
+    expect([ofRun.headline, ofRun.timeSpent.note]).toEqual([headline, note]);
+  });
+
   it('is not said to compute, unlike one that has run', () => {
     const [waited, ran] = [starved, { running: [[2000, 1]] } as const].map((samples) => createCheckReport(runOf(busy, samples), null));
     expect([waited.profileOffer, ran.profileOffer]).toEqual([undefined, expect.stringContaining('mostly computes')]);
