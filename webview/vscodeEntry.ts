@@ -96,7 +96,7 @@ function takeOver({ handedOver, live, canStop }: EditorMessage & { kind: 'opened
 }
 
 function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kind: 'opened' }): ViewHost {
-  const { notes: savedNotes, canStop } = opened;
+  const { notes: savedNotes, canStop, origin } = opened;
   return {
     ...takeOver(opened),
     async revealSource(location) {
@@ -121,6 +121,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
     findHolders: (pids) => post({ kind: 'findHolders', pids }),
     editor: {
       canStop,
+      origin,
       exportFormats: () => post({ kind: 'exportFormats' }),
       run: (kind) => post({ kind }),
       runWithVariables: (further) => post({ kind: 'runWithVariables', further }),

@@ -72,7 +72,7 @@ export function activate(context: vscode.ExtensionContext): void {
     void panel.makeRoom();
   };
   const panel = new TimelinePanel(traces, connect, context);
-  const dependencies = { activeRuns, traces, panel, problems, output, runFindings, context, log };
+  const dependencies = { activeRuns, current, traces, panel, problems, output, runFindings, context, log };
   const autoRuns = new AutoRuns(dependencies);
   const debugRuns: DebugRuns = new DebugRuns(panel);
   const recordings = new RecordingDebugger(traces, timelines);

@@ -14,7 +14,7 @@ import { exploreCommands } from './explore/exploreCommands.ts';
 import { faultCommands } from './faults/faultCommands.ts';
 import { showInMessages, showInstancesAsNodes } from './fields/showInMessages.ts';
 import { pathOf } from './pathOf.ts';
-import { currentFile, type Program, programOfFile } from './program.ts';
+import { currentFile, type Program, programOfApp, programOfFile } from './program.ts';
 import { chooseNodeInEditor } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
@@ -27,6 +27,7 @@ import { pullFromStore } from './runs/pullFromStore.ts';
 import { newestTrace, runCommands, traceOfTarget } from './runs/runCommands.ts';
 import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
+import { appOf } from './subproject.ts';
 import { testOfTarget } from './tests/testAtCursor.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
@@ -48,6 +49,7 @@ export function commandHandlers(
     ...exploreCommands(dependencies, timelines, debugRuns),
     ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
+    runApp: (uri) => runApp(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runSample: async (origin) => startRun(await openSample(context, origin === 'walkthrough'), dependencies),
     runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
     runCluster: async () => startChosen(await pickCluster()),
@@ -96,6 +98,11 @@ function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
 async function runCurrentFile(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
   const file = await currentFile(uri);
   if (file !== null) await startRun(programOfFile(file), dependencies);
+}
+
+async function runApp(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
+  const app = appOf(uri ?? vscode.window.activeTextEditor?.document.uri);
+  await (app === undefined ? runCurrentFile(dependencies, uri) : startRun(programOfApp(app), dependencies));
 }
 
 async function openTrace(context: vscode.ExtensionContext): Promise<void> {

@@ -7,6 +7,10 @@ export class CurrentRun implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
 
+  get trace(): vscode.Uri | null {
+    return this.#trace;
+  }
+
   /** With null, no run is excluded, and each place shows the newest one that it knows. */
   set(trace: vscode.Uri | null): void {
     this.#trace = trace;

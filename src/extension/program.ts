@@ -6,7 +6,11 @@ import { clusterOf } from '../model/contract/cluster.ts';
 import type { RunManifest } from '../model/contract/launch.ts';
 import { titleOfSeveral } from '../text/runTitle.ts';
 import { pathOf } from './pathOf.ts';
+import { type ListedRun, readRunAt } from './readRun.ts';
+import { saveBeforeRun } from './saveBeforeRun.ts';
 import { readSettings } from './settings.ts';
+import { type App, appOf } from './subproject.ts';
+import { findWorkspaceFile } from './workspaceFile.ts';
 
 export interface Program {
   /** Display name, such as `crawler.ts` or `npm run test`. */
@@ -33,6 +37,15 @@ export function programOf(manifest: RunManifest): Program {
   };
 }
 
+/** Undefined if the run or its command is unknown. */
+export function programOfRun(run: ListedRun | null): Program | undefined {
+  return run?.manifest?.command.length ? programOf(run.manifest) : undefined;
+}
+
+export function programOfTrace(trace: vscode.Uri | null): Program | undefined {
+  return trace?.scheme === 'file' ? programOfRun(readRunAt(pathOf(trace))) : undefined;
+}
+
 /** A source file, with the arguments from the settings. */
 export function programOfFile(file: vscode.Uri): Program {
   const folder = vscode.workspace.getWorkspaceFolder(file);
@@ -40,9 +53,23 @@ export function programOfFile(file: vscode.Uri): Program {
   return { name: basename(pathOf(file)), kind: 'program', args, cwd: folder ? pathOf(folder.uri) : dirname(pathOf(file)), folder };
 }
 
+/** Runs in the folder of its project and without arguments, as `npm run dev` does. */
+export function programOfApp({ program, cwd }: App): Program {
+  const folder = vscode.workspace.getWorkspaceFolder(vscode.Uri.file(program));
+  return { name: basename(program), kind: 'program', args: [program], cwd, folder };
+}
+
+/** The app whose main file the program runs. */
+export function appOfProgram(program: Program): App | undefined {
+  const file = program.kind === 'program' ? findWorkspaceFile(resolve(program.cwd, program.args[0]!)) : null;
+  if (file === null) return undefined;
+  const app = appOf(file);
+  return app?.program === pathOf(file) ? app : undefined;
+}
+
 const sourceName = /\.[cm]?[jt]sx?$/;
 
-/** Saves and returns the file at `uri`, or else the one that the user sees. Resolves to null if there is none, after saying so. */
+/** Saves all files, and returns the one at `uri`, or else the one that the user sees. Resolves to null if there is none, after saying so. */
 export async function currentFile(uri: vscode.Uri | undefined): Promise<vscode.Uri | null> {
   const candidates = uri === undefined ? listVisibleFiles() : [uri].filter(isSource);
   const hidden = uri === undefined && candidates.length === 0 ? listOpenFiles() : [];
@@ -52,8 +79,7 @@ export async function currentFile(uri: vscode.Uri | undefined): Promise<vscode.U
   }
   const chosen = candidates.length === 1 ? candidates[0] : await pickFile([...candidates, ...hidden]);
   if (chosen === undefined) return null;
-  const open = vscode.workspace.textDocuments.find((document) => document.uri.toString() === chosen.toString());
-  return open?.isDirty && !(await open.save()) ? null : chosen;
+  return (await saveBeforeRun()) ? chosen : null;
 }
 
 function isSource({ scheme, path }: vscode.Uri): boolean {

@@ -1,15 +1,12 @@
 // Reads the properties of runs for the list of runs, from the start of a trace file or from the folder of an unfinished run.
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { readManifest, readRecordedRun } from '../host/traces/readRecordedRun.ts';
 import { runFolderOf, traceOfRunFolder } from '../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../host/valueOrNull.ts';
 import { manifestFileName, type RunManifest } from '../model/contract/launch.ts';
 import { countRecords } from '../model/stored/recordedRun.ts';
-import { cleanText } from '../model/texts/cleanText.ts';
-import { timePrefix } from '../ownFiles/ownNames.ts';
-import { titleOfSeveral } from '../text/runTitle.ts';
 
 export interface ListedRun {
   /** Path of the `.ctrace` file, which does not exist for an unfinished run. */
@@ -80,15 +77,4 @@ function readFolder(folder: string): ListedRun | null {
   if (stat === undefined || !stat.isFile()) return null;
   const manifest = valueOrNull(() => readManifest(folder));
   return { file: traceOfRunFolder(folder), manifest, kind: 'unfinished', bytes: 0, records: 0, changedMs: stat.mtimeMs };
-}
-
-/** Display name of a run: the file name if the user has renamed it, else the title that the program has declared, else its command. */
-export function nameOfRun({ file, manifest }: ListedRun, title?: string): string {
-  const name = cleanText(basename(file, '.ctrace'));
-  const [command, ...rest] = manifest?.command ?? [];
-  if (command === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
-  // The two runs of an exploration have the same command.
-  if (/-(failing|passing)$/.test(name)) return name.replace(timePrefix, '');
-  const merged = manifest?.merged?.runs.map((run) => run.manifest.command);
-  return title ?? titleOfSeveral([command, ...rest], merged) ?? [basename(command), ...rest].join(' ');
 }

@@ -72,6 +72,14 @@ export type DebugRequest =
   /** Lets the user pick one of these breakpoints. */
   | { readonly kind: 'addBreakpoint'; readonly offers: readonly BreakpointOffer[] };
 
+/** Tells apart programs of the same name. */
+export interface RunOrigin {
+  /** The name to show; empty if the project is unknown, or is the whole workspace. */
+  readonly project: string;
+  /** The folder of the program. */
+  readonly folder: string;
+}
+
 /** To the webview. */
 export type EditorMessage =
   /** The trace is open and ready for requests. `live`: its program still runs. `canStop`: this window controls that run. */
@@ -80,6 +88,7 @@ export type EditorMessage =
       readonly live: boolean;
       readonly canStop: boolean;
       readonly notes: readonly RunNotes[];
+      readonly origin: RunOrigin | null;
       /** The last `handOver` of this trace, or else of any other. */
       readonly handedOver: { readonly view: string; readonly isSameTrace: boolean } | null;
     }

@@ -17,6 +17,11 @@ export function titleOfRun({ command, merged, runId }: TraceHeader): string {
   );
 }
 
+/** `raft: main.ts`. `project` is empty if there is no need to name it. */
+export function withProject(project: string, title: string): string {
+  return project === '' ? title : `${project}: ${title}`;
+}
+
 /** `server.js ×3, client.js`. Null for the run of a single program. `merged`: the commands of the runs that it joins. */
 export function titleOfSeveral(command: readonly string[], merged: readonly (readonly string[])[] | undefined): string | null {
   if (merged === undefined && clusterOf(command) === null) return null;

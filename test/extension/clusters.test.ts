@@ -1,7 +1,7 @@
 // Clusters: running one, choosing what its Messages view shows, and simulating it with faults.
 // Long because all three share the helpers for windows and saved settings.
 
-import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { openCacheFolder } from '../../src/host/files/cacheFolder.ts';
@@ -95,11 +95,12 @@ describe('values, states and instances', () => {
     expect(w.settings[w.folder]).toEqual({});
   });
 
-  it('of a run are those that Break… searches, after one question', async () => {
+  it('of a run are those that Break… searches', async () => {
     const w = await afterOwnRun({}, 'peer.js', 'instances');
     w.page.send({ kind: 'breakCluster' });
     const list = await w.prompt('Invariants of peer.js');
-    list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'pause']);
+    list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Choose the faults…']);
+    await w.answer('Faults', ['pause']);
     const search = await w.nextProcess();
     expect(search.args.join(' ').split('--faults ')[1]).toBe('pause --node-state phase --instances Runner peer.js');
     search.end(undefined, 2);
@@ -114,14 +115,14 @@ describe('values, states and instances', () => {
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'peer.js');
     const { labels } = await w.answer('Invariants of');
-    expect(labels.filter((label) => /=leader/.test(label) && !label.endsWith('…'))).toEqual([first, 'one role=leader in the end']);
-    expect(labels.filter((label) => labels.includes(`${label}…`))).toEqual([]);
+    expect(labels).toEqual([first, 'one role=leader in the end', 'Write another invariant…', '', 'Choose the faults…']);
   });
 
   it('of an invariant that is ready can be replaced by other ones', async () => {
     const w = await afterOwnRun({ stateFields: ['Peer.role'] });
     w.page.send({ kind: 'breakCluster' });
-    await w.answer('Invariants of', ['With other variables or values…']);
+    await w.answer('Invariants of', ['Write another invariant…']);
+    await w.answer('Select an example', 'at most one role=leader');
     await w.answer('Replace the variables', 'one role=primary in the end');
     const search = await w.nextProcess();
     expect(search.args).toContain('one role=primary in the end');
@@ -176,9 +177,11 @@ describe('a simulated cluster', () => {
 
   async function chooseCluster(w, ...faults: string[]) {
     await w.answer('Select the cluster', 'takeover');
-    await w.answer('Invariants of takeover', ['at most one role=leader…', ...faults]);
+    await w.answer('Invariants of takeover', ['Write another invariant…', ...(faults.length > 0 ? ['Choose the faults…'] : [])]);
+    await w.answer('Select an example', 'at most one role=leader');
     const { value, validateInput } = await w.answer('Replace the variables', 'at most one role=leader');
     expect([value, validateInput('some leader')]).toEqual(['at most one role=leader', expect.stringContaining('Keep the form')]);
+    if (faults.length > 0) await w.answer('Faults', faults);
   }
 
   async function afterSearch() {
@@ -209,6 +212,17 @@ describe('a simulated cluster', () => {
         .map(({ label }) => label.slice(3))
         .sort(),
     ).toEqual(['takeover-failing', 'takeover-passing']);
+  });
+
+  it('has a verdict that says when it was found, and is hidden while the run of another project is shown', async () => {
+    const w = await afterSearch();
+    expect(w.result('faults').text).toMatch(/^takeover \(\d+:\d\d/);
+    mkdirSync(w.path('rpc'));
+    for (const name of ['package.json', 'main.ts']) writeFileSync(w.path(`rpc/${name}`), '{}');
+    await w.startRun('rpc/main.ts');
+    expect(w.contexts.faults).toBeUndefined();
+    await w.startRun('takeover/takeover.cjs');
+    expect(w.contexts.faults).toBe('run');
   });
 
   it('is searched with the number of runs that its project in a subfolder has set', async () => {
@@ -262,7 +276,7 @@ describe('a simulated cluster', () => {
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'takeover');
     const { items } = await w.answer('Invariants of takeover');
-    expect(items.filter(({ picked }) => picked)).toMatchObject([{ label: 'at most one role=leader' }, { label: 'pause' }]);
+    expect(items.filter(({ picked }) => picked)).toMatchObject([{ label: 'at most one role=leader' }, { description: 'pause' }]);
     void w.execute('breakClusterMore');
     const search = await w.nextProcess();
     expect(search.args.join(' ')).toMatch(/--runs 1000 --seed 3 --faults pause /);

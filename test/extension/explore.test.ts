@@ -164,7 +164,7 @@ it('takes the test that another extension lists, and says if it always fails', a
   search.end({ kind: 'alwaysFails', error: 'Error: broken', output: '', runs: 3, durationMs: 1, doubts: [] });
   await done;
   expect(w.result('exploration').text).toMatch(
-    /^adds two deposits\nIt failed every time.*Error: broken.*It also fails without the scheduler/s,
+    /^bank: adds two deposits \(\d+:\d\d\s[AP]M\)\nIt failed every time.*Error: broken.*It also fails without the scheduler/s,
   );
 });
 

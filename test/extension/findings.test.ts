@@ -53,10 +53,12 @@ describe('the problems of a run', () => {
     expect(w.problems('wrong.ts')).toEqual([all[0]]);
   });
 
-  it('are replaced by the next run of the program, and stay beside those of another program', async () => {
+  it('name their run, and are replaced by the next run, also of another program', async () => {
     const w = await afterRun();
+    expect(w.vscode.languages.getDiagnostics(w.uri('wrong.ts'))[0].source).toBe('Trace Concurrency · wrong.ts');
     await (await w.startRun('report.ts')).end('report');
-    expect([w.problems('wrong.ts'), w.status()]).toEqual([all, []]);
+    expect([w.problems('wrong.ts'), w.status()]).toEqual([[], []]);
+    await (await w.startRun('wrong.ts')).end('wrong');
     await w.configure('findings', 'never');
     await (await w.startRun('wrong.ts')).end('wrong');
     expect([w.problems('wrong.ts'), w.contexts.findings]).toEqual([[], false]);

@@ -292,8 +292,8 @@ describe('the trace file', () => {
     expect([dirname(run.file), run.args.at(-1)]).toEqual([join(folders[1], 'traces'), 'own']);
     await run.end('report', { command: ['report.ts'] });
     expect(w.rows().map(({ label, node }) => [label, ...w.rows('runs', node).map((row) => row.label)])).toEqual([
-      [basename(folders[0]), 'two words.ts'],
-      [basename(folders[1]), 'report.ts'],
+      [basename(folders[0]), `${basename(folders[0])}: two words.ts`],
+      [basename(folders[1]), `${basename(folders[1])}: report.ts`],
     ]);
   });
 });

@@ -67,7 +67,7 @@ describe('New from Template', () => {
       expect.stringContaining('Use lowercase'),
       expect.stringContaining('already exists'),
     ]);
-    await w.answer('my-shop was created.', 'Run with Timeline');
+    await w.prompt('my-shop was created.');
     await expect.poll(() => readFileSync(w.path('my-shop/called'), 'utf8')).toMatch(/^install /);
     expect([w.tabs(), w.calls('markdown.showPreview'), w.contexts['created.actors']]).toEqual([
       [['actors.ts']],
@@ -75,7 +75,15 @@ describe('New from Template', () => {
       true,
     ]);
     const { args, file } = await w.nextRun();
-    expect([args, dirname(file)]).toEqual([['app/main.ts'], w.path('my-shop/.trace-concurrency')]);
+    expect([args, dirname(file)]).toEqual([[w.path('my-shop/app/main.ts')], w.path('.trace-concurrency')]);
+  });
+
+  it('makes TypeScript read the types that it has installed', async () => {
+    useNpm('true');
+    const w = openWindow({ settings: quiet });
+    w.extensions.set('vscode.typescript-language-features', { isActive: true });
+    await Promise.all([w.execute('newFromTemplate', 'raft'), w.answer('new project: Raft', w.folder), w.answer('Name of the', 'raft')]);
+    await expect.poll(() => w.calls('typescript.restartTsServer')).toHaveLength(1);
   });
 
   it('does not run a template whose packages are missing', async () => {
@@ -84,18 +92,18 @@ describe('New from Template', () => {
     void w.execute('newFromTemplate', 'rpc');
     await w.answer('new project: RPC', w.folder);
     await w.answer('Name of the new project', 'calls');
-    await w.answer('calls was created.', 'Run with Timeline');
     expect((await w.prompt('calls needs its packages')).text).toContain('npm install');
   });
 
-  it('skips the gallery for a lab of the walkthrough, and still offers a run if the installation has failed', async () => {
+  it('skips the gallery for a lab of the walkthrough, and still runs it if the installation has failed', async () => {
     useNpm('echo "npm error disk full"; exit 1');
     const w = openWindow();
     void w.execute('newFromTemplate', 'threads');
     await w.answer('new project: Lab: Threads', w.folder);
     await w.answer('Name of the new project', 'lab');
     await w.prompt('disk full Run npm install in the project');
-    expect((await w.answer('lab was created.', 'Open Folder')).buttons).toEqual(['Run with Timeline', 'Open Folder']);
+    expect((await w.nextRun()).args).toEqual([w.path('lab/example/main.ts')]);
+    await w.answer('lab was created.', 'Open Folder');
     await expect.poll(() => w.calls('vscode.openFolder')).toEqual([[w.uri('lab')]]);
   });
 });

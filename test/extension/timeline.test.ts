@@ -12,14 +12,14 @@ import { addStoredRun } from '../support/vscode/stored.ts';
 
 describe('the page', () => {
   it('may load only its own script and styles, and reads its trace through the extension', async () => {
-    const { page, contexts } = await openStored('words');
+    const { page, contexts, folder } = await openStored('words');
     const [, nonce] = /<script nonce="([\w-]{32})" src="[^"]*\/dist\/webview\/timeline\.js">/.exec(page.html)!;
     expect(page.html).toContain(
       `"default-src 'none'; script-src 'nonce-${nonce}'; style-src ${page.cspSource}; img-src data:; base-uri 'none'; form-action 'none'"`,
     );
     expect(page.options).toMatchObject({ enableScripts: true, localResourceRoots: [{ path: join(root, 'dist/webview') }] });
     expect([await page.last('opened'), contexts.timelineOpen]).toEqual([
-      { kind: 'opened', live: false, canStop: false, notes: [], handedOver: null },
+      { kind: 'opened', live: false, canStop: false, notes: [], origin: { project: '', folder }, handedOver: null },
       true,
     ]);
     expect((await (await page.read()).overview()).title).toBe('two words.ts');

@@ -77,6 +77,31 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   await w.answer('words.html');
 });
 
+it('gives Run Again and Break… their words before Compare…, which is then in the menu', async ({ onTestFinished }) => {
+  const size = page.viewportSize()!;
+  onTestFinished(() => page.setViewportSize(size));
+  await page.setViewportSize({ width: 1080, height: 440 });
+  await openRun('words');
+  await expect.poll(() => page.locator('.toolbar').innerText()).toMatch(/Run Again\s+Break…/);
+  expect(await page.locator('.toolbar').innerText()).not.toContain('Compare…');
+  await press('More');
+  await page.locator('.menu [data-command=compare]').waitFor();
+});
+
+it('names the project of a run, and does not take the view of another project’s main.ts', async () => {
+  const w = openWindow({ onPage, files: { 'actors/package.json': '{}', 'fetch/package.json': '{}' }, settings: { findings: 'never' } });
+  await open(w, addStoredRun(w.folder, 'wrong', { command: ['actors/main.ts'] }));
+  const handedOver = Promise.withResolvers();
+  (await w.timeline()).onDidReceiveMessage(
+    ({ kind, view }) => kind === 'handOver' && JSON.parse(view).arrangement.messagesOf && handedOver.resolve(),
+  );
+  await press('Messages');
+  await handedOver.promise;
+  await open(w, addStoredRun(w.folder, 'words', { command: ['fetch/main.ts'] }));
+  await shown('.run-title', 'fetch: main.ts');
+  await shown('.view:not(.covered, [aria-busy]) .labels .row', 'greet');
+});
+
 it('opens the source line at a double-click on a wait', async () => {
   const w = await openRun('wrong');
   const row = (await page.locator('.labels .row', { hasText: 'waits' }).first().boundingBox())!;

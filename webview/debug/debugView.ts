@@ -46,6 +46,8 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
     else if (state?.focus) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
     if (!next?.focus || next.focus.position.timeNs !== state?.focus?.position.timeNs)
       bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
+    const hasEnded = state !== null && next === null;
+    if (hasEnded) context.ownLanes.showStop(null).catch(context.onError);
     state = next;
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);

@@ -2,6 +2,7 @@
 
 import type { NodeAction } from '../../src/model/contract/cluster.ts';
 import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
+import type { RunOrigin } from '../../src/protocol/editorMessages.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { RecordingStart } from '../../src/protocol/recordingStart.ts';
@@ -57,6 +58,7 @@ export interface ViewHost {
   /** Null in an exported page. `canStop`: whether the editor's window controls the run. */
   readonly editor: {
     readonly canStop: boolean;
+    readonly origin: RunOrigin | null;
     run(command: HostCommand): void;
     runWithVariables(further?: FurtherValues): void;
     /** Shows values beside their source lines; null removes them. */

@@ -41,6 +41,7 @@ export function inheritedMessages(parts: ViewParts): StoredMessages | null {
   return parts.context.host.arrangement?.messagesOf === commandOf(parts) ? { isShown: true, diagram: null } : null;
 }
 
-function commandOf({ trace: { overview } }: ViewParts): string {
-  return overview.declared?.command ?? overview.title;
+/** With its folder, because many programs are called `main.ts`. */
+function commandOf({ trace: { overview }, context: { host } }: ViewParts): string {
+  return JSON.stringify([host.editor?.origin?.folder, overview.declared?.command ?? overview.title]);
 }

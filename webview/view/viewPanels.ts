@@ -42,7 +42,7 @@ export function createViewPanels(
   // An editor supplies the colors of its own theme, which are unreadable when they are mixed with those of another one.
   const commands = withBindings(host.keys).filter(({ id }) => id !== 'theme' || host.editor === null);
   const legend = createLegend(() => legendHue(context.store.get().rows, 0));
-  const status = createRunStatus();
+  const status = createRunStatus(context.host.editor?.origin?.project ?? '');
   const help = createHelp(commands, host.doubleClick);
   const side = createSidePanel(context);
   const table = createTablePanel(context, () => lanes.timeline.focus());

@@ -9,6 +9,7 @@ import { signalOf } from '../cancelableProgress.ts';
 import { recordingOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { findNode } from '../programs/findNode.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings, tracesFolderOf } from '../settings.ts';
 
 type Input = Partial<ToolInputs['record'] & ToolInputs['explore']>;
@@ -27,6 +28,8 @@ function createTool(name: ToolName, extensionPath: string): vscode.LanguageModel
   return {
     prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(name, input) }),
     async invoke({ input }, token) {
+      const runsCode = !agentTools[name].isReadOnly;
+      if (runsCode && !(await saveBeforeRun())) throw new Error(vscode.l10n.t('Nothing was run, because a file could not be saved.'));
       const { text, isError } = await callTool(await toolLaunch(extensionPath), name, input, signalOf(token));
       if (token.isCancellationRequested) throw new vscode.CancellationError();
       if (isError) throw new Error(text);

@@ -5,8 +5,10 @@ import * as vscode from 'vscode';
 import { commandOfCluster } from '../../model/contract/cluster.ts';
 import { titleOfSeveral } from '../../text/runTitle.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from '../program.ts';
+import { appOfProgram, type Program } from '../program.ts';
 import { findPackages, readScripts } from '../programs/npmScripts.ts';
+import { nameOfProgram } from '../runName.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { settingsSection } from '../settings.ts';
 import { settingOfProject } from '../subproject.ts';
 import { type ClusterConfiguration, clustersOfCompounds, clustersOfScripts, parseClusters } from './findClusters.ts';
@@ -20,16 +22,22 @@ interface ClusterItem extends vscode.QuickPickItem {
 
 /**
  * Resolves to undefined if the user cancels.
- * @param file - a program that may start a cluster by itself, and is offered too
- * @param shown - the program of the run that is shown, which is offered first if it is a cluster, and else after the saved ones
+ * @param file - a program that may start a cluster by itself. It is offered first if it is an app, and else last
+ * @param shown - the program of the run that is shown. It is offered before the saved clusters if it is a cluster or an app
  */
 export async function pickCluster(file?: Program, shown?: Program): Promise<Program | undefined> {
+  if (!(await saveBeforeRun())) return undefined;
   const packages = await findPackages();
   const items = (await Promise.all((vscode.workspace.workspaceFolders ?? []).map((folder) => itemsOf(folder, packages)))).flat();
-  const own = file === undefined ? [] : [{ label: file.name, description: vscode.l10n.t('current file, which starts its nodes'), file }];
-  const ofRun = shown === undefined ? [] : [{ label: shown.name, description: vscode.l10n.t('the run that is shown'), file: shown }];
-  const before = shown?.kind === 'cluster' ? [] : items.filter(({ isSaved }) => isSaved);
-  const picked = await vscode.window.showQuickPick([...before, ...ofRun, ...items.filter((item) => !before.includes(item)), ...own], {
+  const offer = (program: Program | undefined, description: string) =>
+    program === undefined ? [] : [{ label: nameOfProgram(program), description, file: program }];
+  const isApp = file !== undefined && appOfProgram(file) !== undefined;
+  const first = isApp ? offer(file, vscode.l10n.t('the app of the current file')) : [];
+  const last = isApp ? [] : offer(file, vscode.l10n.t('current file, which starts its nodes'));
+  const ofRun = offer(shown, vscode.l10n.t('the run that is shown'));
+  const before = shown !== undefined && isWholeSystem(shown) ? [] : items.filter(({ isSaved }) => isSaved);
+  const after = items.filter((item) => !before.includes(item));
+  const picked = await vscode.window.showQuickPick([...first, ...before, ...ofRun, ...after, ...last], {
     placeHolder: vscode.l10n.t('Select the cluster to run'),
     matchOnDetail: true,
   });
@@ -41,6 +49,11 @@ export async function pickCluster(file?: Program, shown?: Program): Promise<Prog
   const client = cluster.client?.length ? ['--', ...cluster.client] : [];
   const args = commandOfCluster({ starts: cluster.start, client });
   return { name: cluster.name, kind: 'cluster', args, cwd: resolve(pathOf(folder.uri), cluster.cwd ?? ''), folder };
+}
+
+/** Any other program may be only one node or client of a saved cluster. */
+export function isWholeSystem(program: Program): boolean {
+  return program.kind === 'cluster' || appOfProgram(program) !== undefined;
 }
 
 /** Whether a saved cluster runs in the folder of this program. */

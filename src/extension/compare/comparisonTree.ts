@@ -4,7 +4,8 @@ import * as vscode from 'vscode';
 import type { RunName } from '../../analysis/diff/difference.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
-import { nameOfRun, readRunAt } from '../readRun.ts';
+import { readRunAt } from '../readRun.ts';
+import { nameOfRun } from '../runName.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles, ShownComparison, ShownDifference, ShownPlace } from './shownComparison.ts';
 

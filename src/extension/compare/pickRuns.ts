@@ -3,7 +3,8 @@
 import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { pathOf } from '../pathOf.ts';
-import { type ListedRun, nameOfRun, readRunAt } from '../readRun.ts';
+import { type ListedRun, readRunAt } from '../readRun.ts';
+import { nameOfRun } from '../runName.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles } from './shownComparison.ts';
 

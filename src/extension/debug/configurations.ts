@@ -11,8 +11,9 @@ import { pathOf } from '../pathOf.ts';
 import { currentFile } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
-import { launchBeside } from '../subproject.ts';
+import { appOf } from '../subproject.ts';
 import { debugTag, noDebugTag } from './debugRuns.ts';
 import { hasRecordedTerminal } from './debugTerminals.ts';
 import { readLaunchOptions } from './launchOptions.ts';
@@ -32,6 +33,8 @@ export function registerConfigurations(autoRuns: AutoRuns, dist: string): vscode
   const provider: vscode.DebugConfigurationProvider = {
     async resolveDebugConfigurationWithSubstitutedVariables(folder, given) {
       if (!shouldRecord(folder, given)) return withoutRecording(folder, given);
+      // VS Code has tried to save, but it also starts if that has failed.
+      if (savesBeforeStart(given) && !(await saveBeforeRun())) return undefined;
       const options = optionsOf(folder, given);
       if (options === null) return null;
       const config = await withSupportedNode(folder, given, accepted);
@@ -75,6 +78,10 @@ function shouldRecord(folder: vscode.WorkspaceFolder | undefined, config: vscode
   return Boolean(config.traceConcurrency ?? readSettings(folder?.uri).recordDebugSessions);
 }
 
+function savesBeforeStart({ request }: vscode.DebugConfiguration): boolean {
+  return request === 'launch' && vscode.workspace.getConfiguration('debug').get('saveBeforeStart') !== 'none';
+}
+
 /** Undefined if only the settings apply. Null after an error message, for which VS Code then opens launch.json. */
 function optionsOf(folder: vscode.WorkspaceFolder | undefined, config: vscode.DebugConfiguration): RecordingRequest | null | undefined {
   if (typeof (config.traceConcurrency ?? true) === 'boolean') return undefined;
@@ -107,10 +114,8 @@ function configuredEnvironment({ envFile, env }: vscode.DebugConfiguration): Rec
 /** Without a launch.json, `config` has no request. */
 async function resolveOwnType(_folder: unknown, config: vscode.DebugConfiguration): Promise<vscode.DebugConfiguration | undefined> {
   if (config.request !== undefined) return { ...config, type: 'node', traceConcurrency: config.traceConcurrency || true };
-  const file = await currentFile(undefined);
-  if (file === null) return undefined;
-  const launch = launchBeside(pathOf(file));
-  const generated = await configurationFor(launch === undefined ? file : vscode.Uri.file(launch.program));
+  const launch = appOf(vscode.window.activeTextEditor?.document.uri);
+  const generated = await configurationFor(launch && vscode.Uri.file(launch.program));
   return generated && { ...config, ...generated, ...launch };
 }
 

@@ -5,11 +5,13 @@ import { requestSnapshots } from '../../host/holders/requestSnapshot.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
 import type { DebugState } from '../../protocol/debugMessages.ts';
-import { type DebugRequest, type EditorMessage, isViewMessage, type ViewMessage } from '../../protocol/editorMessages.ts';
+import { type DebugRequest, type EditorMessage, isViewMessage, type RunOrigin, type ViewMessage } from '../../protocol/editorMessages.ts';
 import { applyNoteChange, storedNotes } from '../../protocol/notes.ts';
 import type { CallValues } from '../../protocol/values.ts';
 import { actOnNode } from '../clusters/actOnNode.ts';
 import { pathOf } from '../pathOf.ts';
+import { programOfTrace } from '../program.ts';
+import { folderOfProgram, nameOfProject } from '../project.ts';
 import type { RecordedSources } from '../recordedSources.ts';
 import { completeStep } from '../walkthrough.ts';
 import { savePicture, shareView } from './exportTrace.ts';
@@ -68,7 +70,8 @@ export function connectPage(
       else if (event.kind === 'read') {
         const last = timeline.view ?? timelines.lastView;
         const handedOver = last === null ? null : { view: last, isSameTrace: timeline.view !== null };
-        post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes: storedNotes(globalState.get(notesKey)), handedOver });
+        const notes = storedNotes(globalState.get(notesKey));
+        post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes, origin: originOf(trace.uri), handedOver });
         values.show(timeline, null);
         postDebugState();
         timeline.opened();
@@ -174,4 +177,9 @@ export function connectPage(
   webview.html = timelinePage(webview, extensionUri, place.kind);
   // The worker needs about as long as the webview to start.
   trace.prepare();
+}
+
+function originOf(trace: vscode.Uri): RunOrigin | null {
+  const program = programOfTrace(trace);
+  return program === undefined ? null : { project: nameOfProject(program), folder: folderOfProgram(program) };
 }

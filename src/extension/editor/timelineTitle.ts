@@ -4,7 +4,8 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { pathOf } from '../pathOf.ts';
-import { type ListedRun, nameOfRun, readRunAt } from '../readRun.ts';
+import { type ListedRun, readRunAt } from '../readRun.ts';
+import { nameOfRun } from '../runName.ts';
 
 /** The titles that programs have declared. They are known once a trace was analyzed. */
 export interface DeclaredTitles {

@@ -31,7 +31,7 @@ export function exploreCommands(
   debugRuns: DebugRuns,
 ): Readonly<Record<ResultCommand | 'makeTestFail' | 'makeFileFail' | 'closeExploration', CommandHandler>> {
   const { context } = dependencies;
-  const view = new ExplorationView();
+  const view = new ExplorationView(dependencies);
   context.subscriptions.push(view);
   const dist = context.asAbsolutePath('dist');
   const explore = createExplorer(dependencies, view, timelines);

@@ -10,9 +10,11 @@ import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { formatCount } from '../../text/format.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
+import { plainText } from '../plainText.ts';
 import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { tracePathInWorkspace } from '../runs/startRun.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
 
 export interface Launcher {
@@ -42,7 +44,7 @@ export async function prepareLauncher(program: Program, context: vscode.Extensio
   const { node: configured, environment, exploreInPlace } = readSettings(program.folder?.uri);
   const node = mayRun() ? await findNodeToRun(configured, program.cwd) : null;
   if (node === null) return null;
-  await vscode.workspace.saveAll();
+  if (!(await saveBeforeRun())) return null;
   return { program, node: node.path, environment, isInPlace: exploreInPlace, context };
 }
 
@@ -146,9 +148,4 @@ export async function readReport<Report>({ child, cut, error }: LaunchedCommand,
 
 export function parseReport<Report>(text: string): Report | null {
   return text.startsWith('{') ? valueOrNull(() => JSON.parse(text) as Report) : null;
-}
-
-/** For a notification, which would turn `[text](command:id)` into a link. */
-export function plainText(text: string): string {
-  return text.replaceAll('](', '] (');
 }

@@ -4,7 +4,9 @@ import { join, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { replayKey } from '../debug/configurations.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
+import { nameOfProgram } from '../runName.ts';
 import { type RunDependencies, tracePathInWorkspace, trackRun } from '../runs/startRun.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
 import type { TerminalRun } from '../terminal/terminalRun.ts';
 import { findWorkspaceFile } from '../workspaceFile.ts';
@@ -14,7 +16,7 @@ import { resetOptions } from './realServers.ts';
 
 export async function replayFailure(failed: FailedExploration, dist: string): Promise<void> {
   const { program, node, environment } = failed;
-  await vscode.workspace.saveAll();
+  if (!(await saveBeforeRun())) return;
   const run: TerminalRun = {
     parentPid: process.pid,
     report: null,
@@ -24,7 +26,7 @@ export async function replayFailure(failed: FailedExploration, dist: string): Pr
     closingText: vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };
   const terminal = vscode.window.createTerminal({
-    name: vscode.l10n.t('{0} (replay)', program.name),
+    name: vscode.l10n.t('{0} (replay)', nameOfProgram(program)),
     iconPath: new vscode.ThemeIcon('debug-restart'),
     shellPath: node,
     shellArgs: [join(dist, 'terminalMain.cjs'), JSON.stringify(run)],
@@ -45,10 +47,11 @@ function showDebugConsole(): Thenable<unknown> {
 }
 
 export async function debugFailure(failed: FailedExploration, dependencies: RunDependencies, debugRuns: DebugRuns): Promise<void> {
+  if (!(await saveBeforeRun())) return;
   const { program, node, environment } = failed;
   const dist = dependencies.context.asAbsolutePath('dist');
   const file = tracePathInWorkspace(program, dependencies.context);
-  const name = vscode.l10n.t('{0} (replay)', program.name);
+  const name = vscode.l10n.t('{0} (replay)', nameOfProgram(program));
   const breakpoints = breakpointsFor(failed);
   vscode.debug.addBreakpoints(breakpoints);
   let session: vscode.DebugSession | undefined;

@@ -1,23 +1,24 @@
-// Asks what to search: the cluster, unless a run names it, and in one list its invariants, nodes and kinds of faults.
+// Asks what to search: the cluster, unless a run names it, its invariants and nodes, and on request the kinds of faults.
 
 import * as vscode from 'vscode';
 import { expectationForms, keyOfField, parseTypedExpectation } from '../../explore/cluster/expectations.ts';
 import { type FaultKind, faultKinds } from '../../model/kinds/faultKinds.ts';
 import { type Choice, isAmong, valuesOf } from '../choices.ts';
-import { hasSavedCluster, pickCluster } from '../clusters/pickCluster.ts';
+import { hasSavedCluster, isWholeSystem, pickCluster } from '../clusters/pickCluster.ts';
 import { invariantsFileOfProgram } from '../editor/invariantsFile.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { mayRun } from '../explore/launchSearch.ts';
 import { changeChoices, choicesOf } from '../fields/programChoices.ts';
 import { asCount } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
-import { type Program, programOf, programOfFile } from '../program.ts';
+import { appOfProgram, type Program, programOfApp, programOfFile, programOfTrace } from '../program.ts';
 import { readRunAt } from '../readRun.ts';
+import { nameOfProgram } from '../runName.ts';
 import { programToRepeat, showNoCommand } from '../runs/runAgain.ts';
 import { choicesOfRun, itemOf, readOverview } from '../runs/runAgainMenu.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { readSettings, withRealPaths } from '../settings.ts';
-import { settingOfProject } from '../subproject.ts';
+import { appOf, settingOfProject } from '../subproject.ts';
 import type { Search } from './clusterResult.ts';
 
 interface Subject {
@@ -29,9 +30,7 @@ interface Subject {
 }
 
 interface SearchItem extends vscode.QuickPickItem {
-  readonly origin?: 'file' | 'expectation' | 'fault';
-  /** An invariant whose names the user has yet to enter. */
-  readonly form?: string;
+  readonly origin?: 'file' | 'expectation' | 'newExpectation' | 'faults';
   readonly choice?: Choice;
 }
 
@@ -46,18 +45,24 @@ export async function chooseSearch(
   return subject && chooseChecks(subject, dependencies.context.workspaceState, hasFaults);
 }
 
-/** A given run is taken without a question, unless it is a single program whose project has saved a cluster. */
+/** A given run is taken without a question, unless it may be a part of a cluster that its project has saved. */
 async function pickSubject(dependencies: RunDependencies, given: vscode.Uri | null): Promise<Subject | undefined> {
   const file = given === null ? vscode.window.activeTextEditor?.document.uri : undefined;
   const trace = given ?? activeTrace() ?? dependencies.panel.trace;
-  const manifest = trace?.scheme === 'file' ? readRunAt(pathOf(trace))?.manifest : null;
-  const shown = manifest?.command.length ? programOf(manifest) : undefined;
-  if (given !== null && (shown === undefined || shown.kind === 'cluster' || !hasSavedCluster(shown)))
-    return subjectOfRun(dependencies, given);
-  const program = await pickCluster(file?.scheme === 'file' && /\.[cm]?[jt]sx?$/.test(file.path) ? programOfFile(file) : undefined, shown);
+  const shown = programOfTrace(trace);
+  if (given !== null && (shown === undefined || isWholeSystem(shown) || !hasSavedCluster(shown))) return subjectOfRun(dependencies, given);
+  const program = await pickCluster(programOfEditor(file, shown), shown);
   if (program === undefined) return undefined;
   if (program === shown) return subjectOfRun(dependencies, trace!);
   return { program, added: [], states: valuesOf(choicesOf(program, dependencies.context.workspaceState), 'node-state') };
+}
+
+/** Leaves out an app whose run is shown, because the run also knows the states of its nodes. */
+function programOfEditor(file: vscode.Uri | undefined, shown: Program | undefined): Program | undefined {
+  const app = appOf(file);
+  if (app === undefined) return file?.scheme === 'file' && /\.[cm]?[jt]sx?$/.test(file.path) ? programOfFile(file) : undefined;
+  const isShown = shown !== undefined && appOfProgram(shown)?.program === app.program;
+  return isShown ? undefined : programOfApp(app);
 }
 
 async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.Uri): Promise<Subject | undefined> {
@@ -78,24 +83,26 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   const key = JSON.stringify([program.cwd, ...program.args]);
   const file = invariantsFileOfProgram(program)?.path ?? null;
   const description = vscode.l10n.t('the functions that this file exports');
+  const earlierKinds = memory.get<readonly FaultKind[]>(`faults ${key}`, []);
   const items: readonly SearchItem[] = [
     ...(file === null ? [] : [{ origin: 'file', label: vscode.workspace.asRelativePath(file), description, picked: true } as const]),
     ...expectationItems(memory.get(`expectations ${key}`, []), states),
     ...(added.length === 0 ? [] : [separator(vscode.l10n.t('Nodes and their states'))]),
     ...added.map((choice) => itemOf(choice, program, true)),
-    ...(hasFaults ? faultItems(memory.get(`faults ${key}`, [])) : []),
+    ...(hasFaults ? faultItems(earlierKinds) : []),
   ];
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,
     ignoreFocusOut: true,
     matchOnDescription: true,
-    title: vscode.l10n.t('Invariants of {0}', program.name),
+    title: vscode.l10n.t('Invariants of {0}', nameOfProgram(program)),
     placeHolder: vscode.l10n.t('Select what must hold. Uncaught errors always count.'),
   });
   const expectations = picked && (await completeExpectations(picked, states));
   if (picked === undefined || expectations === undefined) return undefined;
+  const kinds = picked.some(({ origin }) => origin === 'faults') ? await pickFaults(earlierKinds) : [];
+  if (kinds === undefined) return undefined;
   if (!(await changeChoices(program, memory, { on: picked.flatMap(({ choice }) => choice ?? []) }))) return undefined;
-  const kinds = faultKinds.filter((kind) => picked.some(({ origin, label }) => origin === 'fault' && label === kind));
   await memory.update(`expectations ${key}`, expectations);
   if (hasFaults) await memory.update(`faults ${key}`, kinds);
   const checks = { invariants: picked.some(({ origin }) => origin === 'file') ? file : null, expectations };
@@ -103,8 +110,8 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
   return { program, checks, kinds, seed: 0, runs };
 }
 
-/** Lists each form once: as it is if the nodes have its variables, and else with a question for their names. */
-function expectationItems(earlier: readonly string[], states: readonly string[]): readonly SearchItem[] {
+/** Empty for an invariant that the user has written. */
+function meaningOf(expectation: string): string {
   const meanings = [
     vscode.l10n.t('never two at the same time'),
     vscode.l10n.t('never two in the same term'),
@@ -112,18 +119,19 @@ function expectationItems(earlier: readonly string[], states: readonly string[])
     vscode.l10n.t('all nodes agree when the faults are over'),
     vscode.l10n.t('never both in one cluster'),
   ];
+  return meanings[(expectationForms as readonly string[]).indexOf(expectation)] ?? '';
+}
+
+/** Those of the last search, those whose variables the nodes have, and one item for writing another. */
+function expectationItems(earlier: readonly string[], states: readonly string[]): readonly SearchItem[] {
   const fits = (form: string): boolean => parseTypedExpectation(form)!.fields.every((field) => states.map(keyOfField).includes(field));
   const [atOnce, perTerm] = expectationForms;
   // Nodes with terms can be correct and still have two leaders at once.
   const fitting = expectationForms.filter((form) => fits(form) && !(form === atOnce && fits(perTerm!)));
   const ready = [...new Set([...earlier, ...fitting])];
-  const meaningOf = (label: string): string => meanings[(expectationForms as readonly string[]).indexOf(label)] ?? '';
-  const open = expectationForms.filter((form) => !ready.includes(form));
-  const taken = expectationForms.find((form) => ready.includes(form));
   return [
     ...ready.map((label) => ({ origin: 'expectation', label, description: meaningOf(label), picked: earlier.includes(label) }) as const),
-    ...open.map((form) => ({ form, label: `${form}…`, description: meaningOf(form) })),
-    ...(taken === undefined ? [] : [{ form: taken, label: vscode.l10n.t('With other variables or values…') }]),
+    { origin: 'newExpectation', label: vscode.l10n.t('Write another invariant…') },
   ];
 }
 
@@ -132,6 +140,12 @@ function separator(label: string): SearchItem {
 }
 
 function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
+  const description = earlier.join(', ') || vscode.l10n.t('otherwise, the usual ones are tried');
+  return [separator(''), { origin: 'faults', label: vscode.l10n.t('Choose the faults…'), description, picked: earlier.length > 0 }];
+}
+
+/** Resolves to undefined if the user cancels. */
+async function pickFaults(earlier: readonly FaultKind[]): Promise<readonly FaultKind[] | undefined> {
   const meanings: Readonly<Record<FaultKind, string>> = {
     delay: vscode.l10n.t('a message arrives late'),
     lose: vscode.l10n.t('a datagram never arrives'),
@@ -144,21 +158,21 @@ function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
     power: vscode.l10n.t('a node crashes, and loses the writes that were not synced'),
     kill: vscode.l10n.t('a node is killed, and stays down'),
   };
-  return [
-    separator(vscode.l10n.t('Faults (none selected: the usual ones)')),
-    ...faultKinds.map((label) => ({ origin: 'fault', label, description: meanings[label], picked: earlier.includes(label) }) as const),
-  ];
+  const items = faultKinds.map((label) => ({ label, description: meanings[label], picked: earlier.includes(label) }));
+  const title = vscode.l10n.t('Faults (none selected: the usual ones)');
+  const picked = await vscode.window.showQuickPick(items, { canPickMany: true, ignoreFocusOut: true, matchOnDescription: true, title });
+  return picked && faultKinds.filter((kind) => picked.some(({ label }) => label === kind));
 }
 
-/** Asks for the names in each form. Resolves to undefined if the user cancels. */
+/** Asks for the form and the names of a new invariant, if the user wants one. Resolves to undefined if the user cancels. */
 async function completeExpectations(picked: readonly SearchItem[], states: readonly string[]): Promise<readonly string[] | undefined> {
-  const expectations = new Set<string>();
-  for (const { form, label } of picked.filter((item) => item.form !== undefined || item.origin === 'expectation')) {
-    const text = form === undefined ? label : await enterNames(form, states);
-    if (text === undefined) return undefined;
-    expectations.add(text);
-  }
-  return [...expectations];
+  const ready = picked.filter(({ origin }) => origin === 'expectation').map(({ label }) => label);
+  if (!picked.some(({ origin }) => origin === 'newExpectation')) return ready;
+  const forms = expectationForms.map((label) => ({ label, description: meaningOf(label) }));
+  const placeHolder = vscode.l10n.t('Select an example to adapt to your program');
+  const form = await vscode.window.showQuickPick(forms, { ignoreFocusOut: true, matchOnDescription: true, placeHolder });
+  const written = form && (await enterNames(form.label, states));
+  return written === undefined ? undefined : [...new Set([...ready, written])];
 }
 
 async function enterNames(form: string, states: readonly string[]): Promise<string | undefined> {

@@ -32,7 +32,7 @@ export interface ToldRun {
 }
 
 export interface ClusterResult {
-  readonly name: string;
+  readonly program: Program;
   /** Absent unless a search has led to it. */
   readonly search?: Search & { readonly report: ExplorationReport };
   /** Null if the search has found no failure. */

@@ -30,12 +30,15 @@ export function faultCommands(
   debugRuns: DebugRuns,
 ): Readonly<Record<string, CommandHandler>> {
   const { context, panel } = dependencies;
-  const view = new ResultView<ClusterResult>({
-    viewId: 'traceConcurrency.faults',
-    commands: faultPageCommands,
-    kindOf: ({ run }) => (run === null ? 'noFailure' : 'run'),
-    pageOf: faultPage,
-  });
+  const view = new ResultView<ClusterResult>(
+    {
+      viewId: 'traceConcurrency.faults',
+      commands: faultPageCommands,
+      kindOf: ({ run }) => (run === null ? 'noFailure' : 'run'),
+      pageOf: faultPage,
+    },
+    dependencies,
+  );
   context.subscriptions.push(view);
   const show = async (result: ClusterResult | null, opensTrace = true): Promise<void> => {
     if (result === null) return;
@@ -73,7 +76,7 @@ export function faultCommands(
       const steps = new SteppedRun(launcher, chosen.checks);
       stepped.set(steps.trace.toString(), steps);
       const run = await steps.follow(timelines).finally(() => stepped.delete(steps.trace.toString()));
-      await show(run && { name: chosen.program.name, run }, run?.hasFailed);
+      await show(run && { program: chosen.program, run }, run?.hasFailed);
     },
     takeStep: async (trace, request) => (isStepRequest(request) ? stepped.get(String(trace))?.take(request) : undefined),
     async replaySchedule(target, extra) {

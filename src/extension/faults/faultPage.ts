@@ -20,11 +20,11 @@ export const faultPageCommands = [
   'breakClusterMore',
 ] as const;
 
-export function faultPage({ name, search, run }: ClusterResult, language: string): string {
+export function faultPage({ search, run }: ClusterResult, title: string, language: string): string {
   const report = search?.report;
   const paragraphs = report === undefined ? [runLines(run!)] : faultSearchReport(report, report.tried!);
   return pageOf(language, [
-    text('h1', name),
+    text('h1', title),
     ...linesAsHtml(paragraphs, (_, at) => sentenceLinks(run!.sentences[at]!, at, run!.trace !== null)),
     ...(run === null
       ? [button('breakClusterMore', t('Try {0} More', formatCount(moreRuns)), 'primary')]

@@ -10,8 +10,10 @@ import type { Variation } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { argumentsOf } from '../choices.ts';
 import type { FailedExploration } from '../explore/exploration.ts';
-import { launchCommand, newPaths, plainText, prepareLauncher, readReport } from '../explore/launchSearch.ts';
+import { launchCommand, newPaths, prepareLauncher, readReport } from '../explore/launchSearch.ts';
 import { choicesOf } from '../fields/programChoices.ts';
+import { plainText } from '../plainText.ts';
+import { nameOfProgram } from '../runName.ts';
 import type { ClusterResult, ToldRun } from './clusterResult.ts';
 import { openSchedule } from './openSchedule.ts';
 import { faultOf, findSchedule } from './scheduleFiles.ts';
@@ -42,7 +44,7 @@ export async function replaySchedule(
   const args = [found.isCalm ? schedule : found.path, ...added, ...variables, '--out', schedule, '--trace', trace, ...opened.tail];
   let report: ReplayReport | null = null;
   try {
-    report = await withCancelableProgress(plainText(vscode.l10n.t('{0} (replay)', opened.program.name)), (signal) =>
+    report = await withCancelableProgress(plainText(vscode.l10n.t('{0} (replay)', nameOfProgram(opened.program))), (signal) =>
       readReport<ReplayReport>(launchCommand(launcher, ['replay', ...args]), signal),
     );
   } finally {
@@ -51,7 +53,7 @@ export async function replaySchedule(
   if (report === null) return null;
   const other = path.endsWith('.ctrace') && existsSync(path) ? path : null;
   return {
-    name: opened.program.name,
+    program: opened.program,
     run: { schedule, trace, other, hasFailed: report.failureKind !== null, sentences: report.sentences, doubts: report.doubts },
   };
 }

@@ -17,7 +17,7 @@ export async function searchFaults(search: Search, context: vscode.ExtensionCont
   const args = ['--faults', kinds.join() || 'all', ...exploredArguments(launcher, checks)];
   const report = await launchSearch(launcher, { runs, seed, args, firstMessage: vscode.l10n.t('running it without faults') });
   if (report !== null) completeSearchStep('break', report);
-  return report && { name: program.name, search: { ...search, report }, run: failingRun(report) };
+  return report && { program, search: { ...search, report }, run: failingRun(report) };
 }
 
 /** The last arguments of `explore`: what it checks and records, and the program. */

@@ -7,7 +7,9 @@ import type { StepRequest } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
-import { type LaunchedCommand, type Launcher, launchCommand, newPaths, parseReport, plainText } from '../explore/launchSearch.ts';
+import { type LaunchedCommand, type Launcher, launchCommand, newPaths, parseReport } from '../explore/launchSearch.ts';
+import { plainText } from '../plainText.ts';
+import { nameOfProgram } from '../runName.ts';
 import type { ClusterChecks, ToldRun } from './clusterResult.ts';
 import { exploredArguments } from './searchFaults.ts';
 
@@ -19,7 +21,7 @@ export class SteppedRun {
   constructor(launcher: Launcher, checks: ClusterChecks) {
     const { trace, schedule } = newPaths(launcher);
     this.trace = vscode.Uri.file(trace);
-    this.#name = plainText(launcher.program.name);
+    this.#name = plainText(nameOfProgram(launcher.program));
     this.#command = launchCommand(launcher, ['explore', '--step', '--out', schedule, ...exploredArguments(launcher, checks)]);
   }
 

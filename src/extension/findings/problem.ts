@@ -24,7 +24,7 @@ const severities: Readonly<Record<Severity, vscode.DiagnosticSeverity>> = {
 };
 
 /** Null if the finding is outside the workspace. */
-export function problemOf(trace: vscode.Uri, finding: Finding, sources?: RecordedSources): Problem | null {
+export function problemOf(trace: vscode.Uri, runName: string, finding: Finding, sources?: RecordedSources): Problem | null {
   const { location } = finding;
   const fileOf = ({ file }: SourceLocation): vscode.Uri | null => workspaceFile(sources?.find(file)?.path ?? file);
   // A finding without a location is listed under the trace, so that it blames no line of the source.
@@ -37,7 +37,7 @@ export function problemOf(trace: vscode.Uri, finding: Finding, sources?: Recorde
   };
   const range = location === null ? new vscode.Range(0, 0, 0, 0) : rangeOf(location);
   const diagnostic = new vscode.Diagnostic(range, translateText(finding.message), severities[finding.severity]);
-  diagnostic.source = 'Trace Concurrency';
+  diagnostic.source = `Trace Concurrency · ${runName}`;
   diagnostic.code = { value: show.title, target: linkOf(show) };
   diagnostic.relatedInformation = finding.related.flatMap(({ message, location: related }) => {
     const file = fileOf(related);

@@ -1,4 +1,4 @@
-// Shows the findings of running programs, and of each program's last run, in the Problems panel, with links to their evidence on the timeline.
+// Shows the findings of running programs, and of the last run, in the Problems panel, with links to their evidence on the timeline.
 
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
@@ -13,13 +13,16 @@ import { type Problem, problemOf } from './problem.ts';
 
 /** A run whose findings are shown. */
 export interface AnalyzedRun {
-  /** Identifies the program. A new run replaces the findings of those runs of the same program that have ended. */
+  /** Identifies the program. */
   readonly program: string;
+  /** Shown beside each finding. */
+  readonly name: string;
   readonly trace: vscode.Uri;
 }
 
 interface ShownRun {
   readonly program: string;
+  readonly name: string;
   trace: vscode.Uri;
   readonly isRunning: () => boolean;
   /** The most important first. */
@@ -54,14 +57,17 @@ export class Problems implements vscode.Disposable {
   }
 
   /**
-   * Lists a run instead of the ended ones of its program, whose source has probably changed.
+   * Lists a run instead of those that have ended.
    * @returns a function for the findings of each analysis. It does nothing once the run has been replaced.
    */
-  follow({ program, trace }: AnalyzedRun, isRunning: () => boolean): (findings: readonly Finding[], sources?: RecordedSources) => void {
+  follow(
+    { program, name, trace }: AnalyzedRun,
+    isRunning: () => boolean,
+  ): (findings: readonly Finding[], sources?: RecordedSources) => void {
     const listed = [...this.#runs].find((other) => other.isRunning() && other.trace.toString() === trace.toString());
-    const run: ShownRun = listed ?? { program, trace, isRunning, problems: [], cleared: new Set() };
+    const run: ShownRun = listed ?? { program, name, trace, isRunning, problems: [], cleared: new Set() };
     this.#runs.delete(run);
-    for (const other of this.#runs) if (other.program === program && !other.isRunning()) this.#remove(other);
+    for (const other of this.#runs) if (!other.isRunning()) this.#remove(other);
     run.cleared.clear();
     this.#runs.add(run);
     this.#currentProgram = run.program;
@@ -95,7 +101,9 @@ export class Problems implements vscode.Disposable {
 
   #show(run: ShownRun, findings: readonly Finding[]): void {
     if (!this.#runs.has(run)) return;
-    run.problems = findings.filter(({ id }) => !run.cleared.has(id)).flatMap((finding) => problemOf(run.trace, finding, run.sources) ?? []);
+    run.problems = findings
+      .filter(({ id }) => !run.cleared.has(id))
+      .flatMap((finding) => problemOf(run.trace, run.name, finding, run.sources) ?? []);
     if (run.problems.length > 0) run.watcher ??= this.#watch(run);
     this.#publish();
   }

@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { settingsSection } from '../settings.ts';
+import { appOf } from '../subproject.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { isServer } from './isServer.ts';
 
@@ -9,7 +10,7 @@ import { isServer } from './isServer.ts';
 export const maxTextLength = 500_000;
 const typingPauseMs = 500;
 
-/** Each key rules something out, so that the commands are offered before the extension is active. */
+/** Before the extension is active, no key is set, and all commands for a single file are offered. */
 export function registerFileContexts(): vscode.Disposable {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const update = (): void => {
@@ -19,6 +20,7 @@ export function registerFileContexts(): vscode.Disposable {
     const lacksTests = isRead && findTestLines(text).length === 0;
     void vscode.commands.executeCommand('setContext', `${settingsSection}.fileLacksTests`, lacksTests);
     void vscode.commands.executeCommand('setContext', `${settingsSection}.fileIsServer`, lacksTests && isServer(text));
+    void vscode.commands.executeCommand('setContext', `${settingsSection}.fileIsInApp`, appOf(document?.uri) !== undefined);
   };
   update();
   return vscode.Disposable.from(

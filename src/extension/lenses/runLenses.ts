@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
 import { isPackageFile, settingsSection } from '../settings.ts';
+import { appOf } from '../subproject.ts';
 import { findTestLines } from '../tests/findTestLines.ts';
 import { maxTextLength } from './fileContexts.ts';
 import { findEntry } from './findEntry.ts';
@@ -38,7 +39,14 @@ function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
   const entry = entryOf(document);
   if (entry === null) return testLenses;
   const runTooltip = vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline');
-  const run = lensAt(entry, 'runCurrentFile', `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`, runTooltip, uri);
+  const runsApp = tests.length === 0 && appOf(uri) !== undefined;
+  const run = lensAt(
+    entry,
+    runsApp ? 'runApp' : 'runCurrentFile',
+    `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`,
+    runTooltip,
+    uri,
+  );
   if (tests.length > 0 || isServer(text) || isRoute(document.lineAt(entry).text)) return [run, ...testLenses];
   return [run, lensAt(entry, 'makeFileFail', `$(arrow-swap) ${vscode.l10n.t('Make This File Fail')}`, tooltip, uri)];
 }

@@ -1,4 +1,4 @@
-// The command New from Template: creates a project, opens it and offers to run it, while its dependencies are installed.
+// The command New from Template: creates a project, opens it and runs it, while its dependencies are installed.
 
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -13,12 +13,12 @@ import { type NameProblem, nameProblem } from '../../scaffold/projectName.ts';
 import { translatable } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from '../program.ts';
+import { type Program, programOfApp } from '../program.ts';
 import { includeFolder } from '../workspaceFile.ts';
 import { pickTemplate } from './templateGallery.ts';
 
 /**
- * Returns the program to run, if the user chose to run it.
+ * Returns the program to run; undefined if the user cancels, or it cannot run.
  * @param dist - the folder with the built bundles
  * @param id - the template that a link names. Otherwise, the user selects one.
  */
@@ -34,7 +34,12 @@ export async function newFromTemplate(dist: string, id: unknown): Promise<Progra
   await vscode.commands.executeCommand('setContext', `traceConcurrency.created.${template.id}`, true);
   const installed = installWithProgress(project, name);
   await openProject(project, template);
-  return offerToRun(project, template, name, installed);
+  void installed.then((isInstalled) => (isInstalled ? reloadTypes() : undefined));
+  void offerToOpen(project, name, installed);
+  if (!vscode.workspace.isTrusted) return undefined;
+  if (needsPackages(template) && !(await installed))
+    return void vscode.window.showWarningMessage(vscode.l10n.t('{0} needs its packages. Run npm install in its folder.', name));
+  return programOfApp({ program: join(project, template.start), cwd: project });
 }
 
 async function pickParent({ title }: Template): Promise<vscode.Uri | undefined> {
@@ -92,20 +97,18 @@ async function openProject(project: string, { firstFile, files }: Template): Pro
   if (firstFile.startsWith('app/')) await showFile();
 }
 
-/** A run waits for the installation only if the program needs a package. */
-async function offerToRun(project: string, template: Template, name: string, installed: Promise<boolean>): Promise<Program | undefined> {
-  const run = vscode.l10n.t('Run with Timeline');
+/** TypeScript has read the project before its types were installed, and would keep reporting that they are missing. */
+async function reloadTypes(): Promise<void> {
+  if (vscode.extensions.getExtension('vscode.typescript-language-features')?.isActive)
+    await vscode.commands.executeCommand('typescript.restartTsServer');
+}
+
+async function offerToOpen(project: string, name: string, installed: Promise<boolean>): Promise<void> {
   const openFolder = vscode.l10n.t('Open Folder');
-  const answer = await vscode.window.showInformationMessage(vscode.l10n.t('{0} was created.', name), run, openFolder);
-  if (answer === openFolder) {
-    // A new folder restarts the extension, which would cut the installation off.
-    await installed;
-    await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(project));
-  }
-  if (answer !== run) return undefined;
-  if (needsPackages(template) && !(await installed))
-    return void vscode.window.showWarningMessage(vscode.l10n.t('{0} needs its packages. Run npm install in its folder.', name));
-  return { name, kind: 'program', args: [template.start], cwd: project, folder: undefined };
+  if ((await vscode.window.showInformationMessage(vscode.l10n.t('{0} was created.', name), openFolder)) !== openFolder) return;
+  // A new folder restarts the extension, which would cut the installation off.
+  await installed;
+  await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.file(project));
 }
 
 function needsPackages({ files }: Template): boolean {

@@ -3,6 +3,7 @@
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 
 interface ScriptItem extends vscode.QuickPickItem {
   readonly program?: Program;
@@ -12,6 +13,7 @@ const maxPackages = 100;
 
 /** Shows the scripts of the `package.json` at `uri`, or of all in the workspace. Resolves to undefined if the user cancels. */
 export async function pickNpmScript(uri: vscode.Uri | undefined): Promise<Program | undefined> {
+  if (!(await saveBeforeRun())) return undefined;
   const packages = uri === undefined ? await findPackages() : [uri];
   const items = (await Promise.all(packages.sort(byDepth).map(itemsOf))).flat();
   if (items.length === 0) {

@@ -25,6 +25,5 @@ export async function openSample(context: vscode.ExtensionContext, keepsEditor: 
   const { One, Two } = vscode.ViewColumn;
   const viewColumn = keepsEditor && vscode.window.tabGroups.activeTabGroup.viewColumn === One ? Two : One;
   await vscode.commands.executeCommand('vscode.open', file, { viewColumn, preview: false });
-  await (await vscode.workspace.openTextDocument(file)).save();
   return { name: entry, kind: 'program', args: [pathOf(file)], cwd, folder: undefined };
 }

@@ -12,8 +12,9 @@ import type { Timelines } from '../editor/timelines.ts';
 import { showDifference, sourceAccessOf, withSources } from '../editor/traceSources.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
-import { nameOfRun, readRunAt } from '../readRun.ts';
+import { readRunAt } from '../readRun.ts';
 import { RecordedSources } from '../recordedSources.ts';
+import { nameOfRun } from '../runName.ts';
 import { namesOf } from '../workspaceFile.ts';
 import { newestTrace } from './runCommands.ts';
 import type { RunNode, RunsView } from './runsView.ts';
@@ -90,7 +91,8 @@ async function showCursorLine(
 async function showProblems({ traces, problems, runFindings }: RunDependencies, trace: vscode.Uri): Promise<void> {
   const manifest = readRunAt(pathOf(trace))?.manifest ?? null;
   const command = manifest?.command ?? [];
-  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), trace };
+  const name = nameOfTrace(trace);
+  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), name, trace };
   let show: ReturnType<typeof problems.follow> | undefined;
   let count = 0;
   let isComplete = true;
@@ -107,7 +109,6 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
     runFindings.set(pathOf(trace), findings, overview);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
-  const name = nameOfTrace(trace);
   const none = isComplete ? vscode.l10n.t('No findings in {0}.', name) : vscode.l10n.t('No findings in the checked part of {0}.', name);
   if (count === 0) void showNoFindings(none, trace, hasValues);
   else await vscode.commands.executeCommand('workbench.panel.markers.view.focus');

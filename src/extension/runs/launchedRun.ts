@@ -14,6 +14,7 @@ import { manifestFileName } from '../../model/contract/launch.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { Recording } from '../choices.ts';
 import type { Program } from '../program.ts';
+import { nameOfProgram } from '../runName.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
 import { linkOutput } from './outputLinks.ts';
@@ -190,7 +191,7 @@ function terminalOptions({ program, node, file, environment, recording, dist }: 
         : vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
   };
   return {
-    name: vscode.l10n.t('{0} (traced)', program.name),
+    name: vscode.l10n.t('{0} (traced)', nameOfProgram(program)),
     iconPath: new vscode.ThemeIcon('graph-scatter'),
     shellPath: node.path,
     shellArgs: [join(dist, 'terminalMain.cjs'), JSON.stringify(run)],

@@ -7,8 +7,8 @@ import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { chooseTracePath } from '../../host/traces/tracePath.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
-import { nameOfRun } from '../readRun.ts';
 import { runCommandLine } from '../runCommandLine.ts';
+import { nameOfRun } from '../runName.ts';
 import type { RunsView } from './runsView.ts';
 import { traceFileOf } from './traceFileOf.ts';
 

@@ -15,6 +15,7 @@ import { type ChoiceChange, changeChoices, choicesOf } from '../fields/programCh
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOf } from '../program.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
 import { confirmForeignCommand } from './confirmForeignCommand.ts';
 import { LaunchedRun } from './launchedRun.ts';
@@ -45,6 +46,8 @@ export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDepe
     void vscode.window.showInformationMessage(
       vscode.l10n.t('Variables cannot be recorded under a debugger, so the program runs without one.'),
     );
+  // The program keeps running if its next run cannot start.
+  if (!(await saveBeforeRun())) return;
   activeRun?.stop();
   await activeRun?.ended;
   await startRun(program, dependencies);

@@ -14,6 +14,7 @@ import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { ChoiceChange } from '../fields/programChoices.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import type { Program } from '../program.ts';
+import { nameOfProgram } from '../runName.ts';
 import { withRealPaths } from '../settings.ts';
 
 interface ChoiceItem extends vscode.QuickPickItem {
@@ -53,7 +54,7 @@ export async function showRunAgainMenu(
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,
     matchOnDescription: true,
-    title: vscode.l10n.t('Run Again: {0}', program.name),
+    title: vscode.l10n.t('Run Again: {0}', nameOfProgram(program)),
     placeHolder: vscode.l10n.t('Select what the runs of this program record'),
   });
   if (picked === undefined) return undefined;

@@ -14,7 +14,8 @@ import type { Timelines } from '../editor/timelines.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ListedRun } from '../readRun.ts';
-import { nameOfRun, readRunAt } from '../readRun.ts';
+import { readRunAt } from '../readRun.ts';
+import { nameOfProgram, nameOfRun } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { changeOfButton, type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
@@ -107,7 +108,11 @@ async function pickActiveRun(
 ): Promise<ActiveRun | undefined> {
   if (node !== undefined) return node.kind === 'run' ? activeRuns.find(node.run.file) : undefined;
   if (candidates.length <= 1) return candidates[0];
-  const items = candidates.map((activeRun) => ({ label: activeRun.program.name, description: basename(activeRun.file), activeRun }));
+  const items = candidates.map((activeRun) => ({
+    label: nameOfProgram(activeRun.program),
+    description: basename(activeRun.file),
+    activeRun,
+  }));
   const picked = await vscode.window.showQuickPick(items, { placeHolder: prompt });
   return picked?.activeRun;
 }

@@ -13,6 +13,7 @@ import { maskCommand } from '../../model/texts/secrets.ts';
 import { isAuto } from '../../model/trace/survey.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { recordingOf, valuesOf } from '../choices.ts';
+import type { CurrentRun } from '../currentRun.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import { markAsOwnRun } from '../editor/traceSources.ts';
@@ -23,6 +24,7 @@ import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { sampleFolder } from '../programs/sample.ts';
+import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings, settingsSection, showWithSetting, tracesFolderOf } from '../settings.ts';
 import { completeRunSteps } from '../walkthrough.ts';
 import type { ActiveRun } from './activeRun.ts';
@@ -38,6 +40,7 @@ import { watchFindings } from './watchFindings.ts';
 
 export interface RunDependencies {
   readonly activeRuns: ActiveRuns;
+  readonly current: CurrentRun;
   readonly traces: OpenedTraces;
   readonly panel: TimelinePanel;
   readonly problems: Problems;
@@ -50,6 +53,8 @@ export interface RunDependencies {
 /** Resolves when the program has started, or after showing an error. */
 export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
   const { context, log, output, panel } = dependencies;
+  const isAttaching = program.kind === 'process';
+  if (!isAttaching && !(await saveBeforeRun())) return;
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;

@@ -1,6 +1,7 @@
 // The status bar items of active runs: one shows the timeline of the newest run, and one stops it.
 
 import * as vscode from 'vscode';
+import { nameOfProgram } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 
@@ -35,10 +36,10 @@ function createItem(id: string, name: string, command: string, priority: number)
 }
 
 function describeRun(item: vscode.StatusBarItem, { program, isPaused }: ActiveRun, others: number): void {
-  item.text = `$(${isPaused ? 'debug-pause' : 'record'}) ${program.name}${others > 0 ? ` +${others}` : ''}`;
+  item.text = `$(${isPaused ? 'debug-pause' : 'record'}) ${nameOfProgram(program)}${others > 0 ? ` +${others}` : ''}`;
   item.tooltip = isPaused
-    ? vscode.l10n.t('Recording of {0} is paused. Click to show the timeline.', program.name)
-    : vscode.l10n.t('Recording {0}. Click to show the timeline.', program.name);
+    ? vscode.l10n.t('Recording of {0} is paused. Click to show the timeline.', nameOfProgram(program))
+    : vscode.l10n.t('Recording {0}. Click to show the timeline.', nameOfProgram(program));
 }
 
 function describeStop(item: vscode.StatusBarItem, running: readonly ActiveRun[]): void {

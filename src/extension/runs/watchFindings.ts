@@ -12,6 +12,7 @@ import { followFindings } from '../findings/followFindings.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
 import type { Program } from '../program.ts';
+import { nameOfProgram } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { RunFindings } from './runFindings.ts';
 
@@ -27,7 +28,7 @@ export async function watchFindings(
   when: Settings['findings'],
   { traces, problems, runFindings }: FindingsDependencies,
 ): Promise<readonly Finding[]> {
-  const run = { program: keyOf(activeRun.program), trace: vscode.Uri.file(activeRun.file) };
+  const run = { program: keyOf(activeRun.program), name: nameOfProgram(activeRun.program), trace: vscode.Uri.file(activeRun.file) };
   const show = problems.follow(run, () => !activeRun.isOver);
   if (when === 'never') return [];
   await (when === 'whileRunning' ? activeRun.visible : activeRun.ended);

@@ -35,7 +35,7 @@ export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
     ...threadRows(paused),
     ...(owner === null ? [] : [itemRow(index, { kind: 'span', index: owner.span }, 0, owner.basis === 'presumed' ? t('presumed') : '')]),
     ...[...chain, ...further.slice(0, maxFurtherAwaiters)].map((each) => callRow(each)),
-    { ...callRow(task, t('paused')), startsBlock: true },
+    { ...callRow(task, trace.header.ended === null ? t('paused') : ''), startsBlock: true },
     ...section(t('Other calls'), otherRows, others.length, countPlaces(trace, others)),
     ...section(t('Also awaited by'), lateAwaiters, further.length - maxFurtherAwaiters),
     ...section(t('Other threads'), threadRows(running), running.length),

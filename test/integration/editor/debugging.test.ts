@@ -178,5 +178,6 @@ describe('a debug session', () => {
     await timeline.locator('.debug-bar').waitFor({ state: 'hidden' });
     await timeline.locator('.status .counts').waitFor();
     expect(await timeline.locator('.view').innerText()).not.toContain('was not traced');
+    await expect.poll(() => timeline.locator('.labels').innerText()).not.toContain('paused');
   });
 });

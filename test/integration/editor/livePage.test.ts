@@ -22,7 +22,8 @@ it('takes a program step by step, loses a message in a replay, and loses it agai
   await w.edit('mailboxes.cjs');
   const done = w.execute('runStepByStep');
   await w.answer('Select the cluster', 'mailboxes.cjs');
-  await w.answer('Invariants of', ['at most one role=leader…']);
+  await w.answer('Invariants of', ['Write another invariant…']);
+  await w.answer('Select an example', 'at most one role=leader');
   await w.answer('Replace the variables', 'at most one role=leader');
   await press('Wait for a Message');
   const pending = page.getByText('beat from Member 1 to Member 2');

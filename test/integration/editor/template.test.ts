@@ -1,10 +1,11 @@
-// A template from its creation in a subfolder to its picture, Break… and F5.
+// Each template from its creation in a subfolder: its picture, an edit that is not saved, the line of an arrow, and a planted bug.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import type { Frame } from 'playwright-core';
+import { describe, expect, it, vi } from 'vitest';
 import { useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
-import { timeoutMs } from '../../support/vscode/waitFor.ts';
+import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 
 vi.setConfig({ testTimeout: 5 * timeoutMs, hookTimeout: 3 * timeoutMs });
@@ -26,27 +27,157 @@ async function expectRunOfApp(window: Workbench, screenshot: string): Promise<vo
   expect(await timeline.locator('.status').textContent()).toMatch(/ended normally.*4\sprocesses/s);
 }
 
-it('opens the app of a new project, and shows its run after one click', async () => {
-  const { page } = workbench;
-  await workbench.evaluate(({ commands }) => void commands.executeCommand('traceConcurrency.newFromTemplate', 'raft'));
-  await page.locator('.quick-input-widget .label-name', { hasText: /^\s*\.\.\s*$/ }).waitFor();
-  await page.getByRole('button', { name: 'Create Here' }).click();
-  await accept('Name of the new project');
-  await page.locator('.tab.active', { hasText: 'machine.ts' }).waitFor();
-  // A notification hides after some seconds, but it stays in the list.
-  await workbench.execute('notifications.showList');
-  await page.locator('.notifications-center .monaco-button', { hasText: 'Run with Timeline' }).click();
-  await workbench.execute('notifications.hideList');
-  await expectRunOfApp(workbench, 'template-run');
+/** Replaces a text in a file of app/, and leaves the file open and unsaved. */
+async function edit(id: string, { file, from, to }: Edit): Promise<void> {
+  const isDirty = await workbench.evaluate(
+    async ({ window, Range, Uri }, path, before, after) => {
+      const editor = await window.showTextDocument(Uri.file(path), { preview: false });
+      const { document } = editor;
+      const start = document.getText().indexOf(before);
+      if (start < 0) throw new Error(`${path} lacks ${before}`);
+      await editor.edit((change) =>
+        change.replace(new Range(document.positionAt(start), document.positionAt(start + before.length)), after),
+      );
+      return document.isDirty;
+    },
+    join(workspace, id, 'app', file),
+    from,
+    to,
+  );
+  expect(isDirty).toBe(true);
+}
+
+/** Waits until the panel shows a run of this project that has ended. */
+function endedRun(id: string): Promise<Frame> {
+  return workbench.timeline(`.run-status:has(.run-title:has-text("${id}: ")) .counts`);
+}
+
+async function click(id: string, name: string): Promise<void> {
+  await (await endedRun(id)).getByRole('button', { name, exact: true }).click();
+}
+
+function lineAtCursor(): Promise<string | undefined> {
+  return workbench.evaluate(({ window: { activeTextEditor: editor } }) => editor?.document.lineAt(editor.selection.active.line).text);
+}
+
+function listProblems(): Promise<string[]> {
+  return workbench.evaluate(({ languages }) =>
+    languages.getDiagnostics().flatMap(([, all]) => all.map(({ source, message }) => `${source}: ${message}`)),
+  );
+}
+
+interface Edit {
+  readonly file: string;
+  readonly from: string;
+  readonly to: string;
+}
+
+const randomState: Edit = { file: 'machine.ts', from: 'set(lock, owner)', to: 'set(lock, owner + Math.random())' };
+
+/** `file` is not the main one. `call` is a part of the line that sends the message `arrow`. */
+const journeys = [
+  {
+    id: 'rpc',
+    view: 'Messages',
+    file: 'contract.ts',
+    arrow: 'addNote',
+    call: 'api.addNote',
+    bug: { file: 'main.ts', from: "await api.addNote({ text: 'make tea' })", to: 'api.getNote({ id: 9 })' },
+    problem: 'There is no note 9',
+  },
+  {
+    id: 'actors',
+    view: 'Messages',
+    file: 'actors.ts',
+    arrow: 'add',
+    call: 'counter.tell',
+    bug: { file: 'main.ts', from: 'actors.counter', to: 'actors.countre' },
+    problem: 'Uncaught',
+  },
+  {
+    id: 'fetch',
+    view: 'Timeline',
+    file: 'standIn.ts',
+    arrow: 'POST',
+    call: 'fetchAll(',
+    bug: { file: 'main.ts', from: '{region}', to: '{regoin}' },
+    problem: 'regoin',
+  },
+  {
+    id: 'raft',
+    view: 'Messages',
+    file: 'machine.ts',
+    arrow: 'POST /v3/apply',
+    call: 'await ',
+    bug: randomState,
+    problem: 'differ after entry',
+  },
+];
+
+describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug, problem }) => {
+  it('shows its own picture when it is created, without the problems of the run before', async () => {
+    const { page } = workbench;
+    await workbench.evaluate(({ commands }, name) => void commands.executeCommand('traceConcurrency.newFromTemplate', name), id);
+    await page.locator('.quick-input-widget .label-name', { hasText: /^\s*\.\.\s*$/ }).waitFor();
+    await page.getByRole('button', { name: 'Create Here' }).click();
+    await accept('Name of the new project');
+    await waitFor(() => existsSync(join(workspace, id, 'package-lock.json')), 'the installation', 3 * timeoutMs);
+    const timeline = await endedRun(id);
+    await timeline.locator('.views [aria-pressed=true]', { hasText: view }).waitFor();
+    await workbench.takeScreenshot(`template-${id}`);
+    expect(await timeline.locator('.status').textContent()).toContain('ended normally');
+    expect((await listProblems()).filter((text) => !text.includes(`· ${id}: `))).toEqual([]);
+  });
+
+  it('runs an unsaved edit with the run button of another file', async () => {
+    await workbench.clearNotifications();
+    const before = await endedRun(id);
+    await edit(id, { file: 'main.ts', from: 'import ', to: "process.getBuiltinModule('fs').writeFileSync('edited', '');\nimport " });
+    await workbench.open(`${id}/app/${file}`);
+    await workbench.page.getByRole('button', { name: 'Run App with Timeline' }).last().click();
+    await waitFor(() => existsSync(join(workspace, id, 'edited')) && before.isDetached(), 'the edited program to run');
+  });
+
+  it('opens the call in app/ from its arrow', async () => {
+    const timeline = await endedRun(id);
+    await timeline.locator('.views').getByRole('button', { name: 'Messages' }).click();
+    await timeline.locator('.message-names li').first().waitFor({ state: 'attached' });
+    const search = timeline.getByRole('searchbox', { name: 'Find a name, node or mark' });
+    await search.fill(arrow);
+    await search.press('Enter');
+    await timeline.locator('.headline:visible', { hasText: `sent ${arrow}` }).waitFor();
+    await timeline
+      .locator('.messages .panel')
+      .getByText(/^main\.ts:\d+$/)
+      .first()
+      .click();
+    await expect.poll(lineAtCursor).toContain(call);
+    await workbench.takeScreenshot(`template-${id}-arrow`);
+  });
+
+  it('reports an unsaved bug after Run Again', async () => {
+    await edit(id, bug);
+    await click(id, 'Run Again');
+    await workbench.timeline('.status .failed');
+    await expect.poll(listProblems).toContainEqual(expect.stringMatching(`· ${id}: main.ts: .*${problem}`));
+    await workbench.takeScreenshot(`template-${id}-bug`);
+  });
 });
 
-it('finds its cluster with Break…, and shows a run although none has failed', async () => {
+it('Break… names the entry after which the states of raft differ', async () => {
   const settings = join(workspace, 'raft/.vscode/settings.json');
   writeFileSync(settings, JSON.stringify({ ...JSON.parse(readFileSync(settings, 'utf8')), 'traceConcurrency.explore.runs': 3 }));
-  const before = await workbench.timeline('.status .counts');
-  await before.getByRole('button', { name: 'Break…' }).click();
-  await accept('three servers');
+  await click('raft', 'Break…');
+  await workbench.page.getByText('Invariants of raft: main.ts').waitFor();
+  await workbench.takeScreenshot('template-invariants');
   await accept('raft/invariants.ts');
+  await workbench.timeline('body:has(> h1:has-text("raft: main.ts")):has-text("differ after entry")');
+  await workbench.takeScreenshot('template-broken');
+});
+
+it('Search Again takes the unsaved fix, and shows a run although none has failed', async () => {
+  await edit('raft', { ...randomState, from: randomState.to, to: randomState.from });
+  await (await workbench.timeline('text=Search Again')).getByText('Search Again').click();
   await workbench.timeline('text=No failure in 3 runs');
   const simulated = await workbench.timeline('.status :text("simulated run")');
   await simulated.getByText('messages among 4 nodes').filter({ visible: true }).first().waitFor();

@@ -49,13 +49,10 @@ it('creates a project from a template of the gallery', async () => {
 
 it('traces the project in a terminal, and shows its timeline', async () => {
   const { page } = workbench;
-  // A notification hides after some seconds, but it stays in the list.
-  await workbench.execute('notifications.showList');
-  await page.locator('.notifications-center .monaco-button', { hasText: 'Run with Timeline' }).click();
   const timeline = await workbench.timeline('.status .outcome');
   await timeline.getByRole('button', { name: 'Run Again', exact: true }).waitFor();
   await timeline.locator('.labels .row', { hasText: 'main thread' }).first().waitFor({ state: 'attached' });
-  expect(tracesIn(join(workspace, 'threads'))).toHaveLength(1);
+  expect(tracesIn(workspace)).toHaveLength(1);
   await workbench.execute('workbench.action.terminal.focus');
   await page.locator('.xterm-rows', { hasText: /Program\sended\s\(0\)/ }).waitFor();
 });
@@ -73,6 +70,6 @@ it('stops at a breakpoint, where the live timeline shows the paused call and ste
   await controlsAt(6).getByRole('button', { name: 'Step Over' }).click();
   await controlsAt(7).waitFor();
   await workbench.evaluate(({ debug }) => debug.stopDebugging());
-  await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
+  await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
   await timeline.locator('.debug-bar').waitFor({ state: 'hidden' });
 });

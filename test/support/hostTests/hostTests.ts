@@ -39,7 +39,7 @@ async function waitForRounds({ workspace }: Host): Promise<void> {
 /** Waits until the problems of a file are at these lines. A busy machine can add stalls to that of the function `busy`. */
 function waitForProblems({ vscode }: Host, uri: Vscode.Uri, lines: readonly number[]): Promise<readonly Vscode.Diagnostic[]> {
   return waitFor(() => {
-    const own = vscode.languages.getDiagnostics(uri).filter(({ source }) => source === 'Trace Concurrency');
+    const own = vscode.languages.getDiagnostics(uri).filter(({ source }) => source?.startsWith('Trace Concurrency · '));
     const problems = own.filter(({ message }) => !/block(ed|ing) the event loop/.test(message) || message.startsWith('busy blocked'));
     problems.sort((a, b) => a.range.start.line - b.range.start.line);
     assert.deepEqual(

@@ -107,7 +107,6 @@ export function createWorkspace(paths: readonly string[], given: object, isTrust
       return findDocument(uri);
     },
     save: (uri) => findDocument(uri).save(),
-    saveAll: () => Promise.all(textDocuments.map((document) => document.save())),
     async applyEdit({ edits: [edit] }) {
       if (edit.uri !== undefined) (await api.openTextDocument(edit.uri)).edit(edit);
       else if (existsSync(edit.newUri.fsPath) && !edit.overwrite) return false;

@@ -60,6 +60,16 @@ const defaultSettings = {
   'workbench.tips.enabled': false,
 };
 
+/**
+ * VS Code has other defaults for these in a browser. With Auto Save, no test would notice a run that ignores unsaved edits.
+ * The theme also differs, and tests choose it themselves.
+ */
+const desktopDefaults = {
+  'files.autoSave': 'off',
+  'window.confirmBeforeClose': 'never',
+  'window.menuBarVisibility': 'classic',
+};
+
 const neededExtensions = [
   'javascript',
   'json',
@@ -79,7 +89,10 @@ export async function startServer(options: ServerOptions = {}): Promise<Server> 
   const port = await freePort();
   const userFolder = join(home, 'data', 'User');
   mkdirSync(userFolder, { recursive: true });
-  writeFileSync(join(userFolder, 'settings.json'), JSON.stringify({ ...defaultSettings, ...options.settings }, null, 2));
+  writeFileSync(
+    join(userFolder, 'settings.json'),
+    JSON.stringify({ ...desktopDefaults, ...defaultSettings, ...options.settings }, null, 2),
+  );
   writeFileSync(join(userFolder, 'keybindings.json'), JSON.stringify(options.keybindings ?? []));
   // A remote window ignores this setting in the user's file.
   const machineSettings = { 'workbench.welcomePage.walkthroughs.openOnInstall': options.opensWalkthrough === true };

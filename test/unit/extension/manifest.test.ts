@@ -17,6 +17,8 @@ describe('package.json', () => {
     ['showTimeline', '!traceConcurrency.noTrace'],
     ['showFindings', '!traceConcurrency.noTrace'],
     ['compareTraces', '!traceConcurrency.noTrace'],
+    ['lookDeeper', 'traceConcurrency.timelineOpen'],
+    ['runApp', 'traceConcurrency.fileIsInApp'],
     ['lookCloser', 'traceConcurrency.canLookCloser'],
     ['makeTestFail', '!traceConcurrency.fileLacksTests'],
     ['runTestAtCursor', '!traceConcurrency.fileLacksTests'],

@@ -6,6 +6,7 @@ import { stoodStillNs } from '../../../src/model/trace/standstills.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
+import { withProject } from '../../../src/text/runTitle.ts';
 import { t, translateCount } from '../../../src/text/translate.ts';
 import { button, type Child, element, replaceChildren } from '../../dom/element.ts';
 import { type IconName, icon } from '../../dom/icons.ts';
@@ -22,7 +23,7 @@ export interface RunStatus {
 
 const maxListedGaps = 100;
 
-export function createRunStatus(): RunStatus {
+export function createRunStatus(project: string): RunStatus {
   let shown: Overview | null = null;
   const openDetails = (): void => void (shown !== null && showDialog(t('About this run'), ...details(shown)));
   const title = element('h1', { class: 'run-title' });
@@ -37,9 +38,9 @@ export function createRunStatus(): RunStatus {
     notice,
     show(overview) {
       shown = overview;
-      title.textContent = overview.title;
+      title.textContent = withProject(project, overview.title);
       values.hidden = overview.values === undefined;
-      title.title = overview.title;
+      title.title = title.textContent;
       replaceChildren(summary, ...summaryOf(overview));
       const missing = missingDataTexts(overview);
       const text = missing.length > 1 ? `(1/${formatCount(missing.length)}) ${missing[0]}` : (missing[0] ?? '');

@@ -20,12 +20,13 @@ const menuGroups: readonly (readonly CommandId[])[] = [
   ['swimLanes', 'fold', 'table', 'hideIdle', 'panel', 'legend', 'theme'],
 ];
 
-const hostTitles: Readonly<Record<HostCommand, string>> = {
-  stop: translatable('Stop'),
-  runAgain: translatable('Run Again'),
-  runAgainWith: translatable('Run Again With…'),
-  breakCluster: translatable('Break…'),
-  maximize: translatable('Maximize or Restore'),
+/** `hasWords`: whether the title is beside the icon, if the page is wide enough. */
+const hostCommands: Readonly<Record<HostCommand, { readonly title: string; readonly hasWords: boolean }>> = {
+  stop: { title: translatable('Stop'), hasWords: false },
+  runAgain: { title: translatable('Run Again'), hasWords: true },
+  runAgainWith: { title: translatable('Run Again With…'), hasWords: false },
+  breakCluster: { title: translatable('Break…'), hasWords: true },
+  maximize: { title: translatable('Maximize or Restore'), hasWords: false },
 };
 
 export interface Toolbar {
@@ -61,9 +62,7 @@ export function createToolbar(
     ids.flatMap((id) => commands.filter((command) => command.id === id)),
   );
   const menu = createMenu(groups, run);
-  const hostButtons = (Object.keys(hostTitles) as HostCommand[]).map(
-    (id) => [id, iconButton(id, t(hostTitles[id]), () => runInHost(id), { class: 'outlined' })] as const,
-  );
+  const hostButtons = (Object.keys(hostCommands) as HostCommand[]).map((id) => [id, hostButton(id, runInHost)] as const);
   const hostTools = element('div', { class: 'host-tools', hidden: true }, ...hostButtons.map(([, each]) => each));
   const views = [t('Timeline'), t('Messages')].map((label, at) => {
     const attributes = { class: 'outlined', title: `${label} (T)`, 'aria-label': label, 'aria-pressed': String(at === 0) };
@@ -103,6 +102,13 @@ export function createToolbar(
       menu.item('fitSelection').disabled = !state.canFitSelection;
     },
   };
+}
+
+function hostButton(id: HostCommand, run: (command: HostCommand) => void): HTMLButtonElement {
+  const { title, hasWords } = hostCommands[id];
+  const created = iconButton(id, t(title), () => run(id), { class: 'outlined' });
+  if (hasWords) created.append(element('span', { class: 'words' }, t(title)));
+  return created;
 }
 
 function toolButton({ id, title, keys }: Command, run: Run, ...content: readonly Child[]): HTMLButtonElement {

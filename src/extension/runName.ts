@@ -1,0 +1,25 @@
+// The names under which the editor shows programs and their runs.
+
+import { basename } from 'node:path';
+import { cleanText } from '../model/texts/cleanText.ts';
+import { timePrefix } from '../ownFiles/ownNames.ts';
+import { titleOfSeveral, withProject } from '../text/runTitle.ts';
+import { type Program, programOfRun } from './program.ts';
+import { nameOfProject } from './project.ts';
+import type { ListedRun } from './readRun.ts';
+
+export function nameOfProgram(program: Program): string {
+  return withProject(nameOfProject(program), program.name);
+}
+
+/** The file name if the user has renamed the run. Otherwise its project, and the title that the program has declared or else its command. */
+export function nameOfRun(run: ListedRun, title?: string): string {
+  const name = cleanText(basename(run.file, '.ctrace'));
+  const program = programOfRun(run);
+  if (program === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
+  const project = nameOfProject(program);
+  // The two runs of an exploration have the same command.
+  if (/-(failing|passing)$/.test(name)) return withProject(project, name.replace(timePrefix, ''));
+  const merged = run.manifest?.merged?.runs.map(({ manifest }) => manifest.command);
+  return withProject(project, title ?? titleOfSeveral(program.args, merged) ?? program.name);
+}

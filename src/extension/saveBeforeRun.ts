@@ -1,0 +1,18 @@
+// Saves the user's edits before a run, a search or a replay, which all read their code from the disk.
+
+import * as vscode from 'vscode';
+import { plainText } from './plainText.ts';
+
+/** Resolves to false after naming the files that could not be saved. Nothing may run then, because it would be their old code. */
+export async function saveBeforeRun(): Promise<boolean> {
+  const edited = vscode.workspace.textDocuments.filter(({ uri, isDirty }) => isDirty && uri.scheme === 'file');
+  await Promise.allSettled(edited.map((document) => document.save()));
+  // The result of `save` can also be false if Auto Save was faster.
+  const unsaved = edited.filter(({ isDirty }) => isDirty);
+  if (unsaved.length === 0) return true;
+  const names = plainText(unsaved.map(({ uri }) => vscode.workspace.asRelativePath(uri)).join(', '));
+  void vscode.window.showErrorMessage(
+    vscode.l10n.t('Could not save {0}, so nothing was run. Save or revert your changes, and try again.', names),
+  );
+  return false;
+}
