@@ -6,8 +6,7 @@ import { plainText } from './plainText.ts';
 /** Resolves to false after naming the files that could not be saved. Nothing may run then, because it would be their old code. */
 export async function saveBeforeRun(): Promise<boolean> {
   const edited = vscode.workspace.textDocuments.filter(({ uri, isDirty }) => isDirty && uri.scheme === 'file');
-  await Promise.allSettled(edited.map((document) => document.save()));
-  // The result of `save` can also be false if Auto Save was faster.
+  await Promise.allSettled(edited.map(save));
   const unsaved = edited.filter(({ isDirty }) => isDirty);
   if (unsaved.length === 0) return true;
   const names = plainText(unsaved.map(({ uri }) => vscode.workspace.asRelativePath(uri)).join(', '));
@@ -15,4 +14,10 @@ export async function saveBeforeRun(): Promise<boolean> {
     vscode.l10n.t('Could not save {0}, so nothing was run. Save or revert your changes, and try again.', names),
   );
   return false;
+}
+
+/** Auto Save can interrupt a save, which then ends before the file is written. It does so once for an edit, so a second save completes. */
+async function save(document: vscode.TextDocument): Promise<void> {
+  await document.save();
+  if (document.isDirty) await document.save();
 }

@@ -4,12 +4,13 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type * as vscode from 'vscode';
 import { attempt } from '../model/attempt.ts';
+import { parseJsonWithComments } from '../model/texts/jsonFile.ts';
 import { pathOf } from './pathOf.ts';
 import { settingsSection } from './settings.ts';
 import { foldersAbove } from './workspacePath.ts';
 
 export function settingOfProject(project: string, name: string): unknown {
-  return attempt(() => JSON.parse(readFileSync(join(project, '.vscode/settings.json'), 'utf8'))[`${settingsSection}.${name}`]);
+  return attempt(() => readEditorFile<Record<string, unknown>>(project, 'settings.json')[`${settingsSection}.${name}`]);
 }
 
 /** The user's own program in a project that has the layout of a template. Both paths are absolute. */
@@ -28,8 +29,12 @@ export function appOf(file: vscode.Uri | undefined): App | undefined {
 function appIn(folder: string): App | undefined {
   const cwd = dirname(folder);
   return attempt(() => {
-    const [first] = JSON.parse(readFileSync(join(cwd, '.vscode/launch.json'), 'utf8')).configurations;
+    const [first] = readEditorFile<{ configurations: [vscode.DebugConfiguration] }>(cwd, 'launch.json').configurations;
     const program = resolve(cwd, first.program.replace(/^\$\{workspaceFolder\}/, '.'));
     return first.traceConcurrency && dirname(program) === folder ? { program, cwd } : undefined;
   });
+}
+
+function readEditorFile<Content>(project: string, name: string): Content {
+  return parseJsonWithComments(readFileSync(join(project, '.vscode', name), 'utf8'));
 }

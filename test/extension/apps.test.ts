@@ -12,7 +12,7 @@ const files = Object.fromEntries(copied.map((name) => [`raft/${name}`, readFileS
 const open = (more = {}) => openWindow({ files: { ...files, ...more }, settings: { openTimeline: 'never', findings: 'never' } });
 
 it.each(['machine.ts', 'data/list.csv'])('the run button of app/%s runs the app in its project', async (name) => {
-  const w = open({ 'raft/app/data/list.csv': '' });
+  const w = open({ 'raft/app/data/list.csv': '', 'raft/.vscode/launch.json': `// A comment\n${files['raft/.vscode/launch.json']}` });
   await w.edit(`raft/app/${name}`);
   expect(w.contexts.fileIsInApp).toBe(true);
   await w.execute('runApp');

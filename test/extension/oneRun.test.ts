@@ -36,13 +36,13 @@ it('an old run in the panel hides the times, the output and the finding of the l
   const run = await w.startRun('wrong.ts');
   run.terminal.print(['ok=false\n']);
   await run.end('wrong', { startedAt: '2100-01-01T00:00:00.000Z' });
-  const shown = async () => [(await hints(w)).length > 0, w.status().length];
-  await expect.poll(shown).toEqual([true, 2]);
+  const shown = async () => [(await hints(w)).length > 0, w.status().length, w.problems('wrong.ts').length];
+  await expect.poll(shown).toEqual([true, 2, 3]);
   await w.edit('wrong.ts');
   await w.click(w.rows()[1]);
-  expect(await shown()).toEqual([false, 0]);
+  expect(await shown()).toEqual([false, 0, 0]);
   await w.click(w.rows()[0]);
-  expect(await shown()).toEqual([true, 2]);
+  expect(await shown()).toEqual([true, 2, 3]);
 });
 
 it('the options of a launch configuration replace their settings', async () => {

@@ -1,7 +1,7 @@
 // Every way of starting code saves all edits first, and starts nothing if that fails.
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 import { addStoredRun, addStoredSearch } from '../support/vscode/stored.ts';
@@ -45,10 +45,10 @@ describe.each([
   });
 });
 
-it('a run starts if Auto Save was faster', async () => {
+it('a run starts if Auto Save interrupts its save', async () => {
   const w = await withEdit();
   const { save } = w.document;
-  w.document.save = () => save().then(() => false);
+  w.document.save = vi.fn(save).mockResolvedValueOnce(false);
   await w.execute('runCurrentFile', w.uri('imported.js'));
   expect(w.countStarts()).toBe(1);
 });

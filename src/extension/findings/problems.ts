@@ -53,7 +53,7 @@ export class Problems implements vscode.Disposable {
 
   constructor(current: CurrentRun) {
     this.#current = current;
-    current.onChange(() => this.updateHeadline());
+    current.onChange(() => this.#publish());
   }
 
   /**
@@ -120,7 +120,11 @@ export class Problems implements vscode.Disposable {
   }
 
   #publish(): void {
-    const byProgram = Map.groupBy(this.#runs, ({ program }) => program);
+    const runs = [...this.#runs];
+    // The findings of ended runs would be taken for those of an earlier or a simulated run in the panel.
+    const showsOtherRun = runs.every(({ trace }) => this.#current.excludes(trace));
+    const listed = showsOtherRun ? runs.filter(({ isRunning }) => isRunning()) : runs;
+    const byProgram = Map.groupBy(listed, ({ program }) => program);
     const byFile = Map.groupBy([...byProgram.values()].flatMap(problemsToShow), ({ uri }) => uri.toString());
     this.#byFile = byFile;
     const files = new Set(byFile.keys());

@@ -92,7 +92,7 @@ const journeys = [
     arrow: 'add',
     call: 'counter.tell',
     bug: { file: 'main.ts', from: 'actors.counter', to: 'actors.countre' },
-    problem: 'Uncaught',
+    problem: "doesn't export this actor",
   },
   {
     id: 'fetch',
@@ -100,8 +100,8 @@ const journeys = [
     file: 'standIn.ts',
     arrow: 'POST',
     call: 'fetchAll(',
-    bug: { file: 'main.ts', from: '{region}', to: '{regoin}' },
-    problem: 'regoin',
+    bug: { file: 'main.ts', from: '{id}', to: '{customerId}' },
+    problem: 'customerId',
   },
   {
     id: 'raft',
@@ -124,6 +124,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     await waitFor(() => existsSync(join(workspace, id, 'package-lock.json')), 'the installation', 3 * timeoutMs);
     const timeline = await endedRun(id);
     await timeline.locator('.views [aria-pressed=true]', { hasText: view }).waitFor();
+    await timeline.locator('.headline:visible').first().waitFor();
     await workbench.takeScreenshot(`template-${id}`);
     expect(await timeline.locator('.status').textContent()).toContain('ended normally');
     expect((await listProblems()).filter((text) => !text.includes(`· ${id}: `))).toEqual([]);
