@@ -3,6 +3,9 @@
 import * as vscode from 'vscode';
 import { plainText } from './plainText.ts';
 
+/** VS Code has no event for a save that has failed, so the wait for one needs a limit. */
+const otherSaveTimeoutMs = 5000;
+
 /** Resolves to false after naming the files that could not be saved. Nothing may run then, because it would be their old code. */
 export async function saveBeforeRun(): Promise<boolean> {
   const edited = vscode.workspace.textDocuments.filter(({ uri, isDirty }) => isDirty && uri.scheme === 'file');
@@ -16,8 +19,14 @@ export async function saveBeforeRun(): Promise<boolean> {
   return false;
 }
 
-/** Auto Save can interrupt a save, which then ends before the file is written. It does so once for an edit, so a second save completes. */
+/** While another save is being prepared, such as that of Auto Save, VS Code refuses this one. The other one then writes the file. */
 async function save(document: vscode.TextDocument): Promise<void> {
   await document.save();
-  if (document.isDirty) await document.save();
+  if (!document.isDirty) return;
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const listener = vscode.workspace.onDidChangeTextDocument(() => document.isDirty || resolve());
+  const timer = setTimeout(resolve, otherSaveTimeoutMs);
+  await promise;
+  clearTimeout(timer);
+  listener.dispose();
 }

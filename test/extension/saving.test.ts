@@ -1,7 +1,7 @@
 // Every way of starting code saves all edits first, and starts nothing if that fails.
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 import { addStoredRun, addStoredSearch } from '../support/vscode/stored.ts';
@@ -33,7 +33,10 @@ describe.each([
   it('names a file that cannot be saved and starts nothing, and runs the edit once it can be saved', async () => {
     const w = await withEdit();
     const { save } = w.document;
-    w.document.save = async () => false;
+    w.document.save = async () => {
+      setImmediate(() => w.elapse(5000));
+      return false;
+    };
     await start(w);
     expect(w.countStarts()).toBe(0);
     await w.prompt('Could not save imported.js, so nothing was run.');
@@ -45,10 +48,13 @@ describe.each([
   });
 });
 
-it('a run starts if Auto Save interrupts its save', async () => {
+it('a run starts if its save is refused because Auto Save is at work', async () => {
   const w = await withEdit();
   const { save } = w.document;
-  w.document.save = vi.fn(save).mockResolvedValueOnce(false);
+  w.document.save = async () => {
+    setImmediate(save);
+    return false;
+  };
   await w.execute('runCurrentFile', w.uri('imported.js'));
   expect(w.countStarts()).toBe(1);
 });

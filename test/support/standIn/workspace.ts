@@ -54,8 +54,10 @@ function createDocument(uri: Uri, fire) {
       return { lineNumber, text, range, isEmptyOrWhitespace: text.trim() === '', firstNonWhitespaceCharacterIndex: text.search(/\S|$/) };
     },
     async save() {
-      if (unsaved !== undefined) writeFileSync(uri.fsPath, unsaved);
+      if (unsaved === undefined) return true;
+      writeFileSync(uri.fsPath, unsaved);
       unsaved = undefined;
+      fire('onDidChangeTextDocument', { document, contentChanges: [] });
       return true;
     },
     edit({ range, text }) {
