@@ -1,5 +1,6 @@
 // Searches and replays of programs that use a server outside of their run.
 
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -50,6 +51,14 @@ it.each([
   const servers = [{ address, protocol: 'HTTP', effect: 'write', commands: ['POST'] }];
   expect([result.code, statuses.length]).toEqual([code, runs]);
   expect([JSON.parse(result.stderr.split('\n')[0]).servers, JSON.parse(result.stdout).servers]).toEqual([servers, servers]);
+});
+
+it('a search exits after its question although its input stays open, as in the editor', async () => {
+  const { cwd } = await createProject();
+  const search = spawn(process.execPath, [join(import.meta.dirname, '../../dist/cli.cjs'), 'explore', '--ask', 'app.js'], { cwd });
+  onTestFinished(() => void search.kill('SIGKILL'));
+  search.stdin.write('n\n');
+  expect(await once(search, 'exit')).toEqual([130, null]);
 });
 
 it('--reset runs in the copy before each schedule and replay, and is not saved', async () => {
