@@ -5,6 +5,7 @@ import type { Effect, SentCommand } from '../../model/schedule/servers.ts';
 import { type Decoder, type Statement, textOf, unnamed } from '../../tracer/features/services/decoder.ts';
 import { isPostgresNegotiation } from '../../tracer/features/services/postgres.ts';
 import { type Protocol, protocolOf } from '../../tracer/features/services/protocols.ts';
+import { mayHaveFurtherWrite } from './furtherStatements.ts';
 
 /** A decoder reads only the first statement of a text, so `BEGIN` can stand for a whole script. */
 const effects: Readonly<Record<CommandRole, Effect>> = {
@@ -32,6 +33,7 @@ export class CommandReader {
   /** Undefined once it has lost track. */
   #decoder: Decoder | undefined;
   #httpEffect: Effect | undefined;
+  #lastStatement: Statement | undefined;
 
   constructor(onCommand: (command: SentCommand) => void) {
     this.#onCommand = onCommand;
@@ -44,7 +46,7 @@ export class CommandReader {
   written(bytes: Buffer, length: number): void {
     if (length === 0 || isPostgresNegotiation(bytes, length)) return;
     if (!this.#hasStarted) this.#start(protocolOf(bytes, length));
-    if (this.isDatabase) this.#decode('written', bytes, length);
+    if (this.isDatabase) this.#readCommands(bytes, length);
     else this.#readRequest(bytes, length);
   }
 
@@ -61,6 +63,12 @@ export class CommandReader {
     this.#decoder = new database.Decoder({ sent, answered: ignore, abandoned: ignore, failing: ignore, link: ignore });
   }
 
+  #readCommands(bytes: Buffer, length: number): void {
+    this.#decode('written', bytes, length);
+    const isSqlRead = this.#lastStatement?.role === 'read' && this.#lastStatement.name.startsWith('SELECT');
+    if (isSqlRead && mayHaveFurtherWrite(bytes, length)) this.#tell(unnamed);
+  }
+
   #decode(direction: 'written' | 'read', bytes: Buffer, length: number): void {
     try {
       this.#decoder?.[direction](bytes, length);
@@ -72,6 +80,7 @@ export class CommandReader {
 
   #tell(statement: Statement | null): void {
     if (statement === null) return;
+    this.#lastStatement = statement;
     const hasName = statement !== unnamed && statement.role !== 'connect';
     this.#onCommand({ protocol: this.#database!.service, name: hasName ? statement.name : null, effect: effects[statement.role] });
   }

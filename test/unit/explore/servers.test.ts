@@ -36,3 +36,21 @@ it.each([
   const contact = { kind: 'contact', peer: { ...peer, ...changes }, command: null };
   expect(findOutsideServers([contact, { kind: 'listener', endpoint }])).toHaveLength(count);
 });
+
+it.each([
+  ['WITH added AS (INSERT INTO users VALUES ($1) RETURNING id) SELECT id FROM added', 'unknown'],
+  ["SELECT 'a'; delete from users", 'unknown'],
+  ['SELECT 1;\n-- Start from zero.\nDROP TABLE users', 'unknown'],
+  ['SELECT count(comment) FROM (SELECT * FROM users FOR UPDATE) AS locked; SELECT 1;', 'read'],
+])('the query %j has the effect %s', (sql, effect) => {
+  const lines = [];
+  const reader = new CommandReader((command) => lines.push({ kind: 'contact', peer, command }));
+  const message = (type, body) => Buffer.from(`${type}\0\0\0${String.fromCharCode(body.length + 4)}${body}`, 'latin1');
+  const startup = message('', '\0\x03\0\0user\0app\0\0');
+  const ready = message('Z', 'I');
+  const query = message('Q', `${sql}\0`);
+  reader.written(startup, startup.length);
+  reader.read(ready, ready.length);
+  reader.written(query, query.length);
+  expect(findOutsideServers(lines)).toMatchObject([{ protocol: 'Postgres', effect }]);
+});
