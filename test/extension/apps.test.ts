@@ -32,7 +32,7 @@ it('Break This Cluster offers the app of the current file before a saved cluster
   const w = open();
   await w.edit('raft/app/machine.ts');
   void w.execute('breakCluster');
-  expect((await w.answer('Select the cluster')).labels).toEqual(['raft: main.ts', 'three servers', 'New Cluster…']);
+  expect((await w.answer('Select the cluster')).labels).toEqual(['raft: main.ts', 'the key-value example', 'New Cluster…']);
 });
 
 it('Break… takes the run of an app without a question, and offers no invariant whose fields it lacks', async () => {

@@ -134,8 +134,12 @@ describe('values, states and instances', () => {
     const settings = JSON.parse(readFileSync(join(raftTemplate, '.vscode/settings.json'), 'utf8'));
     const w = await afterOwnRun({ clusters: settings['traceConcurrency.clusters'] });
     w.page.send({ kind: 'breakCluster' });
-    expect((await w.answer('Select the cluster', 'three servers')).labels).toEqual(['three servers', 'peer.js', 'New Cluster…']);
-    await w.answer('Invariants of three servers', []);
+    expect((await w.answer('Select the cluster', 'the key-value example')).labels).toEqual([
+      'the key-value example',
+      'peer.js',
+      'New Cluster…',
+    ]);
+    await w.answer('Invariants of the key-value example', []);
     const search = await w.nextProcess();
     expect(search.args.join(' ').split('--faults all ')[1]).toBe([...raftServers, '--', 'node', ...raftClients].join(' '));
     search.end(undefined, 2);
