@@ -41,7 +41,7 @@ export function usedDataLine({ hasReset, servers = [] }: ExplorationReport): Lin
   return isAdvisedWithServers ? { text } : withResetAdvice(text);
 }
 
-function mayHaveWritten(servers: readonly OutsideServer[]): boolean {
+export function mayHaveWritten(servers: readonly OutsideServer[]): boolean {
   return servers.some(({ effect }) => effect !== 'read');
 }
 

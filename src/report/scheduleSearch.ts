@@ -3,7 +3,7 @@
 import type { DecidingEvent, ExplorationReport, FailureExplanation } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
-import { serverLines, usedDataLine } from './outsideServers.ts';
+import { mayHaveWritten, serverLines, usedDataLine } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
 export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
@@ -21,7 +21,7 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
     }
     case 'alwaysFails': {
       const text = t('It failed every time, in {0} ({1}).', schedules, duration);
-      const reason = report.isCanceled ? [] : [unscheduledLine(report.passesUnscheduled)];
+      const reason = report.isCanceled ? [{ text: t('The search was canceled.') }] : [unscheduledLine(report.passesUnscheduled, report)];
       return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...caveats], reason];
     }
     case 'noFailure': {
@@ -55,7 +55,7 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
   return { text: canceled + t('No failure in {0} ({1}).', runs, effort), emphasis: isClear ? 'good' : 'heading' };
 }
 
-function unscheduledLine(passes: boolean): Line {
+function unscheduledLine(passes: boolean, { servers = [], hasReset }: ExplorationReport): Line {
   if (passes)
     return {
       text: t(
@@ -63,6 +63,7 @@ function unscheduledLine(passes: boolean): Line {
       ),
     };
   const editorText = t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
+  if (!hasReset && mayHaveWritten(servers)) return { text: `${editorText} ${t('An earlier run may have left data behind.')}` };
   return { text: `${editorText} If it needs Git or its own folder, use --in-place.`, editorText };
 }
 

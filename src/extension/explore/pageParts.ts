@@ -1,6 +1,7 @@
 // The parts of a page with the result of a search. It has no script: its links and buttons run commands.
 
 import { stripVTControlCharacters } from 'node:util';
+import type { ExplorationReport } from '../../model/schedule/report.ts';
 import type { Line, Paragraph } from '../../report/reportLines.ts';
 import { t } from '../../text/translate.ts';
 
@@ -73,3 +74,9 @@ summary { cursor: pointer; }
 .button.primary { color: var(--vscode-button-foreground); background: var(--vscode-button-background); }
 .button.primary:hover { background: var(--vscode-button-hoverBackground); }
 `;
+
+/** The recording was canceled, or its run had another outcome. */
+export function missingTimeline(report: ExplorationReport | undefined): string {
+  if (report?.kind !== 'failure' || report.failure.timelines !== null) return '';
+  return text('p', t('This failure has no timeline. Any timeline that is open shows another run.'));
+}

@@ -5,7 +5,7 @@ import { eventsOf, scheduleSearchReport } from '../../report/scheduleSearch.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { moreRuns } from './exploration.ts';
-import { button, escapeHtml, linesAsHtml, link, output, pageOf, text } from './pageParts.ts';
+import { button, escapeHtml, linesAsHtml, link, missingTimeline, output, pageOf, text } from './pageParts.ts';
 
 /** The page can run no other commands. */
 export const resultCommands = [
@@ -28,7 +28,12 @@ export function resultPage(name: string, report: ExplorationReport, language: st
     events[index]?.place ? link('showFailureSource', label, [index]) : escapeHtml(label);
   const paragraphs = scheduleSearchReport(report).slice(0, isRunning && events.length === 0 ? 1 : undefined);
   if (isRunning) paragraphs.push([{ text: events.length === 0 ? t('Looking for its cause…') : t('Checking this with further runs…') }]);
-  return pageOf(language, [text('h1', name), ...linesAsHtml(paragraphs, linkEvent), ...actionsOf(report, isRunning)]);
+  return pageOf(language, [
+    text('h1', name),
+    ...linesAsHtml(paragraphs, linkEvent),
+    isRunning ? '' : missingTimeline(report),
+    ...actionsOf(report, isRunning),
+  ]);
 }
 
 function actionsOf(report: ExplorationReport, isRunning: boolean): readonly string[] {

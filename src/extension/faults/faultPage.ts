@@ -6,7 +6,7 @@ import { doubtLines, type Line, type Paragraph } from '../../report/reportLines.
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 import { moreRuns } from '../explore/exploration.ts';
-import { button, escapeHtml, linesAsHtml, link, output, pageOf, text } from '../explore/pageParts.ts';
+import { button, escapeHtml, linesAsHtml, link, missingTimeline, output, pageOf, text } from '../explore/pageParts.ts';
 import type { ClusterResult, ToldRun } from './clusterResult.ts';
 
 /** The page can run no other commands. */
@@ -26,6 +26,7 @@ export function faultPage({ search, run }: ClusterResult, title: string, languag
   return pageOf(language, [
     text('h1', title),
     ...linesAsHtml(paragraphs, (_, at) => sentenceLinks(run!.sentences[at]!, at, run!.trace !== null)),
+    missingTimeline(report),
     ...(run === null
       ? [button('breakClusterMore', t('Try {0} More', formatCount(moreRuns)), 'primary')]
       : runButtons(run, report !== undefined)),

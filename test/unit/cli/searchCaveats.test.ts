@@ -23,6 +23,7 @@ const limited: TriedFaults = {
   notApplied: ['crash (a node needs a process of its own for that)'],
   cutOffAfterMs: 30_000,
 };
+const written = { address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: [] };
 const limits = ['always null', 'No node listens at 127.0.0.1:5432', 'could not apply', 'a node needs a process of its own'];
 
 function pageOf(report: ExplorationReport): string {
@@ -71,6 +72,16 @@ it.each([
     { ...fixedRace, kind: 'alwaysFails', error: 'broken', output: '', passesUnscheduled: false, doubts },
     ['also fails without the scheduler', 'always null'],
   ],
+  [
+    'schedules in which all fail after a write to a server',
+    { ...fixedRace, kind: 'alwaysFails', error: 'duplicate key', output: '', passesUnscheduled: false, servers: [written] },
+    ['may have left data behind'],
+  ],
+  [
+    'schedules that is canceled after only failures',
+    { ...fixedRace, kind: 'alwaysFails', error: 'broken', output: '', isCanceled: true },
+    ['was canceled'],
+  ],
   ['schedules that ends in its first run', { ...fixedRace, runs: 0, isCanceled: true, doubts }, ['during the first run', 'always null']],
 ])('a search of %s has the same caveats for the terminal, the editor and agents', (_name, report, caveats) => {
   const missingFrom = (text: string) => caveats.filter((caveat) => !text.includes(caveat));
@@ -79,4 +90,9 @@ it.each([
     editor: missingFrom(pageOf(report)),
     agents: missingFrom(explorationMarkdown(report)),
   }).toEqual({ terminal: [], editor: [], agents: [] });
+});
+
+it.each([race, takeover])('the page of a failure says if it has no timeline, because the panel keeps its run (%#)', (report) => {
+  expect(pageOf(report)).not.toContain('has no timeline');
+  expect(pageOf({ ...report, failure: { ...report.failure, timelines: null } })).toContain('has no timeline');
 });
