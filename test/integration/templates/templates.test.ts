@@ -175,6 +175,15 @@ describe.each(tested)('template $id', (template) => {
       expect((await runScript(['dev'])).stdout).toMatch(appOutputs[id] ?? /\S/);
     });
 
+    if (id === 'fetch')
+      itself('warns of a misspelled field in its last line, which the editor shows', async ({ onTestFinished }) => {
+        const misspelled = join(project, 'app/misspelled.ts');
+        writeFileSync(misspelled, readFileSync(join(project, 'app/main.ts'), 'utf8').replace('total.cents', 'total.cent'));
+        onTestFinished(() => rmSync(misspelled));
+        const { stdout } = await runInShell(`"${process.execPath}" app/misspelled.ts 2>&1`, { cwd: project, env });
+        expect(stdout.trimEnd().split('\n').at(-1)).toContain('No row has the field "total.cent"');
+      });
+
     if (id in appPictures) traces('draws its app with named messages', () => checkAppPicture(appPictures[id], project, commandLine));
 
     // Windows has no search for faults.

@@ -28,10 +28,10 @@ async function runJob(origin: string, out: string): Promise<void> {
   const selection = { each: 'orders', fields: ['id', 'total.cents'] };
   const rows = selectRows(() => Store.readBatches(out), selection);
   await exportFile(rows, 'results.csv');
-  for (const warning of rows.warnings()) console.warn(warning);
   console.log(formatRequests(status));
   console.log(formatCounts(status.counts));
   console.log('The fields are in results.csv.');
+  for (const warning of rows.warnings()) console.warn(warning);
 }
 
 /** Starts from zero each time. */
