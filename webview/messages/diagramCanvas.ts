@@ -95,15 +95,18 @@ export class DiagramCanvas {
       const { left, width } = this.frameOf(store.get());
       if (byX !== 0) control.pan(byX / (width - left));
     };
+    /** The second click of a double click can come before its point is selected. */
+    let selecting: Promise<unknown> = Promise.resolve();
     listenToPointer(this.#canvas, {
       hover: (x, y) => this.#canvas.classList.toggle('over', this.#pick(store.get(), x, y) !== undefined),
       leave: () => this.#canvas.classList.remove('over'),
       click: (x, y) => {
         const picked = this.#pick(store.get(), x, y);
         if (picked === undefined) control.clearSelection();
-        else void ('point' in picked ? control.select({ kind: 'point', point: picked.point, move: 'stay' }) : control.unfold(picked.atNs));
+        else if ('point' in picked) selecting = control.select({ kind: 'point', point: picked.point, move: 'stay' });
+        else void control.unfold(picked.atNs);
       },
-      doubleClick: reveal,
+      doubleClick: () => void selecting.then(reveal),
       pan: (byX, byY) => {
         pan(byX);
         this.element.scrollBy(0, byY);
