@@ -15,10 +15,6 @@ const realDateNow = Date.now;
 /** The time of `process.hrtime` at virtual time 0, if it is fixed. */
 const fixedHrtimeMs = 1e6;
 
-interface BuiltinModule {
-  readonly loading: boolean;
-}
-
 /** Installed before a test runner can keep the originals, but unchanged until {@link start}. */
 export class Clocks {
   /** The time of the program's `Date` and calendars. */
@@ -28,11 +24,8 @@ export class Clocks {
   readonly #realUptimeMs = performance.now.bind(performance);
   /** The time of `process.hrtime` at uptime 0. */
   #originNs = process.hrtime.bigint() - BigInt(Math.round(this.#realUptimeMs() * 1e6));
-  readonly #globMatcher: BuiltinModule | undefined;
 
   constructor({ module }: Internals) {
-    const builtins = module('internal/bootstrap/realm').BuiltinModule as unknown as { readonly map: ReadonlyMap<string, BuiltinModule> };
-    this.#globMatcher = builtins.map.get('internal/deps/minimatch/index');
     this.#replaceGlobals(globalThis);
     this.#replaceMonotonicClocks();
     const vm = process.getBuiltinModule('node:vm');
@@ -58,11 +51,6 @@ export class Clocks {
     Object.defineProperty(performance, 'timeOrigin', { configurable: true, value: fixed.epochMs - fixed.uptimeMs });
   }
 
-  /** Node's glob matcher draws numbers while it loads. The tracer may load it, and a recorded replay must get the same numbers. */
-  #seededRandom(): number | undefined {
-    return this.#globMatcher?.loading ? undefined : this.#started?.random();
-  }
-
   #now(): number {
     return this.#started?.wallClock.now() ?? realDateNow();
   }
@@ -75,7 +63,7 @@ export class Clocks {
   /** @param given - the globals that the program has put into the context, which stay as they are */
   #replaceGlobals(globals: Pick<typeof globalThis, 'Date' | 'Math'>, given: object = {}): void {
     replaceCalendars(globals, () => this.readDate());
-    if (!('Math' in given)) intercept(globals.Math, 'random', (random) => this.#seededRandom() ?? random());
+    if (!('Math' in given)) intercept(globals.Math, 'random', (random) => this.#started?.random() ?? random());
     if ('Date' in given) return;
     const RealDate = globals.Date;
     intercept(RealDate, 'now', () => this.readDate());

@@ -9,6 +9,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import { parseJsonWithComments } from '../../model/texts/jsonFile.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { existsSync } from '../base/originalFs.ts';
+import { whileReplaced } from '../base/patch.ts';
 import { readRegularFile } from './sourceMap.ts';
 import { withoutWarnings } from './withoutWarnings.ts';
 
@@ -86,6 +87,12 @@ function readPattern(text: string): Pattern {
 /** The last pattern of a list that matches decides. */
 function isSkippedIn({ folder, lists }: Project, file: string): boolean {
   const inProject = relative(folder, file);
-  const matches = ({ glob }: Pattern): boolean => attempt(() => matchesGlob(isAbsolute(glob) ? file : inProject, glob)) === true;
+  const matches = ({ glob }: Pattern): boolean => matchesUnnoticed(isAbsolute(glob) ? file : inProject, glob);
   return lists.some((list) => list.findLast(matches)?.isNegated === false);
+}
+
+/** Node's matcher draws random numbers while it loads. In a replay, they must not come from the seeded sequence of the program. */
+function matchesUnnoticed(path: string, glob: string): boolean {
+  const constant = (): number => 0.5;
+  return attempt(() => whileReplaced(Math, 'random', constant, () => matchesGlob(path, glob))) === true;
 }
