@@ -129,6 +129,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
       findNodes: () => post({ kind: 'findNodes' }),
+      markLine: (location) => post({ kind: 'markLine', location }),
       debugRecording: (start) => post({ kind: 'debugRecording', ...start }),
     },
     simulation,

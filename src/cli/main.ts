@@ -21,6 +21,7 @@ const subcommands = new Map<string, () => Promise<Subcommand>>([
   ['info', async () => (await import('./subcommands/info.ts')).infoSubcommand],
   ['check', async () => (await import('./subcommands/check.ts')).checkSubcommand],
   ['why', async () => (await import('./subcommands/why.ts')).whySubcommand],
+  ['steps', async () => (await import('./subcommands/steps.ts')).stepsSubcommand],
   ['history', async () => (await import('./subcommands/history.ts')).historySubcommand],
   ['explain', async () => (await import('./subcommands/explain.ts')).explainSubcommand],
   ['diff', async () => (await import('./subcommands/diff.ts')).diffSubcommand],

@@ -22,7 +22,7 @@ export const defaultRowOptions: RowOptions = {
 };
 
 /** A view that an earlier release has stored keeps the overview, to which its options refer. */
-export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall' };
+export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall', axis: 'auto' };
 
 /**
  * O(lanes + rows), plus packing the visible groups.

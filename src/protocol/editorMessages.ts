@@ -20,6 +20,7 @@ export type ViewMessage =
   | { readonly kind: 'ready'; readonly heightPx: number; readonly windowHeightPx: number }
   /** Opens a source location in an editor. */
   | { readonly kind: 'reveal'; readonly location: SourceLocation }
+  | { readonly kind: 'markLine'; readonly location: SourceLocation | null }
   | { readonly kind: 'copy'; readonly text: string }
   /**
    * The result of the `show` message with this id: the position of the selected item, from 1, and the number of items.
@@ -116,6 +117,7 @@ const isOrdinal = integer(1);
 
 const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
   ready: shape({ heightPx: isIndex, windowHeightPx: isIndex }),
+  markLine: shape({ location: nullOr(isLocation) }),
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),

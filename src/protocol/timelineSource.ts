@@ -39,6 +39,7 @@ import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { LeftList } from './leftList.ts';
+import { isLocation } from './location.ts';
 import { type ComputedSummary, isProfileSubject, type ProfileSubject } from './profile.ts';
 import type { RunStory } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
@@ -141,7 +142,10 @@ const directions = ['next', 'previous'] as const;
 
 const isLimit = integer(0, 100_000);
 const isRowItem = shape({ kind: oneOf(['task', 'span'] as const), index: isIndex }) as Check<RowItem>;
-const hasCalls = shape({ calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 2)) });
+const hasCalls = shape({
+  calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 100)),
+  notes: optional(listOf(shape({ task: isIndex, atNs: isNumber, text: text(), location: nullOr(isLocation) }), 100)),
+});
 const isRowSubject = (value: unknown): value is RowSubject => isRowItem(value) && hasCalls(value);
 const isRowOptions: Check<RowOptions> = shape({
   toggled: listOf(isIndex),
@@ -154,6 +158,8 @@ const isRowOptions: Check<RowOptions> = shape({
   swimLanes: optional(oneOf(['ifSmall', 'always'] as const)),
   swimLaneArea: optional(isArea),
   showsClocks: optional(isBoolean),
+  axis: optional(oneOf(['auto', 'logical', 'real'] as const)),
+  showsRepetitions: optional(isBoolean),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });

@@ -7,11 +7,13 @@ import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.
 import { tileOfRow } from '../draw/stickyRows.ts';
 import { foldTile } from '../draw/swimLanes/foldTile.ts';
 import { distanceToSegment, messagePaths } from '../draw/threads/messagePaths.ts';
+import { pickInSteps } from './pickStep.ts';
 
 /** CSS pixels around an item in which the pointer still hits it. */
 const tolerance = 4;
 
 export function pickAt(whole: Tile, screen: Scale, x: number, y: number): Selection | null {
+  if (screen.picture) return pickInSteps(screen.picture, screen, x, y, tolerance);
   const row = rowAt(screen, y);
   const { tile, scale } = foldTile(tileOfRow(whole, row), screen);
   const point = { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel };

@@ -67,7 +67,7 @@ function saveView(parts: ViewParts, tools: Tools | undefined): void {
 /** Builds the page without data. */
 function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, tools: () => Tools): ViewParts {
   const live = createLiveMode(() => showLiveState(parts));
-  const context = createViewContext(source, host, live, () => area.lanes.scale().height);
+  const context = createViewContext(source, host, live, () => area.lanes.scale());
   const { store, frames, navigation } = context;
   const timings = createTimings(frames);
   const theme = followTheme(document.documentElement, () => {

@@ -52,11 +52,16 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   if (Number.isNaN(ns) && keywordOfWait(trace, wait) === 'yield')
     return [t('suspended at {0}', shortLocation(source)), shortLocation(source)];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
-  const { awaitedName } = factsAt(trace, waits.source[wait]);
-  const target = awaitedCall(trace, wait) ?? (awaitedName === undefined ? shortLocation(source) : `${awaitedName}()`);
+  const target = awaitedText(trace, wait) ?? shortLocation(source);
   const duration = formatDuration(waitLength(trace, wait));
   const spelled = `${keywordOfWait(trace, wait)} ${target}`;
   return reason === 'await' ? [`${spelled}  ${duration}`, spelled, target, duration] : [`${reason}  ${duration}`, reason, duration];
+}
+
+/** As {@link awaitedCall}, or else the call that the source awaits. */
+export function awaitedText(trace: Trace, wait: WaitIndex): string | null {
+  const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
+  return awaitedCall(trace, wait) ?? (awaitedName === undefined ? null : `${awaitedName}()`);
 }
 
 /** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */

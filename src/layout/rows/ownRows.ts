@@ -1,5 +1,6 @@
 // Builds a row list from chosen calls and activities, each on a row of its own.
 
+import type { Step } from '../../analysis/steps/findSteps.ts';
 import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Row, RowItem } from '../geometry.ts';
@@ -28,6 +29,8 @@ export interface ChosenRows {
   }[];
   /** Set if each thread is a band with its calls. */
   readonly swimLanes?: SwimLanes;
+  /** Those of the calls in the swim-lanes. */
+  readonly steps?: readonly Step[];
 }
 
 /** The usual height of the lanes in a view, and the heights that a swim-lane can have. There are few, so that a live run rarely changes it. */

@@ -35,7 +35,7 @@ export function chooseCalls(trace: Trace, found: readonly TaskIndex[], ends: rea
   return [...chosen, ...found.filter((call) => !threads.has(thread[call]))].sort(byStart(trace));
 }
 
-function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
+export function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
   return (a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b;
 }
 

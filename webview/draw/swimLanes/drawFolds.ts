@@ -43,7 +43,7 @@ export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly 
 }
 
 function drawnFolds({ folds = [] }: Scale): readonly Fold[] {
-  return folds.filter(({ kind }) => kind !== 'margin');
+  return folds.filter(({ kind }) => kind !== 'undrawn');
 }
 
 function edgesOf({ fromNs, toNs }: Fold, scale: Scale): readonly number[] {
