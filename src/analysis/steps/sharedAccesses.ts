@@ -55,12 +55,18 @@ function accessAt(trace: Trace, source: SourceIndex): Pick<SharedAccess, 'text' 
 }
 
 function* probedAccesses(trace: Trace): Generator<SharedAccess> {
-  for (const { access, task, source, timeNs, firstSource, firstNs, otherSource, otherNs } of observationsOf(trace, 'secondAccess')) {
-    const { first, second } = pairs[access];
-    const isMarked = otherNs !== 0;
-    if (first !== null) yield { ...accessAt(trace, firstSource), isWrite: first === 'write', task, atNs: firstNs, isMarked };
-    if (isMarked) yield { ...accessAt(trace, otherSource), isWrite: true, task, atNs: otherNs, isMarked };
-    yield { ...accessAt(trace, source), isWrite: second === 'write', task, atNs: timeNs, isMarked };
+  for (const row of observationsOf(trace, 'secondAccess')) {
+    const { first, second } = pairs[row.access];
+    // All sites of a store are named after the function that reads it, which would mislead at a write.
+    const shared = { task: row.task, isMarked: row.otherNs !== 0, ...(row.access === 'storeUpdate' && { text: '' }) };
+    const accesses = [
+      { kind: first, source: row.otherFirstSource, atNs: row.otherFirstNs },
+      { kind: first, source: row.firstSource, atNs: row.firstNs },
+      { kind: 'write', source: row.otherSource, atNs: row.otherNs },
+      { kind: second, source: row.source, atNs: row.timeNs },
+    ];
+    for (const { kind, source, atNs } of accesses)
+      if (kind !== null && atNs > 0) yield { ...accessAt(trace, source), ...shared, isWrite: kind === 'write', atNs };
   }
 }
 
@@ -100,8 +106,7 @@ function valueAccesses(log: ValueLog): readonly SharedAccess[] {
 }
 
 function valueAccess(log: ValueLog, row: ValueIndex, value: ValueIndex, isWrite: boolean): SharedAccess {
-  const { name, receiver, role } = log.spotOf(row);
-  const collection = role === 'call' ? log.spotOf(row).siblings[receiver]?.name : undefined;
-  const text = value >= 0 && log.hasValue(value) ? `${collection ?? name}: ${log.previewOf(value)}` : (collection ?? name);
+  const { name } = log.spotOf(row);
+  const text = value >= 0 && log.hasValue(value) ? `${name}: ${log.previewOf(value)}` : name;
   return { isWrite, text, task: log.rows.task[row], atNs: log.rows.timeNs.at(row), location: log.locationOf(row), isMarked: false };
 }

@@ -7,6 +7,9 @@ import { formatQuantity } from '../../text/format.ts';
 import { type InterleavingRow, interleavingLines } from '../terminal/interleaving.ts';
 import type { TextStyle } from '../terminal/style.ts';
 
+/** A pipe has no width. */
+const maxWidth = 140;
+
 export function stepTable(lanes: readonly Row[], { steps, repetitions, waits }: StepPicture, style: TextStyle): readonly string[] {
   const threadRows = new Map(steps.map(({ row, threadRow }) => [row, threadRow]));
   const columns = [...threadRows.keys()].sort((a, b) => a - b);
@@ -29,7 +32,7 @@ export function stepTable(lanes: readonly Row[], { steps, repetitions, waits }: 
       column: columns.indexOf(row),
       text: `at the end: ${cellOf({ effects: [target], location })}`,
     }));
-  return interleavingLines(titles, [...rows, ...unfinished], style);
+  return interleavingLines(titles, [...rows, ...unfinished], { ...style, width: Math.min(style.width, maxWidth) });
 }
 
 function cellOf({ effects, location }: Pick<ShownStep, 'effects' | 'location'>): string {

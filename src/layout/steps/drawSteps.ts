@@ -41,17 +41,21 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   );
   const captions = arrows.flatMap((arrow) => captionArrow(arrow, frame));
   const textsByLine = Map.groupBy([...labels, ...captions], ({ y }) => y);
+  const texts = [
+    ...labels,
+    ...captions,
+    ...waits.flatMap((wait) => captionWait(wait, textsByLine.get(middleOf(wait.row, frame)) ?? [], frame)),
+  ];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),
     ...heads.map((head) => underlineHead(head, frame)),
     ...waits.flatMap((wait) => drawWait(wait, frame)),
+    ...texts.map((text) => clearBehind(text, frame)),
     ...picture.repetitions.filter(isInView).flatMap((repetition) => drawRepetition(repetition, frame)),
     ...arrows.flatMap((arrow) => drawArrow(arrow, frame, focus.messages.has(arrow.message))),
     ...steps.flatMap((step) => drawStep(step, frame)),
     ...heads.flatMap((head, at) => labelHead(head, heads[at + 1], frame)),
-    ...labels,
-    ...captions,
-    ...waits.flatMap((wait) => captionWait(wait, textsByLine.get(middleOf(wait.row, frame)) ?? [], frame)),
+    ...texts,
   ];
 }
 
@@ -131,7 +135,8 @@ function labelStep(step: Part<'steps'>, next: Part<'steps'> | undefined, frame: 
   const label = stepLabel(step);
   const roomInside = width - padding;
   const roomBehind = (next === undefined ? frame.width : pixelOf(next.fromX, frame)) - x - width - 2 * padding;
-  const goesBehind = step.effects.length > 0 && frame.measure(label) > roomInside && roomBehind > roomInside;
+  const goesBehind =
+    step.effects.length > 0 && frame.measure(label) > roomInside && roomBehind >= Math.min(frame.measure(label), 2 * roomInside);
   if (goesBehind) return textAt(x + width + padding, y, fitText([label], roomBehind, frame), 'foreground');
   // A part of a line's number would be another number.
   const text = fitText(step.effects.length > 0 ? [label] : [label, ''], roomInside, frame);
@@ -149,14 +154,21 @@ function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame):
 }
 
 /** `others`: the texts on its row, which come first. */
-function captionWait(wait: Part<'waits'>, others: readonly Text[], frame: StepFrame): readonly Shape[] {
+function captionWait(wait: Part<'waits'>, others: readonly Text[], frame: StepFrame): readonly Text[] {
   const { target, duration, isOpen } = wait;
-  const { x, width } = columnOf({ fromX: wait.fromX, toX: wait.readyX }, frame);
+  if (!isOpen && duration === '') return [];
+  const { x, width } = columnOf(wait, frame);
   const ends = others.filter((other) => other.x < x + width).map((other) => other.x + frame.measure(other.text) + padding);
   const left = Math.max(x, ...ends);
-  const texts = isOpen ? [`${target} …`] : [`${target}  ${duration}`.trim(), duration, ''];
+  const texts = isOpen ? [`${target} …`] : [`${target}  ${duration}`, duration, ''];
   const text = fitText(texts, x + width - left - padding, frame);
   return textAt((left + x + width - frame.measure(text)) / 2, middleOf(wait.row, frame), text, 'dim');
+}
+
+/** Interrupts the bar of a wait behind a text. */
+function clearBehind({ x, y, text }: Text, frame: StepFrame): Shape {
+  const box = { x: x - 2, y: y - waitHeight / 2, width: frame.measure(text) + 4, height: waitHeight };
+  return { kind: 'box', ...box, ink: 'background', style: 'filled' };
 }
 
 function drawRepetition(repetition: Part<'repetitions'>, frame: StepFrame): readonly Shape[] {

@@ -103,7 +103,7 @@ const maxLabelLength = 48;
 
 /** Its effects, or else its line. */
 export function stepLabel({ effects, location }: ShownStep): string {
-  if (effects.length === 0) return location === null ? '' : `:${location.line}`;
+  if (effects.length === 0) return location === null ? t('code') : `:${location.line}`;
   const text = effects.slice(0, maxLabelLength).join(', ');
   return text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1).toWellFormed()}…`;
 }

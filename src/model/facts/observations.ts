@@ -26,7 +26,16 @@ const rows = {
   /** The call at the site returned a promise that its caller ignores. `newer` promises followed it; `alternatives` of them can be the result instead. */
   ignoredPromise: { newer: 'number', alternatives: 'number' },
   /** An access of shared state that relies on an earlier one. `otherNs` is 0 unless a conflicting write came between them. */
-  secondAccess: { access: accessKinds as typeof accessKinds, firstSource: 'site', firstNs: 'time', otherSource: 'site', otherNs: 'time' },
+  secondAccess: {
+    access: accessKinds as typeof accessKinds,
+    firstSource: 'site',
+    firstNs: 'time',
+    otherSource: 'site',
+    otherNs: 'time',
+    /** If that write is of the same kind: the access that it has relied on. */
+    otherFirstSource: 'site',
+    otherFirstNs: 'time',
+  },
   /** Work has no store of an `AsyncLocalStorage`, although its caller had one. */
   missingContext: { step: contextSteps as typeof contextSteps, queuedSource: 'site' },
   /** Work has the store of another caller. */

@@ -87,7 +87,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
 
 /** One access can have several records, as the second of its own pair and as the write between those of another. */
 function wordsOf(effects: readonly Effect[]): readonly Words[] {
-  const words = effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text) }));
+  const words = effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text).trim() }));
   return words.filter(({ text }, at) => effects[at].kind === 'print' || text !== words[at - 1]?.text);
 }
 
@@ -114,7 +114,7 @@ function attachMessages(
     if (sender !== undefined) entryOf(wordsByStep, sender, () => []).push({ atNs: fromNs, text: t('sends {0}', send) });
     const received = sender === undefined ? `${send} ${receive}`.trim() : receive;
     if (receiver !== undefined && received !== '')
-      entryOf(wordsByStep, receiver, () => []).push({ atNs: receivedNs, text: t('gets {0}', received) });
+      entryOf(wordsByStep, receiver, () => []).push({ atNs: receivedNs, text: t('receives {0}', received) });
     const caption = sender === undefined && receiver === undefined ? send : '';
     return { message, fromRow, toRow, fromNs, toNs: Math.max(receivedNs, receiver?.fromNs ?? 0), caption };
   });

@@ -39,8 +39,10 @@ export function createTimelineArea(context: ViewContext, onChange: () => void): 
   const hovering = createHovering(source, card);
   const flags = createFlags(createStoryActions(context).showFinding);
   lanes.timeline.append(flags.element, card.element);
-  // The steps of an answer have numbers too.
-  store.subscribe((now) => flags.element.toggleAttribute('hidden', shownAnswer(now) !== null));
+  // The steps of an answer have numbers too, and the lanes of a finding need no flag.
+  store.subscribe((now) =>
+    flags.element.toggleAttribute('hidden', shownAnswer(now) !== null || now.rowOptions.subject?.calls !== undefined),
+  );
   context.asking.prepareRowsWith((list) => tiles.prepare(lanes.viewport(list)));
   connectPointer(context, { lanes, tiles, hovering });
   return { lanes, flags, tiles, hovering };
