@@ -40,11 +40,11 @@ it('the run opens in logical time, and real time has the same rows and selection
 
 it('the keys go through all steps, and the panel has the waits and the output so far', async () => {
   await press('ArrowRight', 'ArrowRight');
-  expect(await page.locator('.step').innerText()).toMatch(/script.*Waiting.*await/s);
-  expect(await page.locator('.step pre').count()).toBe(0);
+  expect(await page.locator('.step-state').innerText()).toMatch(/script.*Waiting.*await/s);
+  expect(await page.locator('.step-state pre').count()).toBe(0);
   const count = Number((await title())[0].split(' ').at(-1));
   await press(...Array(count - 2).fill('ArrowRight'));
-  expect([await title(), await page.locator('.step pre').count()]).toEqual([[`Step ${count} of ${count}`], 1]);
+  expect([await title(), await page.locator('.step-state pre').count()]).toEqual([[`Step ${count} of ${count}`], 1]);
   await page.getByRole('button', { name: 'Previous step' }).click();
   await page.getByText(`Step ${count - 1} of ${count}`, { exact: true }).waitFor();
 });

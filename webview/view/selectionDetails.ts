@@ -43,7 +43,7 @@ export function showSelectionDetails(
   };
   store.subscribe((now, before) => {
     const { detail, causes, pair, reference } = now;
-    const isSameAxis = (pictureOf(now) === undefined) === (pictureOf(before) === undefined);
+    const isSameAxis = detail === null || (pictureOf(now) === undefined) === (pictureOf(before) === undefined);
     const isSame = isSameAxis && detail === before.detail && causes === before.causes && reference === before.reference;
     if (isSame && !hasFindingArrived(now, before)) return;
     const step = pair === null ? currentStepOf(now) : -1;

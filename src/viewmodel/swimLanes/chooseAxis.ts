@@ -9,8 +9,8 @@ import { placeSteps } from '../../layout/steps/placeSteps.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { describeSteps } from './describeSteps.ts';
 
-/** Steps that start within this part of the run are less than 20 pixels apart in a usual view, which is too little for any label. */
-const crowdedShare = 1 / 40;
+/** Steps that start within this part of the run are less than 60 pixels apart in a usual view, which is too little for any label. */
+const crowdedShare = 1 / 12;
 /** Beyond this, logical time needs many screens, and real time is the better first sight. */
 const maxOpeningWidth = 3000;
 

@@ -37,7 +37,7 @@ export function stepSection({ steps, waits, omitted }: StepPicture, at: number, 
   const place = step.location && sourceLink(step.location, actions.reveal, shortLocation(step.location));
   return element(
     'div',
-    { class: 'step' },
+    { class: 'step-state' },
     element('div', { class: 'step-heading' }, title, stepButton('previous', t('Previous step')), stepButton('next', t('Next step'))),
     element('p', {}, element('b', {}, step.name), ` · ${queuePath(step)}`, place && ' · ', place),
     step.effects.length === 0 ? null : listOf(step.effects.map((text) => [text])),
