@@ -12,7 +12,7 @@ import type { ViewHost } from './host/host.ts';
 import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
-import { showMarks } from './notes/showMarks.ts';
+import { showOrder } from './view/showOrder.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
 import { errorState, progressState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
@@ -149,7 +149,7 @@ async function open(message: EditorMessage & { kind: 'opened' }): Promise<View> 
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
   const shown = await view
     ?.then(async ({ parts }) => {
-      if (target.kind === 'marks') return showMarks(parts.context, parts.notebook, target).then((total) => ({ at: total, total }));
+      if (target.kind === 'order') return showOrder(parts, target.passing).then((total) => ({ at: total, total }));
       if (target.kind === 'why') {
         await parts.context.source.whenComplete();
         if (parts.views.shown !== null) parts.views.toggle();

@@ -1,5 +1,6 @@
 // Builds the row list, section by section, and finds the rows of tasks and threads.
 
+import { defaultRowOptions } from './rows/rowLayout.ts';
 import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import type { Grouping } from './calls/taskGroup.ts';
 import { addActivityRows } from './rows/addActivityRows.ts';
@@ -12,14 +13,7 @@ import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };
 
-export const defaultRowOptions: RowOptions = {
-  toggled: [],
-  oneTaskPerRow: [],
-  pinned: [],
-  hideIdle: false,
-  filter: '',
-  hideUnmatched: false,
-};
+export { defaultRowOptions };
 
 /** A view that an earlier release has stored keeps the overview, to which its options refer. */
 export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall', axis: 'auto' };

@@ -1,5 +1,6 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
+import type { PassingOrder } from './passingOrder.ts';
 import { type Check, integer, isIndex, isRecord, listOf, nullOr, oneOf, optional, shape, text } from '../model/checks.ts';
 import { type NodeAction, nodeActions } from '../model/contract/cluster.ts';
 import type { StepState } from '../model/schedule/steps.ts';
@@ -110,8 +111,8 @@ export type ShowTarget =
   | { readonly kind: 'source'; readonly range: SourceRange }
   | { readonly kind: 'bookmark'; readonly bookmark: Bookmark }
   | { readonly kind: 'why'; readonly question: WhyQuestion }
-  /** The order of two performance marks, by the start of their names. */
-  | { readonly kind: 'marks'; readonly prefixes: readonly [string, string] };
+  /** The two events whose order decides a search. */
+  | { readonly kind: 'order'; readonly passing: PassingOrder | null };
 
 const isOrdinal = integer(1);
 

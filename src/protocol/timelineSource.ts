@@ -90,6 +90,8 @@ export interface TimelineSource extends SteppingSource {
   activities(query: ActivityQuery, first: number, count: number): Promise<ActivityPage>;
   /** The item itself if it is in that table, or else the request or test for which it works; null if there is none. */
   activityOf(selection: Selection): Promise<ActivityLink | null>;
+  /** The calls of the two events whose order decides a search; null unless this is a trace of its failing or passing run. */
+  decidingOrder(): Promise<RowSubject | null>;
   bookmark(selection: Selection): Promise<Bookmark>;
   /** Null if the item is not in the loaded part. */
   findBookmark(bookmark: Bookmark): Promise<Selection | null>;
@@ -182,6 +184,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   search: [text(10_000), isLimit],
   activities: [isActivityQuery, isIndex, integer(0, maxPageRows)],
   activityOf: [isSelection],
+  decidingOrder: [],
   bookmark: [isSelection],
   findBookmark: [isBookmark],
   bookmarkRows: [isRowOptions],

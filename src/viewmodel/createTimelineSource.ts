@@ -1,5 +1,6 @@
 // Answers the requests of one timeline view.
 
+import { decidingOrderOf } from './own/decidingOrder.ts';
 import { compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { Comparison } from '../analysis/diff/difference.ts';
 import { historiesAtLine } from '../analysis/left/describeHistory.ts';
@@ -102,6 +103,7 @@ export function createTimelineSource(
     search: async (query, limit) => current().search(query).list(current().index, limit),
     activities: async (query, first, count) => table.page(current().index, query, first, count),
     activityOf: async (selection) => activityOfItem(current().index, checked(selection)),
+    decidingOrder: async () => decidingOrderOf(current().index.trace),
     bookmark: async (selection) => bookmarkOf(current().index.trace, checked(selection)),
     findBookmark: async (bookmark) => findBookmark(current().index.trace, bookmark),
     bookmarkRows: async (options) => bookmarkRows(current().index.trace, options),

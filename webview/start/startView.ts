@@ -38,7 +38,7 @@ export async function startView(
   source: TimelineSource,
   host: ViewHost,
   first: FirstAnswers | null = null,
-): Promise<ViewParts & Pick<Tools, 'notebook' | 'views'>> {
+): Promise<ViewParts & Pick<Tools, 'views'>> {
   const opening = first === null ? openView(source, host) : openFromAnswers(source, first);
   watchPresses();
   let tools: Tools | undefined;
@@ -52,7 +52,7 @@ export async function startView(
   parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
   const { rowControl, onError } = parts.context;
   followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
-  return { ...parts, notebook: tools.notebook, views: tools.views };
+  return { ...parts, views: tools.views };
 }
 
 type Tools = ReturnType<typeof addViewTools>;

@@ -9,7 +9,6 @@ import type { StoredMessages } from '../host/storedDiagram.ts';
 import { Measuring } from '../measure/measuring.ts';
 import { ViewSwitch } from '../messages/switchViews.ts';
 import { connectNotes } from '../notes/connectNotes.ts';
-import type { Notebook } from '../notes/notebook.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
 import { showShareDialog } from '../share/shareDialog.ts';
 import { captureSharedView, showSharedView } from '../share/sharedView.ts';
@@ -22,7 +21,7 @@ export function addViewTools(
   parts: ViewParts,
   saved: StoredMessages | null,
   saveView: () => void,
-): ViewTools & { readonly notebook: Notebook; readonly views: ViewSwitch } {
+): ViewTools & { readonly views: ViewSwitch } {
   const { context, area } = parts;
   const { host, onError } = context;
   const measuring = new Measuring(context, area);
@@ -30,7 +29,6 @@ export function addViewTools(
   const views = new ViewSwitch(parts, saved, saveView);
   host.sharing.onView((view) => void showSharedView(parts, notebook, views, view).catch(onError));
   return {
-    notebook,
     toggleMessages: () => views.toggle(),
     views,
     runInMessages(command) {

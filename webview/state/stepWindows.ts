@@ -40,12 +40,15 @@ export function panToSteps(picture: StepPicture, window: TimeWindow, interval: T
 
 /** The marked steps, or else the selection, or else the start. Of the calls in a deadlock or at a stop, the end matters. */
 export function firstSightOf(picture: StepPicture, { position, rowOptions }: ViewState): Extent {
-  const marked = picture.steps.filter(({ isMarked }) => isMarked);
   const hasSubject = rowOptions.subject !== undefined;
   if (position !== null && !hasSubject) return extentOf(picture, position);
-  if (marked.length > 0) return { fromX: marked[0].fromX, toX: marked.at(-1)!.toX };
   const x = hasSubject ? picture.width : 0;
-  return { fromX: x, toX: x };
+  return markedExtentOf(picture) ?? { fromX: x, toX: x };
+}
+
+export function markedExtentOf({ steps }: StepPicture): Extent | null {
+  const marked = steps.filter(({ isMarked }) => isMarked);
+  return marked.length === 0 ? null : { fromX: marked[0].fromX, toX: marked.at(-1)!.toX };
 }
 
 /** Calls `listener` when an open view changes to logical time, or to the steps of other calls. */

@@ -48,7 +48,8 @@ export function showSelectionDetails(
     if (isSame && !hasFindingArrived(now, before)) return;
     const step = pair === null ? currentStepOf(now) : -1;
     const picture = step < 0 ? undefined : pictureOf(now);
-    markLine(picture?.steps[step].location ?? null);
+    // A debugger selects steps too, and marks its own line.
+    markLine((document.hasFocus() && picture?.steps[step].location) || null);
     afterPress(side.pages.selection, () =>
       replacePage(
         side,

@@ -50,6 +50,15 @@ export interface RowOptions extends StoredRowOptions {
   readonly subject?: RowSubject | undefined;
 }
 
+export const defaultRowOptions: RowOptions = {
+  toggled: [],
+  oneTaskPerRow: [],
+  pinned: [],
+  hideIdle: false,
+  filter: '',
+  hideUnmatched: false,
+};
+
 /** With `calls`, the own lanes are the swim-lanes of the calls whose order matters, as in a race or a deadlock. */
 export type RowSubject = RowItem & {
   /** A name replaces that of the request for which the tasks work, unless it is empty. */

@@ -17,8 +17,7 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
   const { subject } = options;
   const { tasks, spans } = index.trace;
   if (subject?.calls !== undefined) return layoutOnAxis(index, involvedRows(index, subject), options, earlier);
-  if (subject?.kind === 'task' && subject.index < tasks.count)
-    return layoutChosenRows(index, stopRows(index, subject.index), options, earlier);
+  if (subject?.kind === 'task' && subject.index < tasks.count) return layoutOnAxis(index, stopRows(index, subject.index), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
   return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index), options, earlier) : null;
 }

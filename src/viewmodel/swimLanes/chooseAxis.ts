@@ -1,5 +1,6 @@
 // Lays out swim-lanes in real or in logical time.
 
+import { stoppedCallsOf } from './stoppedCalls.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { foldTime } from '../../layout/folds.ts';
 import { type ChosenRows, layoutChosenRows } from '../../layout/rows/ownRows.ts';
@@ -20,7 +21,7 @@ export function layoutOnAxis(index: TraceIndex, chosen: ChosenRows, options: Row
   const { steps = [], swimLanes } = chosen;
   const { axis = 'real', subject, showsRepetitions } = options;
   if (swimLanes === undefined || steps.length === 0 || axis === 'real') return layout;
-  const isWanted = axis === 'logical' || subject !== undefined;
+  const isWanted = axis === 'logical' || subject !== undefined || stoppedCallsOf(index.trace).size > 0;
   // The axis of a running program must not change from one update to the next.
   const mayOpenInIt = options.swimLanes === 'ifSmall' && index.trace.header.ended !== null;
   if (!isWanted && !(mayOpenInIt && areCrowded(steps, swimLanes))) return layout;

@@ -1,5 +1,6 @@
 // Chooses the calls of the user's code that get a swim-lane.
 
+import { stoppedCallsOf } from './stoppedCalls.ts';
 import { timeByState } from '../../analysis/account/threadStates.ts';
 import { blockOf, nextInBlock } from '../../analysis/blocks/blocks.ts';
 import { driverOf } from '../../analysis/drivers.ts';
@@ -30,7 +31,7 @@ export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iter
 /** The ends of arrows, and the calls that say something of their own, in the order of their starts. No thread loses all its calls. */
 export function chooseCalls(trace: Trace, found: readonly TaskIndex[], ends: readonly TaskIndex[]): readonly TaskIndex[] {
   const { thread } = trace.tasks;
-  const chosen = new Set([...ends, ...found.filter((call) => !isImplied(trace, call))]);
+  const chosen = new Set([...ends, ...found.filter((call) => stoppedCallsOf(trace).has(call) || !isImplied(trace, call))]);
   const threads = new Set(Array.from(chosen, (call) => thread[call]));
   return [...chosen, ...found.filter((call) => !threads.has(thread[call]))].sort(byStart(trace));
 }
