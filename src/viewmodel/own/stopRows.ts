@@ -51,7 +51,7 @@ function listedRows(index: TraceIndex, task: TaskIndex, inProgress: readonly Tas
     ...threadRows(paused),
     ...(owner === null ? [] : [itemRow(index, { kind: 'span', index: owner.span }, 0, owner.basis === 'presumed' ? t('presumed') : '')]),
     ...[...chain, ...further.slice(0, maxFurtherAwaiters)].map((each) => callRow(each)),
-    { ...callRow(task, t('paused')), startsBlock: true },
+    { ...callRow(task, trace.header.ended === null ? t('paused') : ''), startsBlock: true },
     ...section(t('Other calls'), otherRows, others.length, countPlaces(trace, others)),
     ...section(t('Also awaited by'), lateAwaiters, further.length - maxFurtherAwaiters),
     ...section(

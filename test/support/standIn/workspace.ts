@@ -54,8 +54,10 @@ function createDocument(uri: Uri, fire) {
       return { lineNumber, text, range, isEmptyOrWhitespace: text.trim() === '', firstNonWhitespaceCharacterIndex: text.search(/\S|$/) };
     },
     async save() {
-      if (unsaved !== undefined) writeFileSync(uri.fsPath, unsaved);
+      if (unsaved === undefined) return true;
+      writeFileSync(uri.fsPath, unsaved);
       unsaved = undefined;
+      fire('onDidChangeTextDocument', { document, contentChanges: [] });
       return true;
     },
     edit({ range, text }) {
@@ -107,7 +109,6 @@ export function createWorkspace(paths: readonly string[], given: object, isTrust
       return findDocument(uri);
     },
     save: (uri) => findDocument(uri).save(),
-    saveAll: () => Promise.all(textDocuments.map((document) => document.save())),
     async applyEdit({ edits: [edit] }) {
       if (edit.uri !== undefined) (await api.openTextDocument(edit.uri)).edit(edit);
       else if (existsSync(edit.newUri.fsPath) && !edit.overwrite) return false;

@@ -123,3 +123,9 @@ it('among many calls, the paused one is below the call that awaits it, and above
 it('a call that has only started the paused one is not among its callers', async () => {
   expect((await lanesAtStop(`${crowd}enter(main) enter(f) await(f) await(main) resume(f)`))[0]).toBe('f | paused');
 });
+
+it('no call of a run that has ended is said to be paused', async () => {
+  const trace = traceFromText('A: enter(f) await(f) resume(f)', { atNs: 1e9, code: null, signal: 'SIGKILL' });
+  const last = Array.from(trace.tasks.name).findIndex((name) => trace.strings[name] === 'f');
+  expect((await lanesOf(sourceOfTrace(trace), { kind: 'task', index: last })).slice(1)).toEqual(['f']);
+});
