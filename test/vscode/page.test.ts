@@ -157,13 +157,17 @@ it('shows the values of a step in the source, answers a question from there, and
   await page.locator('.now').waitFor({ state: 'hidden' });
 });
 
-it('marks the two events of a race, and selects a place of a comparison', async () => {
+it('shows the calls of a race above its passing order, and selects a place of a comparison', async () => {
   const w = openWindow({ onPage, settings: { findings: 'never' } });
   await Promise.all([
     w.execute('makeFileFail', w.uri('slow.ts')),
     w.nextProcess().then((search) => search.end(addStoredSearch(w.folder, 'race'))),
   ]);
-  await shown('.note-flags', 'Second: writeFile');
+  await shown('.labels .row', 'deposit');
+  await page
+    .getByRole('region', { name: 'The order that passes' })
+    .getByRole('img', { name: /^writeFile.* → readFile/ })
+    .waitFor();
   await w.execute(
     'compareTraces',
     undefined,

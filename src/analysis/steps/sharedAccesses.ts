@@ -106,7 +106,9 @@ function valueAccesses(log: ValueLog): readonly SharedAccess[] {
 }
 
 function valueAccess(log: ValueLog, row: ValueIndex, value: ValueIndex, isWrite: boolean): SharedAccess {
-  const { name } = log.spotOf(row);
+  const spot = log.spotOf(row);
+  // The change by a method, such as `set`, is recorded at its argument.
+  const { name } = spot.method !== '' && spot.receiver > 0 ? spot.siblings[spot.receiver] : spot;
   const text = value >= 0 && log.hasValue(value) ? `${name}: ${log.previewOf(value)}` : name;
   return { isWrite, text, task: log.rows.task[row], atNs: log.rows.timeNs.at(row), location: log.locationOf(row), isMarked: false };
 }

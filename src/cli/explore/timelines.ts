@@ -1,20 +1,20 @@
 // Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
 
-import { replayRun } from '../../host/traces/loadTrace.ts';
-import { TraceIndex } from '../../layout/traceIndex.ts';
-import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
-import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
-import { decidingOrderOf } from '../../viewmodel/own/decidingOrder.ts';
-import { layoutOwnLanes } from '../../viewmodel/own/ownLanes.ts';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { type DecidingEvent, type FoundFailure, orderMarks } from '../../model/schedule/report.ts';
+import { TraceIndex } from '../../layout/traceIndex.ts';
+import { type DecidingEvent, type FoundFailure, orderMarks, startMarks } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
+import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
 import { translateText } from '../../text/translate.ts';
+import { decidingOrderOf } from '../../viewmodel/own/decidingOrder.ts';
+import { layoutOwnLanes } from '../../viewmodel/own/ownLanes.ts';
 import type { Installation } from '../installation.ts';
 import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
@@ -70,11 +70,10 @@ async function recordIfSame(
   trace: string,
 ): Promise<string | null> {
   if (signal.aborted) return null;
-  const marks = order.map(({ thread, lineage, text }, index) => ({
-    thread,
-    lineage,
-    text: `${orderMarks[index]}${translateText(text)}`,
-  }));
+  const marks = order.flatMap(({ thread, lineage, text }, index) => [
+    { thread, lineage: lineage.split('#')[0]!, text: startMarks[index]! },
+    { thread, lineage, text: `${orderMarks[index]}${translateText(text)}` },
+  ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
   if (recorded !== null && haveSameOutcome(classifyRun(recorded, usualErrors), run)) return trace;
   removeOwn(trace);

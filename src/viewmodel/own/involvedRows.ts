@@ -1,7 +1,5 @@
 // Chooses the swim-lanes of the calls whose order matters, as those of a race or a deadlock, also out of a large run.
 
-import type { Trace } from '../../model/trace/trace.ts';
-import { isUserTask } from '../../model/userCode.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { type Effect, effectsOf } from '../../analysis/steps/effects.ts';
@@ -11,6 +9,8 @@ import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isUserTask } from '../../model/userCode.ts';
 import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
 import { byStart, startOfCall } from '../swimLanes/shownCalls.ts';
@@ -35,7 +35,7 @@ export function involvedRows(index: TraceIndex, subject: Involved, threads: read
     fromNs: Math.min(...Array.from(involved, (task) => startOfCall(trace, task))),
     toNs: Math.max(...Array.from(involved, (task) => taskEnd(trace, task)), ...notes.map(({ atNs }) => atNs)),
   };
-  const isToldByNotes = ({ kind }: Effect): boolean => notes.length > 0 && (kind === 'read' || kind === 'write');
+  const isToldByNotes = ({ kind }: Effect): boolean => notes.length > 0 && (kind === 'read' || kind === 'write' || kind === 'note');
   const recorded = effectsOf(trace).filter((effect) => involved.has(effect.task) && !isToldByNotes(effect));
   const effects = [...notes, ...recorded].sort((a, b) => a.atNs - b.atNs);
   const messages = trace.messages.count > maxMessages ? [] : messagesIn(index, { ...wholeScope(trace), ...range });
