@@ -157,7 +157,7 @@ function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame):
 function captionWait(wait: Part<'waits'>, others: readonly Text[], frame: StepFrame): readonly Text[] {
   const { target, duration, isOpen } = wait;
   if (!isOpen && duration === '') return [];
-  const { x, width } = columnOf(wait, frame);
+  const { x, width } = columnOf({ fromX: wait.fromX, toX: wait.readyX }, frame);
   const ends = others.filter((other) => other.x < x + width).map((other) => other.x + frame.measure(other.text) + padding);
   const left = Math.max(x, ...ends);
   const texts = isOpen ? [`${target} …`] : [`${target}  ${duration}`, duration, ''];

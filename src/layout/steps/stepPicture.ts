@@ -59,7 +59,7 @@ export interface ShownWait extends TimeRange {
   readonly queue: Queue | null;
   /** Such as `await load()`. */
   readonly target: string;
-  /** Empty if it was ready at once, or has not ended. */
+  /** Until it was ready. Empty if it was ready at once, or has not ended. */
   readonly duration: string;
   /** Whether the step of another call ends it. The picture then shows why it has taken so long. */
   readonly isEndedByLane: boolean;

@@ -2,7 +2,6 @@
 
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { isJobQueue, queueAfter } from '../../analysis/steps/queues.ts';
-import { waitLength } from '../../analysis/time/selfTime.ts';
 import { awaitedText } from '../../layout/calls/labelWaits.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { ShownWait } from '../../layout/steps/stepPicture.ts';
@@ -49,7 +48,7 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
       location: sourceLocation(trace, waits.source[wait]),
       queue: queueAfter(trace, wait),
       target: targetOf(trace, wait),
-      duration: isOpen || readyNs === fromNs ? '' : formatDuration(waitLength(trace, wait)),
+      duration: isOpen || readyNs === fromNs ? '' : formatDuration(readyNs - waits.startNs.at(wait)),
       isEndedByLane,
     };
   };

@@ -69,6 +69,13 @@ describe('the picture', () => {
     });
   });
 
+  it('knows who is ready in which queue when the script ends', async () => {
+    const { steps, waits } = await open(pathOf('main.cjs', queues));
+    const { toNs } = steps.findLast(({ queue }) => queue === 'script');
+    const ready = waits.filter(({ readyNs }) => readyNs <= toNs).sort((a, b) => a.readyNs - b.readyNs);
+    expect(ready.map(({ queue, location }) => `${queue}:${location.line}`)).toEqual(['microtasks:11', 'nextTick:12', 'microtasks:3']);
+  });
+
   it('has only the calls of a race, with their reads and writes', async () => {
     const { steps } = await stepsOfFirstFinding(await pathOf('main.mjs', counter));
     expect(steps.map(({ row, effects, isMarked }) => `${row} ${effects}${isMarked ? '!' : ''}`)).toEqual([
