@@ -16,7 +16,7 @@ export interface Placed extends Extent {
 }
 
 /** In columns. */
-const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3 };
+const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3, overlap: 1 };
 
 export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { shown }: Chosen): Placed {
   let [fromX, toX] = [Number.POSITIVE_INFINITY, 0];
@@ -40,6 +40,7 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
   const nearNs = 4 * usualFlight(graph, shown);
+  const keepOverlaps = overlapKeeper(graph);
   let [floor, end, lastNs, old, lastEnd] = [0, 0, Number.NaN, 0, -1];
   for (let point = 0; point < count; point++) {
     const [own, stretch] = [node[point], stretches[folds.length]];
@@ -56,10 +57,11 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
       x[point] = level[own] = Math.max(level[own], after, floor);
       continue;
     }
-    if (kind[point] === pointCode.down || kind[point] === pointCode.end || kind[point] === pointCode.exit) {
+    if (endsLife(kind[point])) {
       // The nodes of a thread end with it, at one moment.
       if (event[point] === event[lastEnd] && level[own] < x[lastEnd]) {
         x[point] = level[own] = x[lastEnd];
+        keepOverlaps(point, x[point]);
         continue;
       }
       lastEnd = point;
@@ -72,7 +74,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     const isFault = kind[point] === pointCode.down || kind[point] === pointCode.up || kind[point] === pointCode.partition;
     // The end of an arrow that was lost before a recovery stays at its left.
     if (isFault) floor = Math.max(floor, end + (kind[point] === pointCode.down ? 0 : 1));
-    x[point] = level[own] = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
+    const leastX = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
+    x[point] = level[own] = keepOverlaps(point, leastX);
     const peer = untracedPeerAt(graph, point);
     if (peer >= 0) {
       // The ends on its line have no points. They keep the order in which the traced nodes have sent and received.
@@ -85,6 +88,32 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     lastNs = timeNs[point] < lastNs ? lastNs : timeNs[point];
   }
   return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.stub };
+}
+
+/**
+ * Two states overlap if each starts before the other ends. So a state ends right of all earlier starts, and does not start left of an
+ * earlier end. The function takes the drawn points in order, each with its least position, and returns its position.
+ */
+function overlapKeeper({ points: { kind, node }, nodes }: NodeGraph): (point: number, leastX: number) => number {
+  const hasState = new Uint8Array(nodes.length);
+  let lastStartX = 0;
+  let lastEndX = 0;
+  return (point, leastX) => {
+    const isStart = kind[point] === pointCode.state;
+    if (!isStart && !endsLife(kind[point])) return leastX;
+    const endsState = hasState[node[point]] === 1;
+    // A node without a state can share its end with the other nodes of its thread.
+    const afterStarts = endsState || !isStart ? lastStartX + widths.overlap : 0;
+    const x = Math.max(leastX, afterStarts, isStart ? lastEndX : 0);
+    if (isStart) lastStartX = Math.max(lastStartX, x);
+    if (endsState) lastEndX = Math.max(lastEndX, x);
+    hasState[node[point]] = Number(isStart);
+    return x;
+  };
+}
+
+function endsLife(code: number): boolean {
+  return code === pointCode.down || code === pointCode.end || code === pointCode.exit;
 }
 
 function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
