@@ -4,7 +4,7 @@
 //                    ↓
 //     producer   ░░░░░█░░░░      that this call awaits
 //
-// The return of an awaited call gets no arrow, because its lane already ends there.
+// The return of an awaited call gets no arrow, also within `Promise.all`, because its lane already ends there.
 
 import { reasonCode, taskCode } from '../../model/codes.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -34,13 +34,15 @@ export function findWakeUps(trace: Trace, calls: ReadonlySet<TaskIndex>): readon
     for (const wait of waitsOf(trace, to)) {
       const event = waits.wokenBy[wait];
       const from = events.task[event];
-      if (from === to || !calls.has(from) || waits.awaited[wait] >= 0 || aggregateOfWait(trace, wait) >= 0) continue;
+      if (from === to || !calls.has(from) || waits.awaited[wait] >= 0) continue;
+      if (aggregateOfWait(trace, wait) >= 0 && tasks.settleEvent[from] === event) continue;
       // At a bare `yield`, the lanes show whose turn it was.
       if (tasks.kind[to] === taskCode.generator && waits.reason[wait] === reasonCode.yield) continue;
       const fromNs = events.timeNs.at(event);
-      const toNs = waits.endNs.at(wait);
+      const hasResumed = !Number.isNaN(waits.endNs.at(wait));
+      const toNs = hasResumed ? waits.endNs.at(wait) : fromNs;
       const isHandOver = fromNs > waits.startNs.at(wait) && tasks.thread[from] === tasks.thread[to];
-      if (isHandOver && !Number.isNaN(toNs)) found.push({ event, from, to, fromNs, toNs });
+      if (isHandOver) found.push({ event, from, to, fromNs, toNs });
     }
   return found;
 }

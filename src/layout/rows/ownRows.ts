@@ -36,6 +36,8 @@ export interface ChosenRows {
 /** The usual height of the lanes in a view, and the heights that a swim-lane can have. There are few, so that a live run rarely changes it. */
 const viewPixels: Readonly<Record<ViewHeight, number>> = { low: 380, normal: 640, tall: 1300 };
 const laneHeights = [30, 24, 20, 17];
+/** A few lanes get a gap that holds the names of arrows, if they then fill at most this share of the usual height. */
+const spacious = { height: 44, share: 0.75 };
 
 /** O(lanes + rows + messages). `earlier` passes its choices on, for the time when all rows are shown again. */
 export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options: RowOptions, earlier?: RowLayout): RowLayout {
@@ -74,9 +76,11 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
 function swimLaneSizes(rows: number, viewHeight: ViewHeight = 'normal'): Readonly<Record<'strip' | 'lane', RowSize>> {
   const height = laneHeights.find((each) => each * rows <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
   const [stripHeight, barHeight] = [Math.min(height, 26), Math.max(14, Math.round(height * 0.66))];
+  const hasRoom = viewHeight !== 'low' && spacious.height * rows <= spacious.share * viewPixels[viewHeight];
+  const laneHeight = hasRoom ? spacious.height : height;
   return {
     strip: { height: stripHeight, barTop: (stripHeight - 6) >> 1, barHeight: 6 },
-    lane: { height, barTop: (height - barHeight) >> 1, barHeight },
+    lane: { height: laneHeight, barTop: (laneHeight - barHeight) >> 1, barHeight },
   };
 }
 
