@@ -118,6 +118,14 @@ answers.port1.postMessage({ type: 'answer' });`);
   expect(arrows[1]).toMatch(/> collect.*: answer/);
 });
 
+it('an arrow of the top-level code of a worker starts in the lane that has its output', async () => {
+  const { trace, chosen } = await draw(`import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+if (isMainThread) new Worker(import.meta.filename).on('message', () => {});
+else { console.log('done'); parentPort.postMessage({ type: 'done' }); }`);
+  const printing = chosen.steps.find(({ effects, thread }) => effects.length > 0 && trace.threads[thread].threadId > 0);
+  expect(chosen.messages[0].from.index).toBe(printing.task);
+});
+
 it('a call wakes another one through Promise.race, but not by its return', async () => {
   const { trace, chosen } = await draw(`const channel = Promise.withResolvers();
 async function produce() { await null; channel.resolve(); }

@@ -37,7 +37,7 @@ export interface ChosenRows {
 const viewPixels: Readonly<Record<ViewHeight, number>> = { low: 380, normal: 640, tall: 1300 };
 const laneHeights = [30, 24, 20, 17];
 /** A few lanes get a gap that holds the names of arrows, if they then fill at most this share of the usual height. */
-const spacious = { height: 44, share: 0.75 };
+const spacious = { heights: [60, 44], share: 0.6 };
 
 /** O(lanes + rows + messages). `earlier` passes its choices on, for the time when all rows are shown again. */
 export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options: RowOptions, earlier?: RowLayout): RowLayout {
@@ -45,7 +45,9 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const builder = new RowBuilder(index, options, earlier?.choices);
   const rowsOf = { task: new Map<number, number>(), span: new Map<number, number>() };
   const calls = new Map<number, LaneCalls>();
-  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows.length, options.viewHeight);
+  // While a program runs, each new lane could move the others.
+  const maySpread = trace.header.ended !== null && options.subject === undefined;
+  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows, maySpread, options.viewHeight);
   for (const row of chosen.rows) {
     if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
     else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
@@ -73,11 +75,16 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   return { rows, contents, hiddenBy, rowOfLane, options, choices: earlier?.choices ?? builder.choices, own };
 }
 
-function swimLaneSizes(rows: number, viewHeight: ViewHeight = 'normal'): Readonly<Record<'strip' | 'lane', RowSize>> {
-  const height = laneHeights.find((each) => each * rows <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
+function swimLaneSizes(
+  rows: readonly ChosenRow[],
+  maySpread: boolean,
+  viewHeight: ViewHeight = 'normal',
+): Readonly<Record<'strip' | 'lane', RowSize>> {
+  const height = laneHeights.find((each) => each * rows.length <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
   const [stripHeight, barHeight] = [Math.min(height, 26), Math.max(14, Math.round(height * 0.66))];
-  const hasRoom = viewHeight !== 'low' && spacious.height * rows <= spacious.share * viewPixels[viewHeight];
-  const laneHeight = hasRoom ? spacious.height : height;
+  const lanes = rows.filter(({ kind }) => kind === 'item').length;
+  const room = maySpread ? spacious.share * viewPixels[viewHeight] - (rows.length - lanes) * stripHeight : 0;
+  const laneHeight = spacious.heights.find((each) => each * lanes <= room) ?? height;
   return {
     strip: { height: stripHeight, barTop: (stripHeight - 6) >> 1, barHeight: 6 },
     lane: { height: laneHeight, barTop: (laneHeight - barHeight) >> 1, barHeight },

@@ -55,19 +55,27 @@ export function arrowsOf(index: TraceIndex, messages: readonly MessageIndex[], c
   const { events, tasks } = trace;
   const { send, receive } = trace.messages;
   const arrows = messages.map((message) => arrowOf(index, message, calls));
-  const ownSends = arrows.filter(({ from, message }) => from < 0 && isUserSource(trace, events.source[send[message]] ?? 0));
+  const withEffects = new Set(effectsOf(trace).map(({ task }) => task));
+  const isOwnSend = (message: MessageIndex): boolean => isUserSource(trace, events.source[send[message]] ?? 0);
+  const ownSends = arrows.filter(({ from, message }) => from < 0 && isOwnSend(message));
   const listeners = new Set([
     ...ownSends.map(({ message }) => events.task[send[message]]),
     ...Array.from(calls, (call) => tasks.parent[call]),
-    ...effectsOf(trace).map(({ task }) => task),
+    ...withEffects,
   ]);
   const orListener = (call: TaskIndex, event: EventIndex): TaskIndex => {
     const task = events.task[event];
     return call < 0 && listeners.has(task) && tasks.lastSlice[task] >= 0 && !isUserCall(trace, task) ? task : call;
   };
+  // A job with an effect has a lane, so it does not pass its arrow on to the call that has queued it.
+  const senderOf = ({ from, message }: CallArrow): TaskIndex => {
+    const task = events.task[send[message]];
+    const hasOwnLane = withEffects.has(task) && !callbackCodes.has(tasks.kind[task]) && !isUserCall(trace, task);
+    return hasOwnLane && isOwnSend(message) ? task : orListener(from, send[message]);
+  };
   return arrows.map((arrow) => ({
     ...arrow,
-    from: orListener(arrow.from, send[arrow.message]),
+    from: senderOf(arrow),
     to: orListener(arrow.to, receive[arrow.message]),
   }));
 }

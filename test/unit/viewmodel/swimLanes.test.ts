@@ -48,8 +48,8 @@ it('a call is woken also if the program ends before it runs again', () => {
   expect(wakeUpsOf('enter(f) promise(p) await(f,p) enter(g) settle(p) a')).toEqual([2, 1]);
 });
 
-it('a few lanes stand further apart, unless the view is low', () => {
-  const index = indexOf('enter(f) exit(f) exit');
+it('a few lanes stand further apart if the view has room', () => {
+  const index = indexOf(`${'enter(f) await(f) '.repeat(7)} exit`);
   const heightIn = (viewHeight) => layoutChosenRows(index, rowsOfSmallRun(index), { ...defaultRowOptions, viewHeight }).rows[1].height;
   expect(['low', 'normal'].map(heightIn)).toEqual([30, 44]);
 });
