@@ -20,8 +20,8 @@ import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { eventAt } from '../support/traceFromText.ts';
 import { recordSource } from './support/record.ts';
 
-async function draw(source) {
-  const { trace } = loadTrace((await recordSource('app.mjs', source, ['--level', 'full'])).trace);
+async function draw(source, file = 'app.mjs') {
+  const { trace } = loadTrace((await recordSource(file, source, ['--level', 'full'])).trace);
   const index = new TraceIndex(trace);
   const chosen = rowsOfSmallRun(index);
   const nameOf = (item) => (item === null ? '?' : taskName(index, item.index));
@@ -119,9 +119,12 @@ answers.port1.postMessage({ type: 'answer' });`);
 });
 
 it('an arrow of the top-level code of a worker starts in the lane that has its output', async () => {
-  const { trace, chosen } = await draw(`import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+  const { trace, chosen } = await draw(
+    `import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 if (isMainThread) new Worker(import.meta.filename).on('message', () => {});
-else { console.log('done'); parentPort.postMessage({ type: 'done' }); }`);
+else { console.log('done'); parentPort.postMessage({ type: 'done' }); }`,
+    'app.js',
+  );
   const printing = chosen.steps.find(({ effects, thread }) => effects.length > 0 && trace.threads[thread].threadId > 0);
   expect(chosen.messages[0].from.index).toBe(printing.task);
 });

@@ -153,7 +153,8 @@ function bandsOf(
   /** By row: its last point that is shown. */
   const last = nodes.map(() => -1);
   for (let point = 0; point < count; point++) {
-    const [code, row] = [kind[point], rowOf[node[point]]];
+    const code = kind[point];
+    const row = rowOf[node[point]];
     const own = bands[row];
     if (own === undefined || shown[point] === shownCode.hidden) continue;
     if (code === pointCode.start && last[row] < 0) own[0] = { ...own[0], fromX: x[point] };

@@ -29,7 +29,8 @@ export function labelStates({ points, states, nodes }: NodeGraph): readonly Band
   const firstValues = new Map<number, string>();
   const last = nodes.map(() => -1);
   for (let point = 0; point < points.count; point++) {
-    const [kind, node] = [points.kind[point], points.node[point]];
+    const kind = points.kind[point];
+    const node = points.node[point];
     if (kind !== pointCode.state && kind !== pointCode.down && kind !== pointCode.end) continue;
     const value = kind === pointCode.state ? fields[points.detail[point]]?.[0] : undefined;
     if (value && !firstValues.has(node)) firstValues.set(node, value);

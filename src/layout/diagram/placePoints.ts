@@ -20,8 +20,11 @@ const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3, overlap: 1 };
 
 export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { shown }: Chosen): Placed {
   let [fromX, toX] = [Number.POSITIVE_INFINITY, 0];
-  for (let point = 0; point < count; point++)
-    if (shown[point] > 0) [fromX, toX] = [Math.min(fromX, timeNs[point]), Math.max(toX, timeNs[point])];
+  for (let point = 0; point < count; point++) {
+    if (shown[point] === shownCode.hidden) continue;
+    fromX = Math.min(fromX, timeNs[point]);
+    toX = Math.max(toX, timeNs[point]);
+  }
   fromX = Math.min(fromX, toX);
   // The last states need room for their bands.
   return { x: timeNs, folds: [], breaks: [], fromX, toX: Math.max(toX + (toX - fromX) * 0.04, fromX + 1e6), stubX: 0 };
@@ -43,7 +46,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const keepOverlaps = overlapKeeper(graph);
   let [floor, end, lastNs, old, lastEnd] = [0, 0, Number.NaN, 0, -1];
   for (let point = 0; point < count; point++) {
-    const [own, stretch] = [node[point], stretches[folds.length]];
+    const own = node[point];
+    const stretch = stretches[folds.length];
     if (point === stretch?.first) {
       folds.push({ fromX: end + 1.5, toX: end + 1.5 + widths.fold });
       x.fill(end + 1.5 + widths.fold / 2, point, stretch.last + 1);
@@ -124,7 +128,7 @@ function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, show
 }
 
 function percentile(values: readonly number[], share: number): number {
-  return Float64Array.from(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
+  return new Float64Array(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
 }
 
 /** Much longer than almost all other times between two points, and a visible part of the run. */
