@@ -7,10 +7,10 @@ import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
 import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
 import { createPageHost, documentParsed, linkedView } from './host/pageHost.ts';
-import { showOrder } from './view/showOrder.ts';
 import { progressState, unreadableState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
+import { showOrder } from './view/showOrder.ts';
 import { currentViewHeight } from './view/viewHeight.ts';
 
 interface Reader {

@@ -12,11 +12,11 @@ import type { ViewHost } from './host/host.ts';
 import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
-import { showOrder } from './view/showOrder.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
 import { errorState, progressState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
+import { showOrder } from './view/showOrder.ts';
 import { showCompleteExcerpt } from './view/showTrace.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */

@@ -1,6 +1,5 @@
 // Builds the row list, section by section, and finds the rows of tasks and threads.
 
-import { defaultRowOptions } from './rows/rowLayout.ts';
 import type { LaneIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import type { Grouping } from './calls/taskGroup.ts';
 import { addActivityRows } from './rows/addActivityRows.ts';
@@ -9,6 +8,7 @@ import { addFunctionRows } from './rows/addFunctionRows.ts';
 import { addThreadRows } from './rows/addThreadRows.ts';
 import { RowBuilder } from './rows/rowBuilder.ts';
 import type { RowContent, RowLayout, RowOptions } from './rows/rowLayout.ts';
+import { defaultRowOptions } from './rows/rowLayout.ts';
 import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };

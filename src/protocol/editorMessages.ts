@@ -1,6 +1,5 @@
 // Messages between a timeline in a webview and the extension, in addition to the requests and responses of the channel.
 
-import type { PassingOrder } from './passingOrder.ts';
 import { type Check, integer, isIndex, isRecord, listOf, nullOr, oneOf, optional, shape, text } from '../model/checks.ts';
 import { type NodeAction, nodeActions } from '../model/contract/cluster.ts';
 import type { StepState } from '../model/schedule/steps.ts';
@@ -9,6 +8,7 @@ import type { Bookmark } from './bookmark.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
 import { isLocation } from './location.ts';
 import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
+import type { PassingOrder } from './passingOrder.ts';
 import { isRecordingStart, type RecordingStart } from './recordingStart.ts';
 import { isStepRequest, isVariation, type StepRequest, type Variation } from './simulatedRuns.ts';
 import type { RecordingCursor } from './steppingSource.ts';

@@ -1,7 +1,7 @@
 // The elements that hold the data of an exported page.
 
-import type { PassingOrder } from './passingOrder.ts';
 import type { ViewHeight } from '../layout/rows/rowLayout.ts';
+import type { PassingOrder } from './passingOrder.ts';
 
 export const traceStartTag = '<script type="application/octet-stream" id="trace">';
 

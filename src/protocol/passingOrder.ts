@@ -1,7 +1,7 @@
 // The picture of the passing run of a search, which the view of the failing run shows below its own.
 
-import { defaultRowOptions } from '../layout/rows/rowLayout.ts';
 import type { Row } from '../layout/geometry.ts';
+import { defaultRowOptions } from '../layout/rows/rowLayout.ts';
 import type { StepPicture } from '../layout/steps/stepPicture.ts';
 import type { TimelineSource } from './timelineSource.ts';
 

@@ -1,6 +1,5 @@
 // Answers the requests of one timeline view.
 
-import { decidingOrderOf } from './own/decidingOrder.ts';
 import { compareTraces } from '../analysis/diff/compareTraces.ts';
 import type { Comparison } from '../analysis/diff/difference.ts';
 import { historiesAtLine } from '../analysis/left/describeHistory.ts';
@@ -31,6 +30,7 @@ import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
 import { overviewOf, rowListOf } from './overview.ts';
 import { activityOfItem } from './own/activityOfItem.ts';
+import { decidingOrderOf } from './own/decidingOrder.ts';
 import { layoutOwnLanes, layoutSwimLanes } from './own/ownLanes.ts';
 import { leftListOf } from './run/leftList.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';

@@ -1,13 +1,14 @@
 // The swim-lanes in logical time on the page: stepping, the panel of a step, and the lanes of a race.
 
 import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
-import { createUiFixture, waitForPaint } from './support/openPage.ts';
+import { createUiFixture, type UiFixture, waitForPaint } from './support/openPage.ts';
 
-let fixture;
-let page;
-let pageErrors;
+let fixture: UiFixture;
+let page: Page;
+let pageErrors: readonly string[];
 beforeAll(async () => {
   fixture = await createUiFixture();
   ({ page, pageErrors } = await fixture.openTrace(storedPathOf('read-await-write/example.ts')));

@@ -1,11 +1,11 @@
 // Places the numbered flags of findings on the lanes, so that none covers another.
 
-import { pixelOf } from '../../src/layout/steps/drawSteps.ts';
-import { stepFrameOf } from './swimLanes/paintSteps.ts';
 import type { Row } from '../../src/layout/geometry.ts';
+import { pixelOf } from '../../src/layout/steps/drawSteps.ts';
 import type { CssPixels } from '../../src/model/units.ts';
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
 import { barTopOf, middleOf, type Scale, visibleRowRange, xOf } from './scale.ts';
+import { stepFrameOf } from './swimLanes/paintSteps.ts';
 
 export const flagSize = 20;
 /** Farther away, a flag would seem to mark something else. */

@@ -1,13 +1,13 @@
 // Finds the timeline item under the pointer.
 
-import { lineOfArrow } from '../../src/layout/steps/drawSteps.ts';
-import { stepFrameOf } from '../draw/swimLanes/paintSteps.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
 import { hitSpan, hitTest, hitThread } from '../../src/layout/hitTest.ts';
+import { lineOfArrow } from '../../src/layout/steps/drawSteps.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
 import { tileOfRow } from '../draw/stickyRows.ts';
 import { foldTile } from '../draw/swimLanes/foldTile.ts';
+import { stepFrameOf } from '../draw/swimLanes/paintSteps.ts';
 import { distanceToSegment, messagePaths, type Segment } from '../draw/threads/messagePaths.ts';
 import { pickInSteps } from './pickStep.ts';
 

@@ -100,7 +100,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
   const selectionText = showSelectionDetails(context, panels, live, trace);
-  showStory(context, panels);
+  showStory(context, panels, trace);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
     minimap: panels.minimap.element,

@@ -1,7 +1,7 @@
 // Replaces all rows by the own lanes of a request or of a paused call, and leads back to the earlier rows and time range.
 
-import { itemKey } from '../../src/layout/rows/rowKey.ts';
 import type { RowItem } from '../../src/layout/geometry.ts';
+import { itemKey } from '../../src/layout/rows/rowKey.ts';
 import { fitInterval, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { SpanIndex } from '../../src/model/trace/indexes.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';

@@ -1,7 +1,7 @@
 // Shows the steps around the two events whose order decides a search, and below them those of the passing run.
 
-import { spanOf } from '../../src/layout/timeWindow.ts';
 import { foldWindow } from '../../src/layout/folds.ts';
+import { spanOf } from '../../src/layout/timeWindow.ts';
 import type { PassingOrder } from '../../src/protocol/passingOrder.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';

@@ -2,14 +2,14 @@
 
 import * as vscode from 'vscode';
 import type { FoundFailure } from '../../model/schedule/report.ts';
+import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
 import { eventsOf } from '../../report/scheduleSearch.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
-import { revealRun } from '../editor/moveTimeline.ts';
-import { revealSource } from '../editor/revealSource.ts';
 import { connectSource } from '../editor/connectSource.ts';
+import { revealRun } from '../editor/moveTimeline.ts';
 import type { OpenedTrace } from '../editor/openedTrace.ts';
-import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
+import { revealSource } from '../editor/revealSource.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program, programOfFile } from '../program.ts';

@@ -92,7 +92,9 @@ function needOf({ fromNs, toNs }: TimeRange, width: number): Need {
 /** For a wait that never ends, the target matters more than the duration. */
 function needsOfWait({ fromNs, readyNs, isOpen, target, duration, isEndedByLane }: ShownWait): readonly Need[] {
   const text = isOpen ? `${target} …` : duration;
-  return text === '' || isEndedByLane ? [] : [needOf({ fromNs, toNs: readyNs }, Math.min(widths.openWait, textWidth(text) + widths.padding))];
+  return text === '' || isEndedByLane
+    ? []
+    : [needOf({ fromNs, toNs: readyNs }, Math.min(widths.openWait, textWidth(text) + widths.padding))];
 }
 
 function withMargins(needs: readonly Need[]): readonly Need[] {

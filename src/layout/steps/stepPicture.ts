@@ -76,7 +76,7 @@ export interface ShownArrow extends TimeRange {
 }
 
 /** Consecutive steps of a thread that one queue has run. */
-export interface QueueHead extends Extent, Pick<ShownStep, 'threadRow' | 'queue' | 'after'> {}
+interface QueueHead extends Extent, Pick<ShownStep, 'threadRow' | 'queue' | 'after'> {}
 
 /** The steps from `first` to before `end` only repeat those before them, and share one column. */
 export interface Repetition {

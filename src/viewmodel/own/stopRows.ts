@@ -1,6 +1,5 @@
 // Chooses the rows for a stop of the debugger in a large run: the swim-lanes of all calls in progress, or a list if they are too many.
 
-import { involvedRows } from './involvedRows.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -13,6 +12,7 @@ import { isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { asyncStackOf } from '../debugTasks.ts';
+import { involvedRows } from './involvedRows.ts';
 import { type ItemRow, itemRow, section, threadRows } from './rowParts.ts';
 
 const maxCalls = 500;

@@ -1,6 +1,5 @@
 // Lays out swim-lanes in real or in logical time.
 
-import { stoppedCallsOf } from './stoppedCalls.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { foldTime } from '../../layout/folds.ts';
 import { type ChosenRows, layoutChosenRows } from '../../layout/rows/ownRows.ts';
@@ -9,6 +8,7 @@ import type { RowLayout, RowOptions } from '../../layout/rows.ts';
 import { placeSteps } from '../../layout/steps/placeSteps.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { describeSteps } from './describeSteps.ts';
+import { stoppedCallsOf } from './stoppedCalls.ts';
 
 /** Steps that start within this part of the run are less than 60 pixels apart in a usual view, which is too little for any label. */
 const crowdedShare = 1 / 12;

@@ -55,7 +55,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       threadRow: layout.rowOfLane[trace.threads[thread].lane],
       name: taskName(index, task),
       after: macrotask < 0 || shownBlocks.has(macrotask) ? null : queueOf(trace, macrotask),
-      effects: words.map(({ text }) => text),
+      effects: withCounts(words),
       output: outputOf(step),
       isMarked: effects.some(({ isMarked }) => isMarked),
       signature: `${trace.tasks.lane[task]} ${location?.line} ${effects.map(({ kind }) => kind)}`,
@@ -83,6 +83,16 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     arrows: [...wakeUps, ...arrows].filter(isInRange),
     omitted: all.length - steps.length,
   };
+}
+
+/** `sends map ×4` for four in a row. */
+function withCounts(words: readonly Words[]): readonly string[] {
+  const runs: { text: string; count: number }[] = [];
+  for (const { text } of words) {
+    if (runs.at(-1)?.text === text) runs.at(-1)!.count++;
+    else runs.push({ text, count: 1 });
+  }
+  return runs.map(({ text, count }) => (count === 1 ? text : `${text} ×${count}`));
 }
 
 /** One access can have several records, as the second of its own pair and as the write between those of another. */

@@ -1,6 +1,5 @@
 // Chooses the calls of the user's code that get a swim-lane.
 
-import { stoppedCallsOf } from './stoppedCalls.ts';
 import { timeByState } from '../../analysis/account/threadStates.ts';
 import { blockOf, nextInBlock } from '../../analysis/blocks/blocks.ts';
 import { driverOf } from '../../analysis/drivers.ts';
@@ -18,6 +17,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { stoppedCallsOf } from './stoppedCalls.ts';
 
 /** The calls of these lanes that overlap a range, with top-level code, in the order of their starts. */
 export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iterable<LaneIndex>, range: TimeRange): TaskIndex[] {
