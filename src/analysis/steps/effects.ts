@@ -9,6 +9,7 @@ import { isUserCall } from '../../model/userCode.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
+import { forwardedOutputOf } from './forwardedOutput.ts';
 import { sharedAccessesOf } from './sharedAccesses.ts';
 
 /** A `note` has its own words, as a performance mark or a line of an answer of `why` has. */
@@ -43,9 +44,10 @@ export const effectsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trac
 
 function* eventEffects(trace: Trace): Generator<Effect> {
   const { events, strings } = trace;
+  const forwarded = forwardedOutputOf(trace);
   for (let event = 0; event < events.count; event++) {
     const kind = kindOfEvent(trace, event);
-    if (kind === undefined) continue;
+    if (kind === undefined || forwarded.has(event)) continue;
     // The source of a rejection is that of its function.
     const location = kind === 'reject' ? null : sourceLocation(trace, events.source[event]);
     yield { kind, text: strings[events.name[event]], task: events.task[event], atNs: events.timeNs.at(event), location };

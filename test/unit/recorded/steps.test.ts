@@ -76,6 +76,14 @@ describe('the picture', () => {
     expect(ready.map(({ queue, location }) => `${queue}:${location.line}`)).toEqual(['microtasks:11', 'nextTick:12', 'microtasks:3']);
   });
 
+  it('has the output of a worker once, although the main thread passes it on, and counts equal effects', async () => {
+    const program = `const { Worker, isMainThread } = require('node:worker_threads');
+      if (isMainThread) new Worker(__filename).on('exit', () => console.log('one'));
+      else for (const text of ['one', 'one', 'two\\nlines']) console.log(text);`;
+    const { steps } = await open(pathOf('main.cjs', program));
+    expect(steps.flatMap(({ effects }) => effects)).toEqual(['“one” ×2', '“two lines”', '“one”']);
+  });
+
   it('has only the calls of a race, with their reads and writes', async () => {
     const { steps } = await stepsOfFirstFinding(await pathOf('main.mjs', counter));
     expect(steps.map(({ row, effects, isMarked }) => `${row} ${effects}${isMarked ? '!' : ''}`)).toEqual([
