@@ -1,7 +1,7 @@
 // The recorded reads and writes of state that several calls share: in variables, behind a pair of functions, and in shared memory.
 
 import { entryOf } from '../../model/entryOf.ts';
-import type { AccessKind } from '../../model/kinds/accessKinds.ts';
+import { type AccessKind, accessKinds } from '../../model/kinds/accessKinds.ts';
 import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -11,6 +11,7 @@ import { isInPackage } from '../../model/userCode.ts';
 import { findDataRaces } from '../memory/dataRaces.ts';
 import { isWrite } from '../memory/findConflicts.ts';
 import { observationsOf } from '../observations.ts';
+import { conflictsOf } from '../races/accessPairs.ts';
 import { isFirstValue, type Place, placeAt } from '../values/places.ts';
 import { type ValueLog, valueLogOf } from '../values/valueLog.ts';
 import { writersOf } from '../values/writers.ts';
@@ -19,7 +20,7 @@ interface SharedAccess {
   readonly isWrite: boolean;
   /** Such as `balance`, or `balance: 30` if its value is known. */
   readonly text: string;
-  /** It may be another task of the same thread. The time decides to which step the access belongs. */
+  /** −1 if unknown. */
   readonly task: TaskIndex;
   readonly atNs: Nanoseconds;
   readonly location: SourceLocation | null;
@@ -55,18 +56,21 @@ function accessAt(trace: Trace, source: SourceIndex): Pick<SharedAccess, 'text' 
 }
 
 function* probedAccesses(trace: Trace): Generator<SharedAccess> {
+  const conflicts = conflictsOf(trace, ...accessKinds);
+  const otherTasks = new Map(Array.from(conflicts, ({ second, other }) => [`${second.task} ${second.timeNs}`, other.task]));
   for (const row of observationsOf(trace, 'secondAccess')) {
+    const otherTask = otherTasks.get(`${row.task} ${row.timeNs}`) ?? -1;
     const { first, second } = pairs[row.access];
     // All sites of a store are named after the function that reads it, which would mislead at a write.
-    const shared = { task: row.task, isMarked: row.otherNs !== 0, ...(row.access === 'storeUpdate' && { text: '' }) };
+    const shared = { isMarked: row.otherNs !== 0, ...(row.access === 'storeUpdate' && { text: '' }) };
     const accesses = [
-      { kind: first, source: row.otherFirstSource, atNs: row.otherFirstNs },
-      { kind: first, source: row.firstSource, atNs: row.firstNs },
-      { kind: 'write', source: row.otherSource, atNs: row.otherNs },
-      { kind: second, source: row.source, atNs: row.timeNs },
+      { kind: first, task: otherTask, source: row.otherFirstSource, atNs: row.otherFirstNs },
+      { kind: first, task: row.task, source: row.firstSource, atNs: row.firstNs },
+      { kind: 'write', task: otherTask, source: row.otherSource, atNs: row.otherNs },
+      { kind: second, task: row.task, source: row.source, atNs: row.timeNs },
     ];
-    for (const { kind, source, atNs } of accesses)
-      if (kind !== null && atNs > 0) yield { ...accessAt(trace, source), ...shared, isWrite: kind === 'write', atNs };
+    for (const { kind, task, source, atNs } of accesses)
+      if (kind !== null && atNs > 0) yield { ...accessAt(trace, source), ...shared, isWrite: kind === 'write', task, atNs };
   }
 }
 
