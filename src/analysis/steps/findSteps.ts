@@ -14,7 +14,7 @@ import { eventCode, functionCodes, reasonCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { defaultThresholds } from '../../model/contract/launch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SliceIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { openWaitOf, slicesOf } from '../../model/trace/taskHistory.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
@@ -22,6 +22,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../blocks/blocks.ts';
+import { sourceOfCall } from '../writtenCalls.ts';
 import type { Effect } from './effects.ts';
 import { holdsThread, type Queue, queueOf } from './queues.ts';
 
@@ -149,14 +150,18 @@ function stepOf(trace: Trace, stretch: Stretch, { startedNs }: StepRequest): Ste
 /** Its `await` or the head of its function. For a later stretch of a slice, the first line that has a record. */
 function startOf(trace: Trace, stretch: Stretch): SourceLocation | null {
   const { waits, tasks, slices, events } = trace;
-  const entry = waits.source[waitBefore(trace, stretch.slice)] || tasks.source[slices.task[stretch.slice]];
+  const task = slices.task[stretch.slice];
+  const entry = waits.source[waitBefore(trace, stretch.slice)] || tasks.source[task] || sourceOfCall(trace, task);
   if (stretch.isFirst && isUserSource(trace, entry)) return sourceLocation(trace, entry);
-  const hasOwnLine = (event: EventIndex): boolean => {
-    const isStartOrEnd = events.kind[event] === eventCode.create || events.kind[event] === eventCode.settle;
-    const hasLineOfDefinition = isStartOrEnd && functionCodes.has(tasks.kind[events.task[event]]);
-    return !hasLineOfDefinition && isUserSource(trace, events.source[event]);
+  const lineOf = (event: EventIndex): SourceIndex => {
+    // The start and the end of a function have the line of its definition.
+    const isOfFunction = functionCodes.has(tasks.kind[events.task[event]]);
+    if (isOfFunction && events.kind[event] === eventCode.settle) return 0;
+    const callSource = events.kind[event] === eventCode.create ? sourceOfCall(trace, events.task[event]) : 0;
+    return isOfFunction && events.kind[event] === eventCode.create ? callSource : events.source[event] || callSource;
   };
-  return sourceLocation(trace, events.source[findEvent(trace, stretch, hasOwnLine)] ?? 0);
+  const first = findEvent(trace, stretch, (event) => isUserSource(trace, lineOf(event)));
+  return first < 0 ? null : sourceLocation(trace, lineOf(first));
 }
 
 /** A stop in the debugger ends a slice, but no step. The steps of each thread are in order. */

@@ -6,6 +6,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, blocksOf, waitBefore } from '../blocks/blocks.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { moduleBlocksOf } from '../writtenCalls.ts';
 
 export const queues = ['script', 'nextTick', 'microtasks', 'timers', 'io', 'immediates', 'unknown'] as const;
 export type Queue = (typeof queues)[number];
@@ -72,6 +73,8 @@ const dispatchesOf = oncePerTrace((trace) => {
       macrotask[block] = currentMacrotask;
     }
   }
+  // The loader runs such a module in a microtask, so it starts no macrotask.
+  for (const block of moduleBlocksOf(trace).keys()) queue[block] = queues.indexOf('script');
   return { queue, macrotask };
 });
 

@@ -1,6 +1,7 @@
 // Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
 import { waitLength } from '../../analysis/time/selfTime.ts';
+import { wordsOfCall } from '../../analysis/writtenCalls.ts';
 import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -58,8 +59,11 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   return reason === 'await' ? [`${spelled}  ${duration}`, spelled, target, duration] : [`${reason}  ${duration}`, reason, duration];
 }
 
-/** As {@link awaitedCall}, or else the call that the source awaits. */
+/** The words of the awaited call, or else as {@link awaitedCall}, or else the call that the source awaits. */
 export function awaitedText(trace: Trace, wait: WaitIndex): string | null {
+  const awaited = trace.waits.awaited[wait];
+  const words = coroutineCodes.has(trace.tasks.kind[awaited]) ? wordsOfCall(trace, awaited) : '';
+  if (words !== '') return words.endsWith(')') ? words : `${words}()`;
   const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
   return awaitedCall(trace, wait) ?? (awaitedName === undefined ? null : `${awaitedName}()`);
 }

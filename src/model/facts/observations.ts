@@ -483,6 +483,12 @@ const rows = {
   timerSet: { ms: 'number' },
   /** The synchronous function at the site starts. Its first call came from a file of `skipFiles`. */
   handlerCalled: {},
+  /** The site has called the running coroutine, with these words if they say more than its name. Only for the first calls of a thread. */
+  called: { words: 'text' },
+  /** The same for the operation that starts at this very time. It has no site if no user code is on the stack. */
+  operationStarted: { words: 'text' },
+  /** In the running reaction, the outermost user code is the top-level code of a module, at the site. */
+  moduleRuns: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

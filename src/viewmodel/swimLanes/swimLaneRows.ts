@@ -6,6 +6,7 @@ import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { effectsOf } from '../../analysis/steps/effects.ts';
 import { findSteps, type Step, type StepRequest } from '../../analysis/steps/findSteps.ts';
 import { inOrderOfCreation } from '../../analysis/threadNames.ts';
+import { wordsOfCall } from '../../analysis/writtenCalls.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
@@ -151,11 +152,18 @@ function itemOf(task: TaskIndex): RowItem | null {
   return task < 0 ? null : { kind: 'task', index: task };
 }
 
+/** The words that all the calls have, or else the name of their function. */
+function sharedName({ trace }: TraceIndex, calls: readonly TaskIndex[]): string {
+  const words = wordsOfCall(trace, calls[0]);
+  const isCommon = words !== '' && calls.every((call) => wordsOfCall(trace, call) === words);
+  return isCommon ? words : displayName(trace.lanes[trace.tasks.lane[calls[0]]].name);
+}
+
 function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
   const { trace } = index;
   const [first] = tasks;
   const isShared = tasks.length > 1;
-  const name = isShared ? displayName(trace.lanes[trace.tasks.lane[first]].name) : taskName(index, first);
+  const name = isShared ? sharedName(index, tasks) : taskName(index, first);
   return {
     ...itemRow(index, { kind: 'task', index: first }, depth + 1, isShared ? `×${formatCount(tasks.length)}` : ''),
     label: trace.tasks.kind[first] === taskCode.root ? t('top-level code') : name,

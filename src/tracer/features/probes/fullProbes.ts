@@ -3,9 +3,11 @@
 import { ranSinceReading } from '../../base/clock.ts';
 import { getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
+import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import type { Promises } from '../../tasks/promises.ts';
+import { callersOf } from '../callers/callers.ts';
 import { createStateProbes } from '../sharedState/stateProbes.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
 import { createLockProbe } from '../synchronization/lockProbe.ts';
@@ -44,6 +46,20 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     clock.ran = ranSinceReading.returning;
     recorder.suspend(task, site, awaited);
   };
+  const callers = callersOf(tracer);
+  const enter = (site: number): number => {
+    const task = recorder.enter(site);
+    if (callers.callsLeft > 0) {
+      try {
+        clock.ran = ranSinceReading.program;
+        callers.recordCall(site);
+      } catch (error) {
+        failedCalls.count++;
+        failedCalls.lastError = error;
+      }
+    }
+    return task;
+  };
   const aggregates = new Aggregates(recorder);
   return Object.freeze({
     ...createStateProbes(recorder),
@@ -51,12 +67,12 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;
-      return recorder.enter(site);
+      return enter(site);
     },
     b(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.instant;
-      return recorder.enter(site);
+      return enter(site);
     },
     y<T>(task: number, value: T): T {
       recorder.begin().resumeYield(clock.read(), task);
