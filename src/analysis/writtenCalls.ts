@@ -6,6 +6,7 @@ import type { SliceIndex, SourceIndex, TaskIndex } from '../model/trace/indexes.
 import { baseName, factsAt } from '../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
+import { isUserTask } from '../model/userCode.ts';
 import { pointOfTask } from './blocks/blocks.ts';
 import { observationsOf } from './observations.ts';
 import { oncePerTrace } from './oncePerTrace.ts';
@@ -26,14 +27,12 @@ export function sourceOfCall(trace: Trace, task: TaskIndex): SourceIndex {
   return writtenCallsOf(trace).get(task)?.source ?? 0;
 }
 
-/** The blocks in which Node's loader has started a module after the entry, each with the first known line of that module. */
+/** The blocks in which Node's loader has started a module, each with the first known line of that module. */
 export const moduleBlocksOf: (trace: Trace) => ReadonlyMap<SliceIndex, SourceIndex> = oncePerTrace((trace) => {
-  const { tasks, slices } = trace;
   const blocks = new Map<SliceIndex, SourceIndex>();
-  for (const { task, timeNs, source } of observationsOf(trace, 'moduleRuns')) {
+  for (const { task, timeNs, source } of observationsOf(trace, 'userCodeInReaction')) {
     const block = pointOfTask(trace, task, timeNs)?.block ?? -1;
-    const isOfLoader = tasks.kind[slices.task[block]] === taskCode.promise && tasks.source[slices.task[block]] === 0;
-    if (isOfLoader && !blocks.has(block)) blocks.set(block, source);
+    if (block >= 0 && !blocks.has(block)) blocks.set(block, source);
   }
   return blocks;
 });
@@ -47,8 +46,10 @@ const writtenCallsOf = oncePerTrace((trace) => {
     const task = fact.kind === 'called' ? fact.task : operationOf(trace, fact);
     if (task >= 0) calls.set(task, continuesOperation ? calls.get(fact.task) : fact);
   }
-  for (const [block, source] of moduleBlocksOf(trace))
-    calls.set(trace.slices.task[block], { source, words: baseName(trace.strings[trace.sources.file[source]]) });
+  for (const [block, source] of moduleBlocksOf(trace)) {
+    const task = trace.slices.task[block];
+    if (!isUserTask(trace, task)) calls.set(task, { source, words: baseName(trace.strings[trace.sources.file[source]]) });
+  }
   return calls;
 });
 

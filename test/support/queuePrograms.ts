@@ -57,7 +57,7 @@ export function generateQueueProgram(random: () => number, format: Format, size:
 
   const promises = [
     (at) => `(async () => {${body(at, at.queue, true)}})()`,
-    (at) => `(async () => {${body(at, at.queue)} return ${member(at)}; })()`,
+    (at) => `(async () => {${body(at, at.queue)} return ${pick(member, thenable)(at)}; })()`,
     (at) => `${member(at)}.${pick('then', 'finally')}(${job(at)})`,
     (at) => `Promise.reject(1).catch(${job(at)})`,
     (at) => `(async () => {${body(at, at.queue, true)} throw 1; })().then(null, ${job(at)})`,

@@ -105,11 +105,11 @@ function stretchesOf(trace: Trace, block: SliceIndex, calls: ReadonlySet<TaskInd
   return stretches;
 }
 
-/** Neighbors share a time, so one of the effect's own task is preferred. */
+/** Neighbors share a time, so one of the effect's own task is preferred, and else one that starts then. */
 function stretchOf({ slices }: Trace, stretches: readonly Stretch[], { atNs, task }: Effect): Stretch {
   const first = countBefore(stretches.length - 1, (at) => stretches[at].toNs < atNs);
   const end = countBefore(stretches.length, (at) => stretches[at].fromNs <= atNs);
-  return stretches.slice(first, end).find(({ slice }) => slices.task[slice] === task) ?? stretches[first];
+  return stretches.slice(first, end).find(({ slice }) => slices.task[slice] === task) ?? stretches[end > first + 1 ? first + 1 : first];
 }
 
 function isStep(trace: Trace, stretch: Stretch, { calls, arrowStarts, startedNs }: StepRequest): boolean {

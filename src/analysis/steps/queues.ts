@@ -81,7 +81,8 @@ const dispatchesOf = oncePerTrace((trace) => {
 function queueOfNewBlock({ tasks, slices, header }: Trace, block: SliceIndex, wait: WaitIndex): Queue {
   if (header.imported !== undefined) return 'unknown';
   const kind = tasks.kind[slices.task[block]];
-  const isResumed = wait >= 0;
+  // All modules share the task of top-level code, so the wait of one may have ended with that of another.
+  const isResumed = wait >= 0 || slices.previous[block] >= 0;
   if (isResumed || !functionCodes.has(kind)) return queueOfKind[taskKinds[kind]];
   // A function at the bottom of the stack was called by code that has no record.
   return kind === taskCode.root ? 'script' : 'unknown';

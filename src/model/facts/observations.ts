@@ -487,8 +487,8 @@ const rows = {
   called: { words: 'text' },
   /** The same for the operation that starts at this very time. It has no site if no user code is on the stack. */
   operationStarted: { words: 'text' },
-  /** In the running reaction, the outermost user code is the top-level code of a module, at the site. */
-  moduleRuns: {},
+  /** The running reaction has user code on its stack. If the outermost is the top-level code of a module, the site is its line. */
+  userCodeInReaction: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

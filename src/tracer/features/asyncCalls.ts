@@ -1,5 +1,6 @@
 // Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
 
+import { callersOf } from './callers/callers.ts';
 import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
 import { createHookEnabler } from '../tasks/programHooks.ts';
@@ -31,7 +32,7 @@ export const asyncCalls: Feature = {
     const levels = levelsOf(tracer);
     const foreignTimers = new ForeignTimers(recorder, resources);
     const suspended = (site: number): void => loading?.unsettled.suspended(site);
-    const full = createFullProbes(tracer, foreignTimers, suspended);
+    const full = createFullProbes(tracer, foreignTimers, callersOf(tracer), suspended);
     const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;

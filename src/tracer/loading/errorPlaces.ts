@@ -79,9 +79,11 @@ export class ErrorPlaces {
     if (first === sites.length) return undefined;
     let last = sites.length - 1;
     while (!corrector.runsUserFile(sites[last]!)) last--;
-    const hasCaller = first < last && corrector.runsUserFile(sites[first + 1]!);
+    // With `--deep`, it can be in a package.
+    const innermost = corrector.locateInUserCode(sites[first]!);
+    const hasCaller = innermost !== undefined && first < last && corrector.runsUserFile(sites[first + 1]!);
     return {
-      innermost: corrector.locateInUserCode(sites[first]!),
+      innermost,
       caller: hasCaller ? corrector.locateInUserCode(sites[first + 1]!) : undefined,
       module: corrector.isTopLevelCode(sites[last]!) ? corrector.locateInUserCode(sites[last]!) : undefined,
     };

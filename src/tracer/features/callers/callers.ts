@@ -3,9 +3,11 @@
 // They come from stacks, so the source needs no probe. Only the first calls of a thread pay for one, which covers a small run.
 
 import { lastName, type Site, siteKinds } from '../../../model/facts/sites.ts';
+import { ranSinceReading } from '../../base/clock.ts';
 import { guarded } from '../../base/guard.ts';
 import { createObject } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
+import { failedCalls } from '../../base/stackOverflow.ts';
 import type { RunningCode } from '../../loading/errorPlaces.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
 import { Share } from '../../resources/stackBudget.ts';
@@ -56,15 +58,24 @@ class Callers {
     for (let at = 0; at < sites.length; at++) if (siteKinds[sites[at]!.kind] === 'async function') this.#functions[first + at] = sites[at];
   }
 
-  /** To be called right after the record of the call's start, while {@link callsLeft} is positive. */
-  recordCall(site: number): void {
+  /** Records the start of a coroutine with its caller, while {@link callsLeft} is positive. @returns its id */
+  enter(site: number): number {
+    const { recorder } = this.#tracer;
     if (--this.callsLeft === 0) refuse('stacks');
-    guarded(part, () => this.#recordCall(this.#functions[site]));
+    recorder.clock.ran = ranSinceReading.program;
+    const caller = guarded(part, () => this.#readStack()?.caller);
+    const task = recorder.enter(site);
+    // A stack overflow must not keep the coroutine from learning its id.
+    try {
+      if (caller !== undefined) guarded(part, () => this.#recordCall(this.#functions[site], caller));
+    } catch (error) {
+      failedCalls.count++;
+      failedCalls.lastError = error;
+    }
+    return task;
   }
 
-  #recordCall(called: Site | undefined): void {
-    const frame = this.#readStack()?.caller;
-    if (frame === undefined) return;
+  #recordCall(called: Site | undefined, frame: Frame): void {
     const call = this.#callAt(frame);
     // Under another name, as in `callback()`, the call says less than the function.
     const isByName = called !== undefined && call?.name === lastName(called.name);
@@ -87,12 +98,12 @@ class Callers {
     return recorder.isFollowing && stacks.take(this.#outputShare) ? this.#siteOf(this.#readStack()?.innermost) : 0;
   }
 
-  /** Also records if a reaction runs the code of a module, which has no probe at its start. */
+  /** Also records if a reaction runs user code, because neither a module nor a thenable has a probe at its start. */
   #readStack(): RunningCode | undefined {
     const { recorder, stacks } = this.#tracer;
     const code = stacks.places?.runningCode();
     const isInReaction = recorder.reaction !== undefined && !recorder.isContinuation;
-    if (isInReaction && code?.module !== undefined) recorder.observe('moduleRuns', this.#siteOf(code.module), {}, true);
+    if (isInReaction && code !== undefined) recorder.observe('userCodeInReaction', this.#siteOf(code.module), {}, true);
     return code;
   }
 

@@ -3,11 +3,9 @@
 import { ranSinceReading } from '../../base/clock.ts';
 import { getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
-import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import type { Promises } from '../../tasks/promises.ts';
-import { callersOf } from '../callers/callers.ts';
 import { createStateProbes } from '../sharedState/stateProbes.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
 import { createLockProbe } from '../synchronization/lockProbe.ts';
@@ -23,8 +21,14 @@ const counters = 0x10000;
 /** A nested call that shares a counter can only hide promises. */
 const startCounters = 256;
 
+/** The part of callers/callers.ts that records the start of a thread's first calls. */
+interface FirstCalls {
+  readonly callsLeft: number;
+  enter(site: number): number;
+}
+
 /** @param topLevelSuspended - called with each site where top-level code suspends */
-export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevelSuspended: (site: number) => void): Probes {
+export function createFullProbes(tracer: Tracer, timers: ForeignTimers, callers: FirstCalls, topLevelSuspended: (site: number) => void): Probes {
   const { recorder, promises } = tracer;
   const { clock } = recorder;
   const startLoop = followLoopWaits(tracer);
@@ -46,20 +50,6 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     clock.ran = ranSinceReading.returning;
     recorder.suspend(task, site, awaited);
   };
-  const callers = callersOf(tracer);
-  const enter = (site: number): number => {
-    const task = recorder.enter(site);
-    if (callers.callsLeft > 0) {
-      try {
-        clock.ran = ranSinceReading.program;
-        callers.recordCall(site);
-      } catch (error) {
-        failedCalls.count++;
-        failedCalls.lastError = error;
-      }
-    }
-    return task;
-  };
   const aggregates = new Aggregates(recorder);
   return Object.freeze({
     ...createStateProbes(recorder),
@@ -67,12 +57,12 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;
-      return enter(site);
+      return callers.callsLeft > 0 ? callers.enter(site) : recorder.enter(site);
     },
     b(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.instant;
-      return enter(site);
+      return callers.callsLeft > 0 ? callers.enter(site) : recorder.enter(site);
     },
     y<T>(task: number, value: T): T {
       recorder.begin().resumeYield(clock.read(), task);
