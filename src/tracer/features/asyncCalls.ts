@@ -1,10 +1,10 @@
 // Records calls, callbacks and promises: connects the probes of all features to the instrumented code, and enables the hooks.
 
-import { callersOf } from './callers/callers.ts';
 import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
 import { createHookEnabler } from '../tasks/programHooks.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
+import { callersOf } from './callers/callers.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
 import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';

@@ -15,7 +15,7 @@ import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { createRealm } from '../values/realm.ts';
 import { CallWords, type WrittenCall } from './callWords.ts';
 
-const part = 'the origins of work';
+const part = 'the lines of calls';
 const maxCalls = 128;
 const maxOperations = 64;
 /** Finding a line takes longer in a bundle, whose words are not the user's anyway. */

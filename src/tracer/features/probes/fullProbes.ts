@@ -28,7 +28,12 @@ interface FirstCalls {
 }
 
 /** @param topLevelSuspended - called with each site where top-level code suspends */
-export function createFullProbes(tracer: Tracer, timers: ForeignTimers, callers: FirstCalls, topLevelSuspended: (site: number) => void): Probes {
+export function createFullProbes(
+  tracer: Tracer,
+  timers: ForeignTimers,
+  callers: FirstCalls,
+  topLevelSuspended: (site: number) => void,
+): Probes {
   const { recorder, promises } = tracer;
   const { clock } = recorder;
   const startLoop = followLoopWaits(tracer);
