@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
+import { splitByWork } from '../../src/analysis/time/threadWork.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { awaitedText } from '../../src/layout/calls/labelWaits.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
@@ -72,6 +73,15 @@ describe.each(nodes)('on Node.js $version', ({ path: node }) => {
     const trace = await traceOf();
     const { endNs } = observationsOf(trace, 'loading').find(({ name }) => name.endsWith('main.cts'));
     expect(endNs).toBeLessThanOrEqual(observationsOf(trace, 'called')[0].timeNs);
+  });
+
+  it('a module is being loaded until its types are removed, and its step has a line', async () => {
+    const text = "import net from 'node:net';\nnet.createServer().listen(0, '127.0.0.1').unref();";
+    const { cwd, trace } = await recordSource('main.mts', text, ['--level', 'full'], { node });
+    const loaded = loadTrace(trace).trace;
+    const [{ startNs, readNs }] = observationsOf(loaded, 'lastImportTyped');
+    expect(new Set(splitByWork(loaded, 0, startNs, readNs).map(({ kind }) => kind))).toEqual(new Set(['loading', 'tracer']));
+    expect(JSON.parse((await runCliHere(cwd, 'steps', '--json', trace)).stdout).steps[0].source.line).toBe(2);
   });
 
   it('the program keeps its last match and its plain module', async () => {

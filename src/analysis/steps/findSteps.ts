@@ -10,9 +10,10 @@
 // The code of Node.js and of packages belongs to the call that it runs in. Outside of all calls, it is a step only if it has an effect,
 // as the callback of `readFile` has when it prints.
 
-import { eventCode, functionCodes, reasonCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, reasonCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { defaultThresholds } from '../../model/contract/launch.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { EventIndex, SliceIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -22,6 +23,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../blocks/blocks.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
 import { sourceOfCall } from '../writtenCalls.ts';
 import type { Effect } from './effects.ts';
 import { holdsThread, type Queue, queueOf } from './queues.ts';
@@ -161,8 +163,19 @@ function startOf(trace: Trace, stretch: Stretch): SourceLocation | null {
     return isOfFunction && events.kind[event] === eventCode.create ? callSource : events.source[event] || callSource;
   };
   const first = findEvent(trace, stretch, (event) => isUserSource(trace, lineOf(event)));
-  return first < 0 ? null : sourceLocation(trace, lineOf(first));
+  if (first >= 0) return sourceLocation(trace, lineOf(first));
+  const fact = firstFactsOf(trace).get(task);
+  return fact !== undefined && fact.timeNs >= stretch.fromNs && fact.timeNs <= stretch.toNs ? sourceLocation(trace, fact.source) : null;
 }
+
+/** By task of top-level code: its first observation with a line, such as that of `server.listen`. O(observations). */
+const firstFactsOf = oncePerTrace((trace) => {
+  const facts = new Map<TaskIndex, Observation>();
+  for (const fact of trace.observations)
+    if (trace.tasks.kind[fact.task] === taskCode.root && !facts.has(fact.task) && isUserSource(trace, fact.source))
+      facts.set(fact.task, fact);
+  return facts;
+});
 
 /** A stop in the debugger ends a slice, but no step. The steps of each thread are in order. */
 function joinAcrossStops(trace: Trace, steps: readonly Step[]): Step[] {

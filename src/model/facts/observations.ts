@@ -489,6 +489,8 @@ const rows = {
   operationStarted: { words: 'text' },
   /** The running reaction has user code on its stack. If the outermost is the top-level code of a module, the site is its line. */
   userCodeInReaction: {},
+  /** The last file of `importsRead` is TypeScript. Its loading lasts from `startNs` until the first event after `readNs`. */
+  lastImportTyped: { name: 'text', startNs: 'time', readNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -186,9 +186,18 @@ class Loads {
   endLinking(): void {
     this.#endTypeRemoval(false);
     if (this.#linked !== undefined) this.#record(this.#linked.owner, this.#linked.startNs, this.#linked.endNs);
+    this.#recordLastImport();
     this.#linked = undefined;
     if (this.#importedNs !== undefined) this.#recorder.observe('importsRead', 0, { atNs: Math.round(this.#importedNs) }, true);
     this.#importedNs = undefined;
+  }
+
+  /** No further import ends the time in which Node.js removes the types of the last one. */
+  #recordLastImport(): void {
+    const linked = this.#linked;
+    if (linked === undefined || this.#importedNs === undefined || linked.owner.isPackage || !isTypeScriptFile(linked.owner.name)) return;
+    const name = this.#recorder.recordedPath(linked.owner.name);
+    this.#recorder.observe('lastImportTyped', 0, { name, startNs: Math.round(linked.endNs), readNs: Math.round(this.#importedNs) }, true);
   }
 
   end(): void {
