@@ -1,7 +1,7 @@
 // Display names of tasks, threads and messages, and links to them.
 
+import { wordsOfCall } from '../analysis/blocks/writtenCalls.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { wordsOfCall } from '../analysis/writtenCalls.ts';
 import { inputLabels } from '../layout/calls/callInputs.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
 import { taskTraits } from '../model/kinds/taskKinds.ts';

@@ -23,8 +23,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../blocks/blocks.ts';
+import { sourceOfCall } from '../blocks/writtenCalls.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { sourceOfCall } from '../writtenCalls.ts';
 import type { Effect } from './effects.ts';
 import { holdsThread, type Queue, queueOf } from './queues.ts';
 

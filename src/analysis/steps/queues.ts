@@ -5,8 +5,8 @@ import type { SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type TaskKind, taskKinds } from '../../model/vocabulary.ts';
 import { blockOf, blocksOf, waitBefore } from '../blocks/blocks.ts';
+import { moduleBlocksOf } from '../blocks/writtenCalls.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { moduleBlocksOf } from '../writtenCalls.ts';
 
 export const queues = ['script', 'nextTick', 'microtasks', 'timers', 'io', 'immediates', 'unknown'] as const;
 export type Queue = (typeof queues)[number];

@@ -1,7 +1,7 @@
 // Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
-import { wordsOfCall } from '../../analysis/writtenCalls.ts';
 import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';

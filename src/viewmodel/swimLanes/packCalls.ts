@@ -6,7 +6,7 @@
 //       serve 2    ██████████████
 
 import { findAncestor } from '../../analysis/ancestors.ts';
-import { wordsOfCall } from '../../analysis/writtenCalls.ts';
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';

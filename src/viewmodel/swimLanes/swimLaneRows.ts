@@ -1,12 +1,12 @@
 // Chooses the rows of the swim-lanes: one band for each thread, with a lane for each call of the user's code.
 
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { hasTests } from '../../analysis/nodes/aboutMessages.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { effectsOf } from '../../analysis/steps/effects.ts';
 import { findSteps, type Step, type StepRequest } from '../../analysis/steps/findSteps.ts';
 import { inOrderOfCreation } from '../../analysis/threadNames.ts';
-import { wordsOfCall } from '../../analysis/writtenCalls.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';

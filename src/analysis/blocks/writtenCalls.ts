@@ -1,15 +1,15 @@
 // Where the user's code has started a task, and with which words: `withdraw('ana', 70)`, `mutex.wait`, `fs.readFile`.
 
-import { eventCode, taskCode } from '../model/codes.ts';
-import type { Observation } from '../model/facts/observations.ts';
-import type { SliceIndex, SourceIndex, TaskIndex } from '../model/trace/indexes.ts';
-import { baseName, factsAt } from '../model/trace/sourceLocation.ts';
-import { countEventsBefore, eventAt } from '../model/trace/threadEvents.ts';
-import type { Trace } from '../model/trace/trace.ts';
-import { isUserTask } from '../model/userCode.ts';
-import { pointOfTask } from './blocks/blocks.ts';
-import { observationsOf } from './observations.ts';
-import { oncePerTrace } from './oncePerTrace.ts';
+import { eventCode, taskCode } from '../../model/codes.ts';
+import type { Observation } from '../../model/facts/observations.ts';
+import type { SliceIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { baseName, factsAt } from '../../model/trace/sourceLocation.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isUserTask } from '../../model/userCode.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { pointOfTask } from './blocks.ts';
 
 interface WrittenCall {
   readonly source: SourceIndex;
