@@ -23,6 +23,7 @@ const cases = sizes.flatMap((size, number) => (['cjs', 'mjs'] as const).map((for
 const thenable = "{ then(resolve) { console.log('microtasks 1'); resolve(); } }";
 /** User code that starts without a probe. Few generated programs have these forms. */
 const examples = {
+  'a listener of exit': { 'main.cjs': "process.on('exit', () => console.log('unknown 2')); setTimeout(() => console.log('timers 1'));" },
   'thenables right after the script': { 'main.cjs': `Promise.resolve(${thenable}); (async () => (${thenable}))();` },
   'modules around a top-level await': {
     'main.mjs': "import './a.mjs'; import './b.mjs'; import './c.mjs'; console.log('script 5'); await import('./d.mjs');",

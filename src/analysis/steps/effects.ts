@@ -1,5 +1,6 @@
 // The effects of code: what it has printed, read, written, locked or thrown.
 
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -24,6 +25,8 @@ export interface Effect {
   readonly location: SourceLocation | null;
   /** Set if it is a part of a race. */
   readonly isMarked?: boolean;
+  /** Set if no task was running, as in a listener of `exit`. Its task is then the top-level code. */
+  readonly isOutsideTasks?: boolean;
 }
 
 const kindOfMark: Readonly<Record<number, EffectKind>> = {
@@ -50,7 +53,9 @@ function* eventEffects(trace: Trace): Generator<Effect> {
     if (kind === undefined || forwarded.has(event)) continue;
     // The source of a rejection is that of its function.
     const location = kind === 'reject' ? null : sourceLocation(trace, events.source[event]);
-    yield { kind, text: strings[events.name[event]], task: events.task[event], atNs: events.timeNs.at(event), location };
+    const isOutsideTasks = kind === 'print' && events.task[event] < 0;
+    const task = events.task[isOutsideTasks ? eventAt(trace.threads[threadOfEvent(trace, event)], 1) : event];
+    yield { kind, text: strings[events.name[event]], task, ...(isOutsideTasks && { isOutsideTasks }), atNs: events.timeNs.at(event), location };
   }
 }
 

@@ -61,7 +61,8 @@ interface Stretch extends TimeRange {
 /** In the order of their starts. O((slices of the calls + effects) × log slices). */
 export function findSteps(trace: Trace, request: StepRequest): readonly Step[] {
   const { calls, range } = request;
-  const effectsByBlock = Map.groupBy(request.effects, ({ task, atNs }) => pointOfTask(trace, task, atNs)?.block ?? -1);
+  const inTasks = request.effects.filter(({ isOutsideTasks }) => !isOutsideTasks);
+  const effectsByBlock = Map.groupBy(inTasks, ({ task, atNs }) => pointOfTask(trace, task, atNs)?.block ?? -1);
   const blocks = new Set(effectsByBlock.keys());
   blocks.delete(-1);
   for (const call of calls) for (const slice of slicesOf(trace, call)) blocks.add(blockOf(trace, slice));
@@ -76,7 +77,14 @@ export function findSteps(trace: Trace, request: StepRequest): readonly Step[] {
         .filter((each) => overlaps(each.fromNs, each.toNs) && isStep(trace, each, request))
         .map((each) => stepOf(trace, each, request));
     });
-  return joinAcrossStops(trace, steps).sort((a, b) => a.fromNs - b.fromNs);
+  const outside = request.effects.filter(({ isOutsideTasks, atNs }) => isOutsideTasks && overlaps(atNs, atNs));
+  return [...joinAcrossStops(trace, steps), ...outside.map((effect) => stepOutsideTasks(trace, effect))].sort((a, b) => a.fromNs - b.fromNs);
+}
+
+/** It has no slice of its own, so it borrows the last one of the top-level code. */
+function stepOutsideTasks({ tasks }: Trace, effect: Effect): Step {
+  const { task, atNs, location } = effect;
+  return { task, thread: tasks.thread[task], slices: [tasks.lastSlice[task]], fromNs: atNs, toNs: atNs, queue: 'unknown', location, effects: [effect] };
 }
 
 /** They cover the block, in order of time. */
