@@ -1,6 +1,5 @@
 // Entry point of the self-contained HTML page: unpacks the embedded trace, starts a worker that reads it, and opens the view.
 
-import { orderMarks } from '../src/model/schedule/report.ts';
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import type { FirstAnswers } from '../src/protocol/firstAnswers.ts';
 import { forwardSource } from '../src/protocol/forward.ts';
@@ -8,10 +7,10 @@ import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
 import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
 import { createPageHost, documentParsed, linkedView } from './host/pageHost.ts';
-import { showMarks } from './notes/showMarks.ts';
 import { progressState, unreadableState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
+import { showOrder } from './view/showOrder.ts';
 import { currentViewHeight } from './view/viewHeight.ts';
 
 interface Reader {
@@ -81,11 +80,12 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
     document.title = `${view.trace.overview.title} · Trace Concurrency`;
     return view;
   });
-  const [{ context, notebook }] = await Promise.all([showing, sending.then(({ reading }) => reading)]);
+  const [parts] = await Promise.all([showing, sending.then(({ reading }) => reading)]);
   await (await sending).client.whenComplete();
   // The browser keeps a blob outside the memory of the page.
   packed = new Blob([packed]);
-  if (document.getElementById('order') !== null) await showMarks(context, notebook, { kind: 'marks', prefixes: orderMarks });
+  const order = document.getElementById('order')?.textContent;
+  if (order) await showOrder(parts, JSON.parse(order));
 }
 
 /** The HTML before the trace. */

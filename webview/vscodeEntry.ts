@@ -12,11 +12,11 @@ import type { ViewHost } from './host/host.ts';
 import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
-import { showMarks } from './notes/showMarks.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
 import { errorState, progressState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
+import { showOrder } from './view/showOrder.ts';
 import { showCompleteExcerpt } from './view/showTrace.ts';
 
 /** VS Code's webview API. `acquireVsCodeApi` may be called only once. */
@@ -130,6 +130,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       runWithProfile: () => post({ kind: 'runWithProfile' }),
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
       findNodes: () => post({ kind: 'findNodes' }),
+      markLine: (location) => post({ kind: 'markLine', location }),
       debugRecording: (start) => post({ kind: 'debugRecording', ...start }),
     },
     simulation,
@@ -149,7 +150,7 @@ async function open(message: EditorMessage & { kind: 'opened' }): Promise<View> 
 async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Promise<void> {
   const shown = await view
     ?.then(async ({ parts }) => {
-      if (target.kind === 'marks') return showMarks(parts.context, parts.notebook, target).then((total) => ({ at: total, total }));
+      if (target.kind === 'order') return showOrder(parts, target.passing).then((total) => ({ at: total, total }));
       if (target.kind === 'why') {
         await parts.context.source.whenComplete();
         if (parts.views.shown !== null) parts.views.toggle();

@@ -54,8 +54,7 @@ async function stopAtBreakpoint(workbench) {
   await workbench.open('shop.ts');
   await toggleBreakpoint(workbench, 13);
   await workbench.command('Debug Current File with Timeline');
-  const timeline = await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
-  await pressKeys(timeline, 'e');
+  await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
 }
 
 async function makeTestFail(workbench, folder) {
@@ -63,7 +62,7 @@ async function makeTestFail(workbench, folder) {
   cpSync('test/programs/flakyBank', join(folder, 'bank'), { recursive: true });
   await workbench.open('bank.test.js');
   await workbench.command('Trace Concurrency: Make This File Fail');
-  await workbench.timeline('.note-flags:has-text("Second: writeFile")');
+  await workbench.timeline('.passing-order');
 }
 
 /** The side bar and the start of the source. */
@@ -114,11 +113,23 @@ async function runSmallProgram(workbench) {
   await workbench.open('kitchen.mjs');
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
-  await pressKeys(await workbench.timeline('.swim-lanes .status .outcome'), 'v');
+  const timeline = await workbench.timeline('.swim-lanes .status .outcome');
+  await pressKeys(timeline, 'v');
+  if (await timeline.getByRole('button', { name: 'Steps', pressed: true }).isVisible()) await pressKeys(timeline, 'Shift+R');
   await scrollTo(workbench, 12);
 }
 
+async function stepThroughSample(workbench) {
+  await workbench.page.setViewportSize({ width: 1440, height: 900 });
+  await workbench.open('order.ts');
+  await workbench.execute('workbench.action.closeSidebar');
+  await workbench.command('Trace Concurrency: Run Current File');
+  const timeline = await workbench.timeline('.corner [aria-pressed=true]');
+  await pressKeys(timeline, ...Array(5).fill('ArrowRight'));
+}
+
 export const editorPictures = {
+  'docs/concepts/steps': () => inEditor(stepThroughSample),
   'docs/concepts/swim-lanes': () =>
     inEditor(runSmallProgram, 'kitchen', (folder) => cpSync('test/fixtures/kitchen.mjs', join(folder, 'kitchen.mjs'))),
   'docs/reference/why': () => inEditor(askAboutTotal, 'shop', recordShop),

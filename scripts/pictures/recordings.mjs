@@ -13,6 +13,10 @@ export function deleteRecordings() {
 }
 
 /** Returns the path of the trace. */
+export function recordSmallSample() {
+  return record('smallSample', 'order.ts', (project) => cpSync('media/sample', project, { recursive: true }));
+}
+
 export function recordSample() {
   return record('sample', 'crawler.ts', (project) => cpSync('media/sample', project, { recursive: true }));
 }

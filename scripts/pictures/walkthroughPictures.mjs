@@ -1,6 +1,6 @@
 // The pictures of the walkthrough that come from the browser.
 
-import { recordSample, recordTutorial } from './recordings.mjs';
+import { recordSample, recordSmallSample, recordTutorial } from './recordings.mjs';
 import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
 /** VS Code shrinks a picture to the room beside the steps, where the text of a wider one can't be read. */
@@ -9,6 +9,12 @@ export const walkthroughSize = { width: 560, height: 540 };
 /** As if the user had dragged the border of the details up. */
 function enlargeDetails(page) {
   return page.locator('.panel:visible').evaluate((panel) => panel.style.setProperty('--panel-height', '300px'));
+}
+
+async function showSteps(browser) {
+  const page = await openTimeline(browser, recordSmallSample(), { width: 760, height: 330 });
+  await pressKeys(page, 'v');
+  return takeScreenshot(page);
 }
 
 async function showSample(browser) {
@@ -43,6 +49,7 @@ async function showTwoLeaders(browser) {
 }
 
 export const walkthroughPictures = {
+  'media/walkthrough-steps': showSteps,
   'media/walkthrough-run': showSample,
   'media/walkthrough-own': showDeadlock,
   'media/walkthrough-why': showRace,

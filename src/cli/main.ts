@@ -21,6 +21,7 @@ const subcommands = new Map<string, () => Promise<Subcommand>>([
   ['info', async () => (await import('./subcommands/info.ts')).infoSubcommand],
   ['check', async () => (await import('./subcommands/check.ts')).checkSubcommand],
   ['why', async () => (await import('./subcommands/why.ts')).whySubcommand],
+  ['steps', async () => (await import('./subcommands/steps.ts')).stepsSubcommand],
   ['history', async () => (await import('./subcommands/history.ts')).historySubcommand],
   ['explain', async () => (await import('./subcommands/explain.ts')).explainSubcommand],
   ['diff', async () => (await import('./subcommands/diff.ts')).diffSubcommand],
@@ -64,7 +65,7 @@ export async function main([first, ...rest]: readonly string[], folder: string, 
 }
 
 /** Other commands leave stdout alone: opening the stream would change the mode of a pipe that they share with a program. */
-const reporters = new Set(['check', 'diff', 'explain', 'find', 'history', 'info', 'templates', 'why']);
+const reporters = new Set(['check', 'diff', 'explain', 'explore', 'find', 'history', 'info', 'steps', 'templates', 'why']);
 
 function onOutputError(error: NodeJS.ErrnoException): void {
   // A reader such as `head` has seen enough. The exit code stays that of the command.

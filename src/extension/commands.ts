@@ -29,6 +29,7 @@ import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
 import { appOf } from './subproject.ts';
 import { testOfTarget } from './tests/testAtCursor.ts';
+import { smallSample } from './walkthrough.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
 export function commandHandlers(
@@ -51,6 +52,7 @@ export function commandHandlers(
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runApp: (uri) => runApp(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runSample: async (origin) => startRun(await openSample(context, origin === 'walkthrough'), dependencies),
+    runSmallSample: async () => startRun(await openSample(context, true, smallSample), dependencies),
     runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
     runCluster: async () => startChosen(await pickCluster()),
     ...faultCommands(dependencies, timelines, debugRuns),

@@ -8,7 +8,10 @@ import { settingsSection } from './settings.ts';
 const walkthroughId = 'trace-concurrency.trace-concurrency#start';
 const openedKey = 'walkthroughOpened';
 
-type Step = 'run' | 'own' | 'why' | 'flaky' | 'cluster' | 'break';
+/** The program of the first step, in the folder of the sample. */
+export const smallSample = 'order.ts';
+
+type Step = 'steps' | 'run' | 'own' | 'why' | 'flaky' | 'cluster' | 'break';
 
 export function completeStep(step: Step): void {
   void vscode.commands.executeCommand('setContext', `${settingsSection}.completed.${step}`, true);
@@ -17,8 +20,9 @@ export function completeStep(step: Step): void {
 }
 
 /** For a run that has written its trace. */
-export function completeRunSteps(kind: Program['kind'], isSample: boolean): void {
-  completeStep(isSample ? 'run' : 'own');
+export function completeRunSteps({ kind, name }: Pick<Program, 'kind' | 'name'>, isSample: boolean): void {
+  const ofSample = name === smallSample ? 'steps' : 'run';
+  completeStep(isSample ? ofSample : 'own');
   if (kind === 'cluster') completeStep('cluster');
 }
 

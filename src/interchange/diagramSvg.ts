@@ -1,43 +1,23 @@
-// Exports a part of the space-time diagram as SVG, in light colors, with a title and a legend. Names stay text.
+// Exports a part of the space-time diagram as SVG, with a legend.
 
 import { type Diagram, type DiagramSlice, findMore, type Order } from '../layout/diagram/diagram.ts';
 import { drawDiagram } from '../layout/diagram/drawDiagram.ts';
-import { drawLegend, type ShapeGroup } from '../layout/diagram/drawLegend.ts';
-import { cutToWidth, dashes, type Frame, fontSize, heightOf, type Ink, type Shape } from '../layout/diagram/shapes.ts';
-import { cleanText } from '../model/texts/cleanText.ts';
+import { drawLegend } from '../layout/diagram/drawLegend.ts';
+import { type Frame, heightOf } from '../layout/diagram/shapes.ts';
 import { formatInstant } from '../text/format.ts';
 import { t } from '../text/translate.ts';
-
-const colors = { background: '#ffffff', foreground: '#1f2328', dim: '#59636e', alarm: '#c4161c', accent: '#0062b8' };
-const hues = ['#2e6cdb', '#8f6a00', '#2a7020', '#691a9b', '#0f7cc0', '#3d400b', '#70757d'];
-const opacities = { waiting: 0.28, idle: 0.11 };
-
-const titleHeight = 44;
+import { shapesSvg } from './shapesSvg.ts';
 
 /** `title`: that of the run. */
 export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice, frame: Frame, order: Order | null): string {
   const picture = drawDiagram(diagram, slice, frame, order);
   const legend = drawLegend(diagram, slice, picture, frame.width);
-  const [width, height] = [Math.ceil(frame.width), Math.ceil(titleHeight + heightOf(frame) + legend.height)];
   const doubts = slice.arrows.some(({ isPresumed }) => isPresumed)
     ? [t('The arrows between instances are presumed from their calls.')]
     : [];
-  const moved = ({ x, y, shapes }: ShapeGroup): readonly string[] => [
-    `<g transform="translate(${round(x)} ${round(y)})">`,
-    ...shapes.map(elementOf),
-    '</g>',
-  ];
-  return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="sans-serif" font-size="${fontSize}">`,
-    `<title>${escapeText(title)}</title>`,
-    `<pattern id="down" width="7" height="7" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="1.5" height="7" fill="${colors.dim}"/></pattern>`,
-    `<rect width="${width}" height="${height}" fill="${colors.background}"/>`,
-    `<text x="10" y="20" font-size="15" font-weight="600" fill="${colors.foreground}">${escapeText(cutToWidth(title, (width - 20) / 1.4))}</text>`,
-    elementOf({ kind: 'text', x: 10, y: 32, text: [describePart(diagram, slice), ...doubts].join(' · '), ink: 'dim' }),
-    ...moved({ x: 0, y: titleHeight, shapes: picture }),
-    ...legend.groups.flatMap((group) => moved({ ...group, y: titleHeight + heightOf(frame) + group.y })),
-    '</svg>\n',
-  ].join('\n');
+  const subtitle = [describePart(diagram, slice), ...doubts].join(' · ');
+  const groups = [{ x: 0, y: 0, shapes: picture }, ...legend.groups.map((group) => ({ ...group, y: heightOf(frame) + group.y }))];
+  return shapesSvg({ title, subtitle, groups, width: frame.width, height: heightOf(frame) + legend.height });
 }
 
 /** A reader of the picture alone must see that it is a part. */
@@ -47,50 +27,4 @@ function describePart(diagram: Diagram, { fromX, toX, dots }: DiagramSlice): str
   if (!(hasEarlier || hasLater) || dots.length === 0) return axis;
   const times = Float64Array.from(dots, ({ timeNs }) => timeNs).sort();
   return `${axis} · ${t('A part of the run, from {0} to {1}', formatInstant(times[0]), formatInstant(times.at(-1)!))}`;
-}
-
-function elementOf(shape: Shape): string {
-  const ink = paint(shape.ink);
-  switch (shape.kind) {
-    case 'line':
-      return `<polyline points="${shape.points.map(round).join(' ')}" fill="none" ${ink('stroke')} stroke-width="${shape.width}"${dashOf(dashes[shape.dash ?? 'solid'])}/>`;
-    case 'polygon':
-      return `<polygon points="${shape.points.map(round).join(' ')}" ${ink('fill')}/>`;
-    case 'circle':
-      return `<circle cx="${round(shape.x)}" cy="${round(shape.y)}" r="${shape.radius}" ${paint(shape.fill)('fill')} ${ink('stroke')} stroke-width="1.4"/>`;
-    case 'box': {
-      const styles = {
-        filled: ink('fill'),
-        tinted: `${ink('fill')} opacity="0.1"`,
-        hatched: 'fill="url(#down)"',
-        dashed: `fill="none" ${ink('stroke')} stroke-dasharray="4 3"`,
-      };
-      return `<rect x="${round(shape.x)}" y="${round(shape.y)}" width="${round(shape.width)}" height="${round(shape.height)}" ${styles[shape.style]}/>`;
-    }
-    case 'text':
-      return `<text x="${round(shape.x)}" y="${round(shape.y + 4)}" ${ink('fill')} stroke="#ffffff" stroke-width="3" stroke-linejoin="round" paint-order="stroke"${shape.isBold ? ' font-weight="600"' : ''}>${escapeText(shape.text)}</text>`;
-  }
-}
-
-function dashOf(lengths: readonly number[]): string {
-  return lengths.length === 0 ? '' : ` stroke-dasharray="${lengths.join(' ')}"`;
-}
-
-/** Not all programs for slides read colors with an alpha part. */
-function paint(ink: Ink): (attribute: 'fill' | 'stroke') => string {
-  if (typeof ink === 'string') return (attribute) => `${attribute}="${colors[ink]}"`;
-  return (attribute) =>
-    `${attribute}="${hues[ink.hue]}"${ink.strength === 'fill' ? '' : ` ${attribute}-opacity="${opacities[ink.strength]}"`}`;
-}
-
-function round(value: number): number {
-  return Math.round(value * 10) / 10;
-}
-
-/** XML has no form for control characters, for the two noncharacters, or for half of a surrogate pair. */
-function escapeText(text: string): string {
-  return cleanText(text)
-    .toWellFormed()
-    .replaceAll(/[\ufffe\uffff]/g, '\ufffd')
-    .replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

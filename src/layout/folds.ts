@@ -1,4 +1,4 @@
-// Folded time: a time axis on which some stretches are shortened. Only positions use it, so every duration stays true.
+// Folded time: a time axis on which some stretches are shortened or widened. Only positions use it, so every duration stays true.
 //
 //     time     0 ──── 1 ════════════════ 9 ──── 10      the fold from 1 to 9 is shown as 0.5
 //     folded   0 ──── 1 ═ 1.5 ──── 2.5
@@ -7,8 +7,8 @@ import type { Nanoseconds } from '../model/units.ts';
 import { spanOf, type TimeWindow, wholeRun } from './timeWindow.ts';
 
 export interface Fold extends TimeWindow {
-  /** A margin is not drawn. */
-  readonly kind: 'starting' | 'waiting' | 'margin';
+  /** The margins of a run and the columns of logical time are `undrawn`. */
+  readonly kind: 'starting' | 'waiting' | 'undrawn';
   /** Its length in folded time. */
   readonly shownNs: Nanoseconds;
 }
@@ -38,12 +38,12 @@ export function unfoldWindow(folds: readonly Fold[], { fromNs, toNs }: TimeWindo
 export function withMargins(folds: readonly Fold[], durationNs: Nanoseconds): readonly Fold[] {
   if (folds.length === 0) return folds;
   const { fromNs, toNs } = wholeRun(durationNs);
-  const margin = { kind: 'margin', shownNs: -wholeRun(foldTime(folds, durationNs)).fromNs } as const;
+  const margin = { kind: 'undrawn', shownNs: -wholeRun(foldTime(folds, durationNs)).fromNs } as const;
   return [{ ...margin, fromNs, toNs: 0 }, ...folds, { ...margin, fromNs: durationNs, toNs }];
 }
 
 export function foldAt(folds: readonly Fold[], timeNs: Nanoseconds): Fold | undefined {
-  return folds.find(({ kind, fromNs, toNs }) => kind !== 'margin' && timeNs >= fromNs && timeNs < toNs);
+  return folds.find(({ kind, fromNs, toNs }) => kind !== 'undrawn' && timeNs >= fromNs && timeNs < toNs);
 }
 
 function clampShare(share: number): number {

@@ -8,21 +8,15 @@ import { addFunctionRows } from './rows/addFunctionRows.ts';
 import { addThreadRows } from './rows/addThreadRows.ts';
 import { RowBuilder } from './rows/rowBuilder.ts';
 import type { RowContent, RowLayout, RowOptions } from './rows/rowLayout.ts';
+import { defaultRowOptions } from './rows/rowLayout.ts';
 import type { TraceIndex } from './traceIndex.ts';
 
 export type { RowContent, RowLayout, RowOptions };
 
-export const defaultRowOptions: RowOptions = {
-  toggled: [],
-  oneTaskPerRow: [],
-  pinned: [],
-  hideIdle: false,
-  filter: '',
-  hideUnmatched: false,
-};
+export { defaultRowOptions };
 
 /** A view that an earlier release has stored keeps the overview, to which its options refer. */
-export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall' };
+export const newViewOptions: RowOptions = { ...defaultRowOptions, swimLanes: 'ifSmall', axis: 'auto' };
 
 /**
  * O(lanes + rows), plus packing the visible groups.

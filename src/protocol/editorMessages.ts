@@ -8,6 +8,7 @@ import type { Bookmark } from './bookmark.ts';
 import { type BreakpointOffer, type DebugState, isBreakpointOffer, type StepAction, stepActions } from './debugMessages.ts';
 import { isLocation } from './location.ts';
 import { isNoteChange, type NoteChange, type RunNotes } from './notes.ts';
+import type { PassingOrder } from './passingOrder.ts';
 import { isRecordingStart, type RecordingStart } from './recordingStart.ts';
 import { isStepRequest, isVariation, type StepRequest, type Variation } from './simulatedRuns.ts';
 import type { RecordingCursor } from './steppingSource.ts';
@@ -20,6 +21,7 @@ export type ViewMessage =
   | { readonly kind: 'ready'; readonly heightPx: number; readonly windowHeightPx: number }
   /** Opens a source location in an editor. */
   | { readonly kind: 'reveal'; readonly location: SourceLocation }
+  | { readonly kind: 'markLine'; readonly location: SourceLocation | null }
   | { readonly kind: 'copy'; readonly text: string }
   /**
    * The result of the `show` message with this id: the position of the selected item, from 1, and the number of items.
@@ -118,13 +120,14 @@ export type ShowTarget =
   | { readonly kind: 'source'; readonly range: SourceRange }
   | { readonly kind: 'bookmark'; readonly bookmark: Bookmark }
   | { readonly kind: 'why'; readonly question: WhyQuestion }
-  /** The order of two performance marks, by the start of their names. */
-  | { readonly kind: 'marks'; readonly prefixes: readonly [string, string] };
+  /** The two events whose order decides a search. */
+  | { readonly kind: 'order'; readonly passing: PassingOrder | null };
 
 const isOrdinal = integer(1);
 
 const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
   ready: shape({ heightPx: isIndex, windowHeightPx: isIndex }),
+  markLine: shape({ location: nullOr(isLocation) }),
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),
   shown: shape({ id: isIndex, at: isIndex, total: isIndex }),

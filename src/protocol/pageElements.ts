@@ -1,6 +1,7 @@
 // The elements that hold the data of an exported page.
 
 import type { ViewHeight } from '../layout/rows/rowLayout.ts';
+import type { PassingOrder } from './passingOrder.ts';
 
 export const traceStartTag = '<script type="application/octet-stream" id="trace">';
 
@@ -20,4 +21,6 @@ function jsonElement(attribute: string, json: string): string {
 }
 
 /** Makes the page open at the two events whose order decides an exploration. It can be appended too. */
-export const orderElement = '<template id="order"></template>\n';
+export function orderElement(passing: PassingOrder | null): string {
+  return jsonElement('id="order"', JSON.stringify(passing));
+}

@@ -73,6 +73,8 @@ export interface StoryItem {
 export interface NumberedFinding extends Finding {
   /** The position among all findings of the run, from 1. */
   readonly number: number;
+  /** The tasks whose order explains it, for a race or a deadlock. */
+  readonly involved?: readonly number[];
   /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
   readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
   /** Where the rest of its evidence is, if that has flags too. */

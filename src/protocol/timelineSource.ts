@@ -39,6 +39,7 @@ import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
 import type { LeftList } from './leftList.ts';
+import { isLocation } from './location.ts';
 import { type ComputedSummary, isProfileSubject, type ProfileSubject } from './profile.ts';
 import type { RunStory } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
@@ -89,6 +90,8 @@ export interface TimelineSource extends SteppingSource {
   activities(query: ActivityQuery, first: number, count: number): Promise<ActivityPage>;
   /** The item itself if it is in that table, or else the request or test for which it works; null if there is none. */
   activityOf(selection: Selection): Promise<ActivityLink | null>;
+  /** The calls of the two events whose order decides a search; null unless this is a trace of its failing or passing run. */
+  decidingOrder(): Promise<RowSubject | null>;
   bookmark(selection: Selection): Promise<Bookmark>;
   /** Null if the item is not in the loaded part. */
   findBookmark(bookmark: Bookmark): Promise<Selection | null>;
@@ -141,7 +144,10 @@ const directions = ['next', 'previous'] as const;
 
 const isLimit = integer(0, 100_000);
 const isRowItem = shape({ kind: oneOf(['task', 'span'] as const), index: isIndex }) as Check<RowItem>;
-const hasCalls = shape({ calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 2)) });
+const hasCalls = shape({
+  calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 100)),
+  notes: optional(listOf(shape({ task: isIndex, atNs: isNumber, text: text(), location: nullOr(isLocation) }), 100)),
+});
 const isRowSubject = (value: unknown): value is RowSubject => isRowItem(value) && hasCalls(value);
 const isRowOptions: Check<RowOptions> = shape({
   toggled: listOf(isIndex),
@@ -154,6 +160,8 @@ const isRowOptions: Check<RowOptions> = shape({
   swimLanes: optional(oneOf(['ifSmall', 'always'] as const)),
   swimLaneArea: optional(isArea),
   showsClocks: optional(isBoolean),
+  axis: optional(oneOf(['auto', 'logical', 'real'] as const)),
+  showsRepetitions: optional(isBoolean),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });
@@ -176,6 +184,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   search: [text(10_000), isLimit],
   activities: [isActivityQuery, isIndex, integer(0, maxPageRows)],
   activityOf: [isSelection],
+  decidingOrder: [],
   bookmark: [isSelection],
   findBookmark: [isBookmark],
   bookmarkRows: [isRowOptions],

@@ -19,7 +19,7 @@ interface StepsParts {
   readonly sites: Sites;
   readonly operations: Operations;
   readonly onEndless: () => void;
-  /** Texts for `performance.mark`, by the lineage of a step. */
+  /** Texts for `performance.mark`, by the lineage of a step or an operation. */
   readonly marks: ReadonlyMap<string, string>;
 }
 
@@ -39,9 +39,11 @@ export class Steps {
 
   /** Creates an operation at the site of the current stack. */
   startOperation(type: string): Operation {
-    const { sites, operations, time } = this.#parts;
+    const { sites, operations, time, marks } = this.#parts;
     if (this.running === undefined) time.restartWait();
-    return operations.create(sites.current(type, this.running?.site), this.running);
+    const operation = operations.create(sites.current(type, this.running?.site), this.running);
+    if (marks.has(operation.lineage)) performance.mark(marks.get(operation.lineage)!, { startTime: 0 });
+    return operation;
   }
 
   /** Call this before the code of the operation's next step runs. */

@@ -7,6 +7,7 @@ import type { Launch } from './base/takeLaunch.ts';
 import { createTracer, startPart } from './createTracer.ts';
 import { asyncCalls } from './features/asyncCalls.ts';
 import { attachedProcess } from './features/attach/installAttached.ts';
+import { callers } from './features/callers/callers.ts';
 import { outgoingCalls } from './features/calls/outgoingCalls.ts';
 import { workOrigins } from './features/calls/workOrigins.ts';
 import { garbageCollections } from './features/eventLoop/gcSpans.ts';
@@ -136,6 +137,7 @@ const features: readonly Feature[] = [
   unreadResponses,
   secondResponses,
   workOrigins,
+  callers,
   missedEvents,
   streamHistory,
   listenerCounts,

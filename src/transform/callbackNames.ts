@@ -2,7 +2,7 @@
 
 import { countBefore } from '../model/columns/binarySearch.ts';
 import type { SiteFacts } from '../model/facts/sites.ts';
-import { anonymous, lastSegment, nameOfNode } from './names.ts';
+import { anonymous, calleeName, lastSegment, nameOfNode } from './names.ts';
 import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
@@ -18,13 +18,16 @@ export function factsOfReaction(call: CallNode, method: string, at: Node, walk: 
   };
 }
 
-/** `setTimeout(retry)` for `setTimeout(() => retry(job), 100)`. A method, such as `console.log` or `socket.end`, would say too little. */
+/** `setTimeout(retry)` for `setTimeout(() => retry(job), 100)`. A method, such as `socket.end`, says too little to name tasks. */
 export function factsOfTimer(call: CallNode, method: string): SiteFacts {
   const callback = unwrap(call.arguments[0]!);
   const callee = isFunction(callback) && !callback.async ? calleeOfOnlyStatement(callback) : undefined;
   const isOwn = is(callee, 'Identifier') || (is(callee, 'MemberExpression') && callee.object.type === 'ThisExpression');
   const name = isOwn ? lastSegment(callee)?.name : undefined;
-  return name === undefined ? {} : { knownAs: `${method}(${name})` };
+  if (name !== undefined) return { knownAs: `${method}(${name})` };
+  if (!is(callee, 'MemberExpression') || callee.computed) return {};
+  // A step shows what it has printed.
+  return lastSegment(callee.object)?.name === 'console' ? {} : { calledMethod: calleeName(callee) };
 }
 
 /** The function whose result the callback returns in its last statement. */

@@ -5,11 +5,12 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
+import { namesSecretValue } from '../model/texts/secrets.ts';
 import { canCancelReturn, resultVariable } from './canceledReturns.ts';
 import { forEachChild } from './children.ts';
 import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
-import { canBeBlock } from './declarations.ts';
+import { boundNames, canBeBlock } from './declarations.ts';
 import { visitGenerator } from './generators.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { declaredName, factsOfCallback, lastSegment } from './names.ts';
@@ -48,6 +49,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node, {
     ...factsOfCallback(node, parent, walk.source),
     ...(isPassedToPackage(node, parent, walk.bindings) && { isPackageCallback: true }),
+    ...(node.params.flatMap(boundNames).some((parameter) => namesSecretValue(parameter)) && { takesSecret: true }),
   });
   const machine = walk.compiled.restored.get(node);
   if (machine) return probeStateMachine(node, machine, name, site, walk);

@@ -30,6 +30,7 @@ import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
 import { overviewOf, rowListOf } from './overview.ts';
 import { activityOfItem } from './own/activityOfItem.ts';
+import { decidingOrderOf } from './own/decidingOrder.ts';
 import { layoutOwnLanes, layoutSwimLanes } from './own/ownLanes.ts';
 import { leftListOf } from './run/leftList.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';
@@ -102,6 +103,7 @@ export function createTimelineSource(
     search: async (query, limit) => current().search(query).list(current().index, limit),
     activities: async (query, first, count) => table.page(current().index, query, first, count),
     activityOf: async (selection) => activityOfItem(current().index, checked(selection)),
+    decidingOrder: async () => decidingOrderOf(current().index.trace),
     bookmark: async (selection) => bookmarkOf(current().index.trace, checked(selection)),
     findBookmark: async (bookmark) => findBookmark(current().index.trace, bookmark),
     bookmarkRows: async (options) => bookmarkRows(current().index.trace, options),

@@ -1,5 +1,6 @@
 // Display names of tasks, threads and messages, and links to them.
 
+import { wordsOfCall } from '../analysis/blocks/writtenCalls.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { inputLabels } from '../layout/calls/callInputs.ts';
 import type { TraceIndex } from '../layout/traceIndex.ts';
@@ -23,14 +24,30 @@ export function sourcePhrases(trace: Trace, source: SourceIndex, before: string 
   return before === '' ? [link] : [{ text: before }, link];
 }
 
-/** `placeOrder({ id: 12, … }) → 1500`, or else `placeOrder #12`. A callback has other inputs in each `slice`. */
+/** `placeOrder({ id: 12, … }) → 1500`, or else as {@link writtenName}. A callback has other inputs in each `slice`. */
 export function taskTitle(index: TraceIndex, task: TaskIndex, slice: SliceIndex = -1): string {
-  return inputLabels(index.trace, task, slice)[0] ?? numberedName(index, task);
+  return inputLabels(index.trace, task, slice)[0] ?? writtenName(index, task);
 }
 
 /** For sentences: {@link taskTitle} without the result. */
 export function taskName(index: TraceIndex, task: TaskIndex): string {
-  return inputLabels(index.trace, task)[1] ?? numberedName(index, task);
+  return inputLabels(index.trace, task)[1] ?? writtenName(index, task);
+}
+
+/** In a larger group, the words of most calls are unknown, so they can't identify one. */
+const maxComparedCalls = 128;
+
+/** `withdraw('ana', 70)`, with a number if other calls have the same words. Without words, as {@link numberedName}. */
+function writtenName(index: TraceIndex, task: TaskIndex): string {
+  const { trace } = index;
+  const words = wordsOfCall(trace, task);
+  if (words === '') return numberedName(index, task);
+  const group = index.groups.get(trace.tasks.lane[task]);
+  // The group of an operation of Node.js has those of all lines.
+  if (group === undefined || trace.tasks.source[task] === 0) return words;
+  const isTwin = (other: TaskIndex): boolean => other !== task && wordsOfCall(trace, other) === words;
+  const isAmbiguous = group.tasks.length > maxComparedCalls || Array.from(group.tasks).some(isTwin);
+  return isAmbiguous ? `${words} #${formatCount(group.ordinalOf(task) + 1)}` : words;
 }
 
 /**

@@ -125,7 +125,7 @@ setTimeout(() => fs.promises.stat('data'), 900);`,
 
 it.each([
   ['failing', 'true', ['a.schedule.json']],
-  ['passing', "fs.existsSync(out + '/a-failing.html')", ['a-failing.ctrace', 'a-failing.html', 'a.schedule.json']],
+  ['passing', "fs.existsSync(out + '/a-failing.ctrace')", ['a-failing.ctrace', 'a-failing.html', 'a.schedule.json']],
 ])('keeps only the files that it names if it is canceled while it records the %s run @variant', async (_, condition, kept) => {
   const [out, ready] = [makeFolder(), join(makeFolder(), 'ready')];
   const folder = makeFolder({

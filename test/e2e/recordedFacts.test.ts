@@ -95,6 +95,8 @@ const inOtherTests = {
   ],
   'e2e/sendLines.test.ts': ['sendSite'],
   'e2e/skipFiles.test.ts': ['handlerCalled'],
+  'e2e/callWords.test.ts': ['called', 'operationStarted', 'lastImportTyped'],
+  'e2e/stepQueues.test.ts': ['userCodeInReaction'],
   'e2e/swimLanes.test.ts': ['importsRead', 'writePutOff'],
   'e2e/suspended.test.ts': ['processStopped'],
   'e2e/projects/runnerProcess.test.ts': ['ticksJoined'],

@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { threadName } from '../../src/analysis/threadNames.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { findWakeUps } from '../../src/layout/calls/gatherWakeUps.ts';
 import { arrangeTrace } from '../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { clockAt, clocksOfMessages } from '../../src/layout/diagram/eventClocks.ts';
@@ -19,8 +20,8 @@ import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { eventAt } from '../support/traceFromText.ts';
 import { recordSource } from './support/record.ts';
 
-async function draw(source) {
-  const { trace } = loadTrace((await recordSource('app.mjs', source, ['--level', 'full'])).trace);
+async function draw(source, file = 'app.mjs') {
+  const { trace } = loadTrace((await recordSource(file, source, ['--level', 'full'])).trace);
   const index = new TraceIndex(trace);
   const chosen = rowsOfSmallRun(index);
   const nameOf = (item) => (item === null ? '?' : taskName(index, item.index));
@@ -100,6 +101,42 @@ http.get({ host: '127.0.0.1', port: server.address().port, agent: false });`);
   const [request, response] = chosen.messages;
   expect(response.from).toEqual(request.to);
   expect(chosen.rows.flatMap(({ item }) => item ?? [])).toContainEqual(request.to);
+});
+
+it('a message ends at a listener that only prints, and at the call that awaits it among others', async () => {
+  const { chosen, arrows } = await draw(`const [news, answers] = [new MessageChannel(), new MessageChannel()];
+news.port2.once('message', console.log);
+async function collect() {
+  const answer = new Promise((resolve) => answers.port2.once('message', resolve));
+  await Promise.all([answer, new Promise(() => {})]);
+}
+collect();
+news.port1.postMessage({ type: 'news' });
+answers.port1.postMessage({ type: 'answer' });`);
+  const printing = chosen.steps.find(({ effects }) => effects.length > 0);
+  expect(chosen.messages[0].to?.index).toBe(printing.task);
+  expect(arrows[1]).toMatch(/> collect.*: answer/);
+});
+
+it('an arrow of the top-level code of a worker starts in the lane that has its output', async () => {
+  const { trace, chosen } = await draw(
+    `import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+if (isMainThread) new Worker(import.meta.filename).on('message', () => {});
+else { console.log('done'); parentPort.postMessage({ type: 'done' }); }`,
+    'app.js',
+  );
+  const printing = chosen.steps.find(({ effects, thread }) => effects.length > 0 && trace.threads[thread].threadId > 0);
+  expect(chosen.messages[0].from.index).toBe(printing.task);
+});
+
+it('a call wakes another one through Promise.race, but not by its return', async () => {
+  const { trace, chosen } = await draw(`const channel = Promise.withResolvers();
+async function produce() { await null; channel.resolve(); }
+async function consume() { await Promise.race([channel.promise, new Promise(() => {})]); }
+await Promise.all([consume(), produce()]);`);
+  const calls = new Set(chosen.rows.flatMap((row) => row.calls?.tasks ?? []));
+  const names = findWakeUps(trace, calls).map(({ from, to }) => [from, to].map((task) => trace.strings[trace.tasks.name[task]]));
+  expect(names).toEqual([['produce', 'consume']]);
 });
 
 it('each message of an IPC channel ends on its own call of the listener, which its details name', async () => {

@@ -50,7 +50,10 @@ describe('a failure', () => {
       /It fails in this order:\nreadFile \(bank.js:4\) reads the filewriteFile \(bank.js:5\) writes/,
     );
     expect([w.tabs(), w.contexts.exploration, w.contexts['completed.flaky']]).toEqual([[['bank.test.js']], 'failure', true]);
-    expect((await (await w.timeline()).last('show')).target.kind).toBe('marks');
+    const { passing } = (await (await w.timeline()).last('show')).target;
+    const deciding = passing.picture.steps.filter(({ isMarked }) => isMarked);
+    expect(deciding.map(({ effects }) => effects[0].split(' ')[0])).toEqual(['writeFile', 'readFile']);
+    expect(new Set(deciding.map(({ row }) => row)).size).toBe(2);
     await w.press('writeFile');
     expect(w.cursor()).toBe('bank.js:5');
     await w.execute('closeExploration');

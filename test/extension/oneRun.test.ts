@@ -93,3 +93,9 @@ it('the sample opens beside the page that has started it', async () => {
   await w.execute('runSample', 'walkthrough');
   expect(w.tabs()).toEqual([['wrong.ts'], ['crawler.ts']]);
 });
+
+it('the first step of the walkthrough opens the small sample', async () => {
+  const w = openWindow();
+  await w.execute('runSmallSample');
+  expect(w.tabs().flat()).toEqual(['order.ts']);
+});

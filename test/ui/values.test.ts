@@ -153,20 +153,16 @@ describe('the page of a trace with values', () => {
     expect(await page.evaluate(`axe.run('.panel', { preload: false }).then(({ violations }) => violations)`)).toEqual([]);
   });
 
-  it('tells the race in two columns, and shows only its two calls', async () => {
-    const cells = await current()
-      .locator('.race tr')
-      .evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
-    expect(cells[0]).toEqual([expect.stringContaining('id: 12'), expect.stringContaining('id: 13')]);
-    expect(cells.slice(1)).toEqual([
-      ['runs terms.discount = 0 sharedTerms.mjs:4', ''],
-      ['waits for new Promise(…) sharedTerms.mjs:8', ''],
-      ['', 'runs terms.discount = 0.5 sharedTerms.mjs:4'],
-      ['reads terms.discount → 0.5 sharedTerms.mjs:9', ''],
+  it('shows the steps of the two calls of the race, and lists its lines', async () => {
+    const lines = await current().locator('.race li').allTextContents();
+    expect(lines.map((line) => line.replace(/^.*?id: (\d+).*?\) /, '$1 '))).toEqual([
+      '12 runs terms.discount = 0 sharedTerms.mjs:4',
+      '12 waits for new Promise(…) sharedTerms.mjs:8',
+      '13 runs terms.discount = 0.5 sharedTerms.mjs:4',
+      '12 reads terms.discount → 0.5 sharedTerms.mjs:9',
     ]);
     await page.getByRole('button', { name: 'All lanes' }).waitFor();
-    const [left, right] = await Promise.all([0, 1].map((at) => current().locator('.race th').nth(at).boundingBox()));
-    expect(right.x).toBeGreaterThanOrEqual(left.x + left.width - 1);
+    await page.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
   });
 
   it('shows no numbers of findings among those of the steps', async () => {

@@ -157,13 +157,32 @@ it('shows the values of a step in the source, answers a question from there, and
   await page.locator('.now').waitFor({ state: 'hidden' });
 });
 
-it('marks the two events of a race, and selects a place of a comparison', async () => {
+it('marks the line of the selected step in its editor, until nothing is selected', async () => {
+  const w = await openRun('words');
+  await w.vscode.window.showTextDocument(w.uri('two words.ts'), { viewColumn: 2 });
+  await page.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
+  for (const key of ['ArrowRight', 'ArrowRight']) await page.locator('.timeline').press(key);
+  await shown('.step-state', 'Step 2 of');
+  const marked = () =>
+    [...w.decorations]
+      .flatMap((type) => type[w.path('two words.ts')] ?? [])
+      .flatMap(({ start }) => (start ? `two words.ts:${start.line + 1}` : []));
+  await expect.poll(marked).toEqual([await page.locator('.step-state p').getByText('.ts:').textContent()]);
+  await page.locator('.timeline').press('Escape');
+  await expect.poll(marked).toEqual([]);
+});
+
+it('shows the calls of a race above its passing order, and selects a place of a comparison', async () => {
   const w = openWindow({ onPage, settings: { findings: 'never' } });
   await Promise.all([
     w.execute('makeFileFail', w.uri('slow.ts')),
     w.nextProcess().then((search) => search.end(addStoredSearch(w.folder, 'race'))),
   ]);
-  await shown('.note-flags', 'Second: writeFile');
+  await shown('.labels .row', 'deposit');
+  await page
+    .getByRole('region', { name: 'The order that passes' })
+    .getByRole('img', { name: /^writeFile.* → readFile/ })
+    .waitFor();
   await w.execute(
     'compareTraces',
     undefined,
@@ -223,6 +242,13 @@ it('offers Find Nodes in an empty Messages view, and runs the program again for 
   await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.page:visible', 'To take it back, clear it in Choose values…');
   await page.locator('.node-offer button').click();
+  await w.answer('may come from another machine', 'Run');
+  expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'auto']));
+});
+
+it('offers Find Nodes beside the swim-lanes of one thread', async () => {
+  const w = await openRun('wrong');
+  await press('Find Nodes');
   await w.answer('may come from another machine', 'Run');
   expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'auto']));
 });

@@ -4,7 +4,7 @@ import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { DebugFocus } from '../../src/protocol/debugMessages.ts';
 import type { AsyncFrame, Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
-import { selectedRowOf } from '../state/viewState.ts';
+import { pictureOf, selectedRowOf } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 
 const minHistoryNs = 20e6;
@@ -54,7 +54,7 @@ async function reveal({ context }: ViewParts, { task, selection }: FocusedTask, 
   const historyNs = Math.min(nowNs, Math.max(minHistoryNs, 2 * (nowNs - fromNs)));
   const window = { fromNs: nowNs - historyNs, toNs: nowNs + historyNs / 5 };
   navigation.setDuration(Math.max(overview.durationNs, window.toNs), null);
-  navigation.goTo(window);
+  navigation.goTo(pictureOf(store.get()) === undefined ? window : { fromNs: nowNs, toNs: window.toNs });
 }
 
 export interface FocusedTask {

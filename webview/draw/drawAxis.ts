@@ -4,6 +4,7 @@ import type { Theme } from '../theme/theme.ts';
 import { drawBreaks } from './drawBreaks.ts';
 import { type Scale, xOf } from './scale.ts';
 import { foldTags } from './swimLanes/drawFolds.ts';
+import { paintStepNumbers } from './swimLanes/paintSteps.ts';
 import { setFont, textWidth } from './text.ts';
 import { tagPadding } from './threads/tags.ts';
 
@@ -32,6 +33,7 @@ export function drawAxis(ctx: CanvasRenderingContext2D, data: AxisData, scale: S
   const cursor = cursorX >= 0 && cursorX <= scale.width ? data.cursor : null;
   const box = cursor && cursorBox(ctx, cursor, scale);
   const breakXs = (data.breaks ?? []).map((timeNs) => xOf(scale, timeNs)).filter((x) => x >= 0 && x <= scale.width);
+  if (scale.picture) paintStepNumbers(ctx, scale.picture, scale, theme);
   const folded = foldTags(ctx, scale);
   ctx.fillStyle = theme.foreground;
   for (const { text, left } of folded) ctx.fillText(text, left + tagPadding, scale.height / 2);

@@ -44,6 +44,17 @@ export function drawRows(ctx: CanvasRenderingContext2D, background: RowBackgroun
     const hue = legend === 'functions' ? legendHue(background.rows, at) : (background.rows[at + 1]?.hue ?? 0);
     drawSwatches(ctx, Math.round(middleOf(scale, at)), swatchesOf(ctx, legend, hue, theme), scale, theme);
   }
+  if (scale.folds) drawLaneLegend(ctx, background.rows, scale, theme);
+}
+
+/** Swim-lanes have no heading, so their legend takes the free room below them. Only real time has the strips of threads. */
+function drawLaneLegend(ctx: CanvasRenderingContext2D, rows: readonly Row[], scale: Scale, theme: Theme): void {
+  const y = Math.round(yOf(scale, rows.length)) + 2 * padding;
+  if (rows.length === 0 || y + padding > scale.height) return;
+  const hue = legendHue(rows, 0);
+  const [running, , waiting, ready] = swatchesOf(ctx, 'functions', hue, theme);
+  const [, starved, blocked] = swatchesOf(ctx, 'threads', hue, theme);
+  drawSwatches(ctx, y, [running, waiting, ready, ...(scale.picture ? [] : [starved, blocked])], scale, theme);
 }
 
 /** The color of the first functions from a row on. They are those of another thread if the main one has none, as under a test runner. */

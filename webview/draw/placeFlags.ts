@@ -1,9 +1,11 @@
 // Places the numbered flags of findings on the lanes, so that none covers another.
 
 import type { Row } from '../../src/layout/geometry.ts';
+import { pixelOf } from '../../src/layout/steps/drawSteps.ts';
 import type { CssPixels } from '../../src/model/units.ts';
 import type { NumberedFinding } from '../../src/protocol/runStory.ts';
 import { barTopOf, middleOf, type Scale, visibleRowRange, xOf } from './scale.ts';
+import { stepFrameOf } from './swimLanes/paintSteps.ts';
 
 export const flagSize = 20;
 /** Farther away, a flag would seem to mark something else. */
@@ -17,6 +19,16 @@ export interface FlagPlace {
   readonly top: CssPixels;
   readonly left: CssPixels;
   readonly right: CssPixels;
+}
+
+/** In logical time, a flag moves to the right until it covers no step, whose words it would hide. */
+function besideSteps(scale: Scale, row: number, wanted: CssPixels): CssPixels {
+  const radius = flagSize / 2;
+  const frame = scale.picture && stepFrameOf(scale);
+  let x = wanted;
+  for (const step of scale.picture?.steps ?? [])
+    if (step.row === row && pixelOf(step.fromX, frame!) < x + radius) x = Math.max(x, pixelOf(step.toX, frame!) + radius);
+  return x;
 }
 
 /** For each flag, its place; null if its evidence is out of sight, or if earlier flags have taken the room around it. */
@@ -35,7 +47,7 @@ export function placeFlags(
     const [left, right] = [Math.max(0, xOf(scale, fromNs)), Math.min(scale.width, xOf(scale, toNs))];
     if (row === undefined || left > right) return null;
     const y = Math.max(radius, rows[row].kind === 'thread' ? barTopOf(scale, row) : middleOf(scale, row));
-    const wanted = Math.round(Math.min(Math.max(radius, left), scale.width - radius - 1));
+    const wanted = Math.round(Math.min(Math.max(radius, besideSteps(scale, row, left)), scale.width - radius - 1));
     const isFree = (x: CssPixels): boolean =>
       placed.every((other) => Math.abs(other.x - x) >= flagSize || Math.abs(other.y - y) >= flagSize);
     const x = shifts

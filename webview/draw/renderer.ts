@@ -13,6 +13,7 @@ import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
 import { heightOf, yOf } from './scale.ts';
 import { drawSwimLanes } from './swimLanes/drawSwimLanes.ts';
+import { paintSteps } from './swimLanes/paintSteps.ts';
 import { drawLabels } from './threads/drawLabels.ts';
 import { drawMarks } from './threads/drawMarks.ts';
 import { drawMessageLabels } from './threads/drawMessageLabels.ts';
@@ -29,6 +30,8 @@ interface Scene {
   /** Null until the first tile has been fetched. */
   readonly tile: Tile | null;
   readonly selectedMessages: ReadonlySet<number>;
+  /** In logical time: the position of the selected step. */
+  readonly selectedStep?: number;
   /** A chain of causes needs the gaps between the threads for its own labels. */
   readonly hasChain?: boolean;
   /** The strips on which a box of concurrent events has its own label. */
@@ -54,13 +57,12 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       resizeCanvas(focusContext, width, height);
     },
     drawScene(scene, scale, theme) {
-      const { background, tile, selectedMessages } = scene;
+      const { background, tile, selectedMessages, selectedStep = -1 } = scene;
       drawRows(sceneContext, background, scale, theme, scene.hasChain);
       tags = [];
+      if (scale.picture) paintSteps(sceneContext, scale.picture, { step: selectedStep, messages: selectedMessages }, scale, theme);
       if (tile === null) return;
-      const labels = scale.folds
-        ? drawSwimLanes(sceneContext, tile, selectedMessages, scale, theme)
-        : drawTile(sceneContext, tile, scene, scale, theme);
+      const labels = scale.picture ? [] : drawTile(sceneContext, tile, scene, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
       tags = labels;
     },
@@ -71,6 +73,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
 /** Returns the names of marks and measures that it has drawn. */
 function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): readonly Tag[] {
   const { background, selectedMessages } = scene;
+  if (scale.folds) return drawSwimLanes(ctx, tile, selectedMessages, scale, theme);
   const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
   // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
   if (!areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);

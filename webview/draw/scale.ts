@@ -5,6 +5,7 @@
 
 import { type Fold, foldTime, unfoldTime } from '../../src/layout/folds.ts';
 import type { Row } from '../../src/layout/geometry.ts';
+import type { StepPicture } from '../../src/layout/steps/stepPicture.ts';
 import { countBefore } from '../../src/model/columns/binarySearch.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 
@@ -21,6 +22,8 @@ export interface Scale {
   readonly stuck?: ReadonlyMap<number, CssPixels> | undefined;
   /** Set for swim-lanes. `nsPerPixel` holds outside of them. */
   readonly folds?: readonly Fold[] | undefined;
+  /** Set in logical time, where it is drawn in place of a tile. */
+  readonly picture?: StepPicture | undefined;
 }
 
 export function xOf({ folds, fromNs, nsPerPixel }: Scale, timeNs: Nanoseconds): CssPixels {

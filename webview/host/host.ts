@@ -73,6 +73,8 @@ export interface ViewHost {
     /** Runs the program again with these nodes, and remembers them for it. */
     findNodes(): void;
     debugRecording(start: RecordingStart): void;
+    /** Highlights the line of a step, and leaves the focus in the view. Null removes the highlight. */
+    markLine(location: SourceLocation | null): void;
   } | null;
   /** Absent if the host can't run anything. */
   readonly simulation?: SimulationHost;

@@ -34,11 +34,13 @@ const pictureCommands = [
   'search',
   'fold',
   'clocks',
+  'axis',
+  'play',
 ] as const;
 /** These do the same in both views. */
 const pageCommands = ['nextFinding', 'previousFinding', 'pause', 'lookCloser', 'messages', 'share', 'compare', 'theme', 'help'] as const;
 
-export type DiagramCommandId = (typeof pictureCommands)[number] | 'play' | 'output' | 'axis';
+export type DiagramCommandId = (typeof pictureCommands)[number] | 'output';
 
 export type TimelineCommandId =
   | (typeof pictureCommands)[number]
@@ -85,8 +87,8 @@ export const commands: readonly Command[] = [
   { id: 'fitSelection', title: translatable('Zoom to the selection'), group: 'Move', keys: ['f'] },
   { id: 'undo', title: translatable('Go back'), group: 'Move', keys: ['Mod+z', 'Alt+ArrowLeft'] },
   { id: 'redo', title: translatable('Go forward'), group: 'Move', keys: ['Mod+Shift+z', 'Mod+y', 'Alt+ArrowRight'] },
-  { id: 'previous', title: translatable('Previous item of the same task'), group: 'Select', keys: ['ArrowLeft'] },
-  { id: 'next', title: translatable('Next item of the same task'), group: 'Select', keys: ['ArrowRight'] },
+  { id: 'previous', title: translatable('Previous step, or item of the same task'), group: 'Select', keys: ['ArrowLeft'] },
+  { id: 'next', title: translatable('Next step, or item of the same task'), group: 'Select', keys: ['ArrowRight'] },
   { id: 'above', title: translatable('Nearest item in the row above'), group: 'Select', keys: ['ArrowUp'] },
   { id: 'below', title: translatable('Nearest item in the row below'), group: 'Select', keys: ['ArrowDown'] },
   { id: 'cause', title: translatable('Go to cause'), group: 'Select', keys: ['['] },
@@ -123,11 +125,11 @@ export const commands: readonly Command[] = [
   { id: 'compare', title: translatable('Compare traces…'), group: 'View', keys: ['Shift+c'] },
   { id: 'help', title: translatable('Keyboard shortcuts'), group: 'View', keys: ['?', 'F1'] },
   { id: 'search', title: translatable('Search'), group: 'Search', keys: ['/', 'Mod+f'] },
-  { id: 'play', title: translatable('Play or pause'), group: 'Messages', keys: ['Shift+p'] },
+  { id: 'play', title: translatable('Play or pause'), group: 'Select', keys: ['Shift+p'] },
   { id: 'fold', title: translatable('Fold or unfold idle time or routine messages'), group: 'View', keys: ['Shift+f'] },
   { id: 'output', title: translatable('Show or hide what the nodes print'), group: 'Messages', keys: ['Shift+o'] },
   { id: 'clocks', title: translatable('Show or hide the vector clock of each event'), group: 'View', keys: ['Shift+v'] },
-  { id: 'axis', title: translatable('Switch between logical and real time'), group: 'Messages', keys: ['Shift+r'] },
+  { id: 'axis', title: translatable('Switch between logical and real time'), group: 'View', keys: ['Shift+r'] },
 ];
 
 export type KeyBindings = Readonly<Partial<Record<CommandId, readonly string[]>>>;

@@ -2,16 +2,20 @@
 
 import type { Tile } from '../../src/layout/geometry.ts';
 import { hitSpan, hitTest, hitThread } from '../../src/layout/hitTest.ts';
+import { lineOfArrow } from '../../src/layout/steps/drawSteps.ts';
 import type { Selection } from '../../src/protocol/timelineSource.ts';
 import { barHeightOf, middleOf, rowAt, type Scale, timeAt } from '../draw/scale.ts';
 import { tileOfRow } from '../draw/stickyRows.ts';
 import { foldTile } from '../draw/swimLanes/foldTile.ts';
-import { distanceToSegment, messagePaths } from '../draw/threads/messagePaths.ts';
+import { stepFrameOf } from '../draw/swimLanes/paintSteps.ts';
+import { distanceToSegment, messagePaths, type Segment } from '../draw/threads/messagePaths.ts';
+import { pickInSteps } from './pickStep.ts';
 
 /** CSS pixels around an item in which the pointer still hits it. */
 const tolerance = 4;
 
 export function pickAt(whole: Tile, screen: Scale, x: number, y: number): Selection | null {
+  if (screen.picture) return pickInSteps(screen.picture, screen, x, y, tolerance);
   const row = rowAt(screen, y);
   const { tile, scale } = foldTile(tileOfRow(whole, row), screen);
   const point = { atNs: timeAt(scale, x), row, reachNs: tolerance * scale.nsPerPixel };
@@ -41,12 +45,18 @@ function pickMessage(tile: Tile, scale: Scale, x: number, y: number): Selection 
 
 /** Whether the pointer is nearer to the head of a message's arrow than to its tail. */
 export function isAtArrowhead(whole: Tile, screen: Scale, message: number, x: number, y: number): boolean {
-  const { tile, scale } = foldTile(tileOfRow(whole, rowAt(screen, y)), screen);
-  const path = messagePaths(tile, scale).find(({ line }) => tile.messages.message[line] === message);
-  if (path === undefined) return false;
-  const { x0, y0 } = path.segments[0];
-  const { x1, y1 } = path.segments.at(-1)!;
+  const segments = segmentsOf(tileOfRow(whole, rowAt(screen, y)), screen, message);
+  if (segments.length === 0) return false;
+  const { x0, y0 } = segments[0];
+  const { x1, y1 } = segments.at(-1)!;
   return Math.hypot(x1 - x, y1 - y) < Math.hypot(x0 - x, y0 - y);
+}
+
+function segmentsOf(unfolded: Tile, screen: Scale, message: number): readonly Segment[] {
+  if (screen.picture)
+    return screen.picture.arrows.filter((arrow) => arrow.message === message).map((arrow) => lineOfArrow(arrow, stepFrameOf(screen)));
+  const { tile, scale } = foldTile(unfolded, screen);
+  return messagePaths(tile, scale).find(({ line }) => tile.messages.message[line] === message)?.segments ?? [];
 }
 
 /** The slice or strip of a row that is nearest to a time, for keyboard navigation between rows. */

@@ -15,10 +15,10 @@ import {
 } from '../../src/layout/diagram/shapes.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import { paintShapes } from '../draw/paintShapes.ts';
 import { listenToPointer } from '../input/pointer.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
-import { paintShapes } from './paintShapes.ts';
 
 const maxRowHeight = 104;
 const pickRadius = 12;

@@ -4,10 +4,10 @@ import { legendEntries, legendHeadings } from '../../src/layout/diagram/legendEn
 import { drawSample, type Scene, sampleSize } from '../../src/layout/diagram/legendScenes.ts';
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
+import { paintShapes } from '../draw/paintShapes.ts';
 import { context2d, resizeCanvas } from '../draw/renderer.ts';
 import { showDialog } from '../panels/dialogs.ts';
 import type { Theme } from '../theme/theme.ts';
-import { paintShapes } from './paintShapes.ts';
 
 export function showLegend(theme: Theme): void {
   const sections = Object.entries(legendHeadings).map(([id, heading]) => {

@@ -5,6 +5,7 @@ import { element } from '../dom/element.ts';
 import { type Command, type CommandId, keyLabel } from '../input/commands.ts';
 
 const hints: readonly (readonly [action: string, ...CommandId[]])[] = [
+  [translatable('step'), 'previous', 'next'],
   [translatable('zoom'), 'zoomIn', 'zoomOut'],
   [translatable('pan'), 'panLeft', 'panRight'],
   [translatable('follow causes'), 'cause', 'effect'],

@@ -44,7 +44,7 @@ export function showShareDialog(
     element('p', {}, warning, ` ${t('Known forms of passwords and tokens are masked, but check it first.')}`),
     values === undefined ? null : element('p', {}, aboutValues),
     ...describeHeldFields(fields).map((text) => element('p', {}, element('strong', {}, text))),
-    pictures.length === 0 ? null : element('p', { class: 'pictures' }, t('Only the visible part of the diagram:'), ...pictures),
+    pictures.length === 0 ? null : element('p', { class: 'pictures' }, t('Only the picture:'), ...pictures),
     element('div', { class: 'actions' }, formats, copyLink, save),
   );
 }

@@ -38,7 +38,7 @@ export async function startView(
   source: TimelineSource,
   host: ViewHost,
   first: FirstAnswers | null = null,
-): Promise<ViewParts & Pick<Tools, 'notebook' | 'views'>> {
+): Promise<ViewParts & Pick<Tools, 'views'>> {
   const opening = first === null ? openView(source, host) : openFromAnswers(source, first);
   watchPresses();
   let tools: Tools | undefined;
@@ -52,7 +52,7 @@ export async function startView(
   parts.panels.toolbar.showHostCommands(hostCommandsOf(host, parts.live.updates?.state.live ?? false));
   const { rowControl, onError } = parts.context;
   followViewHeight((height) => void rowControl.setViewHeight(height).catch(onError));
-  return { ...parts, notebook: tools.notebook, views: tools.views };
+  return { ...parts, views: tools.views };
 }
 
 type Tools = ReturnType<typeof addViewTools>;
@@ -67,7 +67,7 @@ function saveView(parts: ViewParts, tools: Tools | undefined): void {
 /** Builds the page without data. */
 function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, tools: () => Tools): ViewParts {
   const live = createLiveMode(() => showLiveState(parts));
-  const context = createViewContext(source, host, live, () => area.lanes.scale().height);
+  const context = createViewContext(source, host, live, () => area.lanes.scale());
   const { store, frames, navigation } = context;
   const timings = createTimings(frames);
   const theme = followTheme(document.documentElement, () => {
@@ -100,7 +100,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
   const selectionText = showSelectionDetails(context, panels, live, trace);
-  showStory(context, panels);
+  showStory(context, panels, trace);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
     minimap: panels.minimap.element,

@@ -1,16 +1,18 @@
 // The tools of an open view: measuring, notes, sharing, comparing and Look Closer.
 
+import { stepsSvg } from '../../src/interchange/stepsSvg.ts';
 import { defaultLookNs } from '../../src/model/contract/levels.ts';
 import { formatDuration } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
+import { button } from '../dom/element.ts';
 import type { StoredMessages } from '../host/storedDiagram.ts';
 import { Measuring } from '../measure/measuring.ts';
 import { ViewSwitch } from '../messages/switchViews.ts';
 import { connectNotes } from '../notes/connectNotes.ts';
-import type { Notebook } from '../notes/notebook.ts';
 import { createCompareDialog } from '../share/compareDialog.ts';
 import { showShareDialog } from '../share/shareDialog.ts';
 import { captureSharedView, showSharedView } from '../share/sharedView.ts';
+import { pictureOf } from '../state/viewState.ts';
 import type { ViewTools } from '../view/commands/runCommand.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 
@@ -19,7 +21,7 @@ export function addViewTools(
   parts: ViewParts,
   saved: StoredMessages | null,
   saveView: () => void,
-): ViewTools & { readonly notebook: Notebook; readonly views: ViewSwitch } {
+): ViewTools & { readonly views: ViewSwitch } {
   const { context, area } = parts;
   const { host, onError } = context;
   const measuring = new Measuring(context, area);
@@ -27,7 +29,6 @@ export function addViewTools(
   const views = new ViewSwitch(parts, saved, saveView);
   host.sharing.onView((view) => void showSharedView(parts, notebook, views, view).catch(onError));
   return {
-    notebook,
     toggleMessages: () => views.toggle(),
     views,
     runInMessages(command) {
@@ -40,7 +41,7 @@ export function addViewTools(
     restoreNote: undoDelete,
     share: () =>
       void captureSharedView(parts, notebook, views).then(
-        (view) => showShareDialog(context, view, parts.trace.overview, views.shown?.exportButtons() ?? []),
+        (view) => showShareDialog(context, view, parts.trace.overview, views.shown?.exportButtons() ?? stepExportButtons(parts)),
         onError,
       ),
     compare: host.compare ?? createCompareDialog(parts),
@@ -50,6 +51,13 @@ export function addViewTools(
       context.announcer.showToast(t('Recording in full detail for {0}', formatDuration(defaultLookNs)));
     },
   };
+}
+
+function stepExportButtons({ context: { store, host }, trace }: ViewParts): readonly HTMLElement[] {
+  const picture = pictureOf(store.get());
+  if (picture === undefined) return [];
+  const save = (): void => host.saveSvg(stepsSvg(trace.overview.title, store.get().rows, picture));
+  return [button({ class: 'outlined', title: t('Save the steps as SVG') }, save, 'SVG')];
 }
 
 export function canLookCloser({ context, live, trace }: ViewParts): boolean {

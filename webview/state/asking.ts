@@ -94,7 +94,7 @@ async function locateSteps({ store, source }: Dependencies): Promise<void> {
   if (store.get().answers === answers && store.get().rows === rows) store.update({ answerRows: new Map(found) });
 }
 
-/** Shows only the two calls. */
+/** Shows the steps of the two calls. */
 async function revealStory(dependencies: Dependencies, { calls: names, lines }: WhyStory): Promise<void> {
   const points = lines.map(({ at }) => at);
   const calls = names.map((name, call) => ({
@@ -102,8 +102,11 @@ async function revealStory(dependencies: Dependencies, { calls: names, lines }: 
     tasks: [...new Set(lines.filter((line) => line.call === call && line.at.task >= 0).map(({ at }) => at.task))],
   }));
   const [index] = calls.flatMap(({ tasks }) => tasks);
+  const notes = lines
+    .filter(({ at }) => at.task >= 0)
+    .map(({ at: { task, atNs }, text, source }) => ({ task, atNs, text, location: source }));
   zoomTo(dependencies, points);
-  await dependencies.rowControl.setSubject(index === undefined ? null : { kind: 'task', index, calls });
+  await dependencies.rowControl.setSubject(index === undefined ? null : { kind: 'task', index, calls, notes });
 }
 
 async function revealSteps(dependencies: Dependencies, steps: readonly WhyStep[], prepare?: PrepareRows): Promise<void> {

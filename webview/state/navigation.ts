@@ -12,11 +12,12 @@ import {
   zoomAround,
 } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
-import { rowAt } from '../draw/scale.ts';
+import { rowAt, type Scale } from '../draw/scale.ts';
 import { stickRows } from '../draw/stickyRows.ts';
 import type { FrameScheduler } from './frameScheduler.ts';
+import { extentOf, firstSightOf, legibleWindow, onNewPicture } from './stepWindows.ts';
 import { createUndoSteps, type UndoStep } from './undoSteps.ts';
-import { foldsOf, type Store, type ViewState } from './viewState.ts';
+import { foldsOf, pictureOf, type Store, type ViewState } from './viewState.ts';
 
 export interface Navigation {
   /** The time range that can be shown. */
@@ -39,6 +40,8 @@ export interface Navigation {
   goToRows(window: TimeWindow): void;
   fit(interval: TimeWindow): void;
   fitAll(): void;
+  /** In logical time: shows the steps that matter most, at a scale at which they can be read. It is no undo step. */
+  frameSteps(): void;
   scrollToRow(row: number): void;
   /** Earlier steps no longer restore their selection, because the items have new indexes. */
   forgetSelections(): void;
@@ -51,7 +54,7 @@ export interface Navigation {
 export function createNavigation(
   store: Store<ViewState>,
   frames: FrameScheduler,
-  getLaneHeight: () => number,
+  getLaneSize: () => Pick<Scale, 'width' | 'height'>,
   onUserMove: () => void,
 ): Navigation {
   let bounds = wholeRun(0);
@@ -67,7 +70,19 @@ export function createNavigation(
     moveTo(clamped);
   };
   const show = (window: TimeWindow): void => move(window, jumpTo);
-  const goTo = (window: TimeWindow): void => move(window, animateTo);
+  /** In logical time, a short range can lie within one step. */
+  const widened = (window: TimeWindow): TimeWindow => {
+    const picture = pictureOf(store.get());
+    if (picture === undefined) return window;
+    const legible = legibleWindow(picture, getLaneSize().width, extentOf(picture, window));
+    return { fromNs: Math.min(window.fromNs, legible.fromNs), toNs: Math.max(window.toNs, legible.toNs) };
+  };
+  const frameSteps = (): void => {
+    const picture = pictureOf(store.get());
+    if (picture !== undefined) jumpTo(legibleWindow(picture, getLaneSize().width, firstSightOf(picture, store.get())));
+  };
+  onNewPicture(store, frameSteps);
+  const goTo = (window: TimeWindow): void => move(widened(window), animateTo);
   const goWithoutStep = (window: TimeWindow): void => {
     isChosen = false;
     onUserMove();
@@ -107,8 +122,9 @@ export function createNavigation(
       goWithoutStep(window);
     },
     fit: (interval) => goTo(fitInterval(interval, bounds)),
+    frameSteps,
     fitAll: () => goTo(bounds),
-    scrollToRow: (row) => scrollToRow(store, row, getLaneHeight()),
+    scrollToRow: (row) => scrollToRow(store, row, getLaneSize().height),
     forgetSelections: steps.forgetSelections,
     undo: () => restore(steps.restore('undo')),
     redo: () => restore(steps.restore('redo')),

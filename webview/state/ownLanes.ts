@@ -1,6 +1,7 @@
 // Replaces all rows by the own lanes of a request or of a paused call, and leads back to the earlier rows and time range.
 
 import type { RowItem } from '../../src/layout/geometry.ts';
+import { itemKey } from '../../src/layout/rows/rowKey.ts';
 import { fitInterval, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { SpanIndex } from '../../src/model/trace/indexes.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
@@ -15,7 +16,10 @@ export interface OwnLanes {
   show(span: SpanIndex): Promise<void>;
   /** As {@link show} for an item that has a waterfall. Any other item is selected and revealed. */
   open(selection: Selection): Promise<void>;
-  /** Shows the calls around a paused one. Null shows all rows again, unless the user has chosen a waterfall meanwhile. */
+  /**
+   * Shows the calls around a paused one, unless it has a swim-lane already, or the user has left those of an earlier stop.
+   * Null shows all rows again, unless the user has chosen a waterfall meanwhile.
+   */
   showStop(task: RowItem | null): Promise<void>;
   leave(): Promise<void>;
 }
@@ -31,6 +35,7 @@ interface Dependencies {
 export function createOwnLanes({ store, source, navigation, rowControl, selecting }: Dependencies): OwnLanes {
   /** The time range before the first of several waterfalls; null if they were restored or shared. */
   let earlier: TimeWindow | null = null;
+  let hasLeftStop = false;
   const subject = (): RowItem | null => store.get().rowOptions.subject ?? null;
 
   async function show(index: SpanIndex): Promise<void> {
@@ -54,9 +59,12 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
       await (activity === null ? selecting.select(selection, { reveal: 'zoom' }) : show(activity.span));
     },
     async showStop(task) {
+      const hasLane = task !== null && subject() === null && store.get().rows.some(({ callKeys }) => callKeys?.includes(itemKey(task)));
+      if (hasLane || hasLeftStop) return;
       if (task === null ? subject()?.kind === 'task' : !isSameItem(task, subject())) await rowControl.setSubject(task);
     },
     async leave() {
+      hasLeftStop ||= subject()?.kind === 'task' && store.get().rowOptions.subject?.calls === undefined;
       // The time of a stop stays in view.
       if (subject()?.kind === 'span') navigation.goToRows(earlier ?? navigation.bounds);
       await rowControl.setSubject(null);

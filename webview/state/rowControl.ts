@@ -22,6 +22,7 @@ export interface RowControl {
   setSubject(subject: RowSubject | null): Promise<void>;
   /** Also leaves the own lanes of an item. */
   setSwimLanes(change: Partial<Pick<RowOptions, 'swimLanes' | 'swimLaneArea' | 'showsClocks' | 'filter'>>): Promise<void>;
+  setAxis(change: Partial<Pick<RowOptions, 'axis' | 'showsRepetitions'>>): Promise<void>;
   /** Expands collapsed lanes, given from the outermost to the innermost. */
   expand(lanes: readonly number[], prepare?: PrepareRows): Promise<void>;
   /** True while new rows are being fetched, when the row indexes of the source and the view may differ. */
@@ -68,6 +69,7 @@ export function createRowControl(store: Store<ViewState>, source: TimelineSource
     setFilter: (change, prepare) => apply({ ...(change.filter ? withSubject(options(), null) : options()), ...change }, prepare),
     setSubject: (subject) => apply(withSubject(options(), subject)),
     setSwimLanes: (change) => apply({ ...withSubject(options(), null), ...change }),
+    setAxis: (change) => apply({ ...options(), ...change }),
     expand: (lanes, prepare) => apply({ ...options(), toggled: lanes.reduce(toggled, options().toggled) }, prepare),
     get pending() {
       return pending > 0;

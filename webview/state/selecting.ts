@@ -1,19 +1,23 @@
 // Selects timeline items: fetches their details and position, expands lanes that hide them, and scrolls to them.
 
-import { revealInterval, zoomToInterval } from '../../src/layout/timeWindow.ts';
+import { revealInterval, type TimeWindow, zoomToInterval } from '../../src/layout/timeWindow.ts';
 import type { Selection, TimelinePosition, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { type Direction, type Move, nextMove, noTrail, stripOf } from './causeTrail.ts';
+import { adjacentStepOf } from './currentStep.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
 import { createSerialQueue } from './serialQueue.ts';
+import { panToSteps } from './stepWindows.ts';
 import { isSameItem } from './undoSteps.ts';
-import { nothingSelected, type Store, type ViewState } from './viewState.ts';
+import { nothingSelected, pictureOf, type Store, type ViewState } from './viewState.ts';
 
 interface SelectOptions {
   /** `pan` scrolls to the item; `zoom` also zooms until it is easy to see, for jumps from a list or a link. */
   readonly reveal: 'no' | 'pan' | 'zoom';
   /** The row that was clicked, for items on several rows: a slice is on the row of its task and on that of its thread. */
   readonly row?: number;
+  /** The part of the item that is meant, as one step is of a slice. */
+  readonly part?: TimeWindow | undefined;
   /** A step along causes. It is revealed on the strips of the threads, and not in the row of its task. */
   readonly move?: Move;
   /** Replaces {@link ViewState.reference}. */
@@ -23,7 +27,7 @@ interface SelectOptions {
 export interface SelectControl {
   select(selection: Selection, options: SelectOptions): Promise<void>;
   clear(): void;
-  /** Selects a neighbor of the selection. Resolves to false if there is none. */
+  /** Selects a neighbor of the selection, which in logical time is the adjacent step. Resolves to false if there is none. */
   step(direction: 'next' | 'previous' | Direction): Promise<boolean>;
 }
 
@@ -35,7 +39,9 @@ export function createSelectControl(
 ): SelectControl {
   const revealPosition = (position: TimelinePosition, mayZoom: boolean, goTo: Navigation['goTo']): void => {
     const { window } = store.get();
-    const next = (mayZoom ? zoomToInterval : revealInterval)(window, position, navigation.bounds);
+    const picture = pictureOf(store.get());
+    const revealInRealTime = mayZoom ? zoomToInterval : revealInterval;
+    const next = picture ? panToSteps(picture, window, position) : revealInRealTime(window, position, navigation.bounds);
     if (next !== window) goTo(next);
     if (position.row >= 0) navigation.scrollToRow(position.row);
   };
@@ -52,7 +58,10 @@ export function createSelectControl(
       await rowControl.setFilter({ hideUnmatched: false });
     return source.locate(selection);
   };
-  const select = async (selection: Selection, { reveal, row, move, reference = store.get().reference }: SelectOptions): Promise<void> => {
+  const select = async (
+    selection: Selection,
+    { reveal, row, part, move, reference = store.get().reference }: SelectOptions,
+  ): Promise<void> => {
     const goTo = isSameItem(selection, store.get().selection) ? navigation.goTo : navigation.goToSelection;
     store.update({ selection, position: null });
     const [detail, causes, pair, found] = await Promise.all([
@@ -63,11 +72,11 @@ export function createSelectControl(
     ]);
     // Something else was selected in the meantime.
     if (store.get().selection !== selection) return;
-    const position = row === undefined ? found : { ...found, row };
+    const position = { ...found, row: row ?? found.row, ...(part && { fromNs: part.fromNs, toNs: part.toNs }) };
     store.update({ detail, causes, pair, reference, position, trail: move?.trail ?? noTrail });
     if (reveal === 'no') return;
     // Going down the rows must not move the view to the start of a long item.
-    if (reveal === 'pan' && row !== undefined && isInView(store.get(), position)) navigation.scrollToRow(row);
+    if (reveal === 'pan' && row !== undefined && part === undefined && isInView(store.get(), position)) navigation.scrollToRow(row);
     else revealPosition(move === undefined ? position : positionOfStep(store.get(), move), reveal === 'zoom', goTo);
   };
   // A key can be pressed again before the causes of the last step have arrived.
@@ -81,15 +90,22 @@ export function createSelectControl(
 }
 
 async function step(
-  { selection, causes, trail }: ViewState,
+  state: ViewState,
   source: TimelineSource,
   select: SelectControl['select'],
   direction: 'next' | 'previous' | Direction,
 ): Promise<boolean> {
+  const { selection, causes, trail } = state;
   if (direction === 'cause' || direction === 'effect') {
     const move = causes === null ? undefined : nextMove(causes, trail, direction);
     if (move !== undefined) await select(move.step.select, { reveal: 'pan', move });
     return move !== undefined;
+  }
+  const picture = pictureOf(state);
+  if (picture !== undefined) {
+    const next = picture.steps[adjacentStepOf(state, direction === 'next' ? 1 : -1)];
+    if (next !== undefined) await select({ kind: 'slice', index: next.slices[0] }, { reveal: 'pan', row: next.row, part: next });
+    return next !== undefined;
   }
   const neighbor = selection && (await source.neighbor(selection, direction));
   if (neighbor !== null) await select(neighbor, { reveal: 'pan' });

@@ -10,7 +10,7 @@ interface ShowResult {
   readonly total: number;
 }
 
-export type ItemTarget = Exclude<ShowTarget, { kind: 'marks' | 'why' }>;
+export type ItemTarget = Exclude<ShowTarget, { kind: 'order' | 'why' }>;
 
 export interface ShowTargets {
   show(target: ItemTarget, step: 1 | -1): Promise<ShowResult>;

@@ -4,6 +4,7 @@ import { type Fold, foldTime, foldWindow, withMargins } from '../../src/layout/f
 import type { Row } from '../../src/layout/geometry.ts';
 import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
+import type { StepPicture } from '../../src/layout/steps/stepPicture.ts';
 import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
@@ -68,9 +69,15 @@ export function shownAnswer({ answers, detail, range }: ViewState): AskedQuestio
   return detail === null && range === null ? (answers.at(-1) ?? null) : null;
 }
 
+/** Undefined unless the lanes are in logical time. */
+export function pictureOf({ swimLanes }: Pick<ViewState, 'swimLanes'>): StepPicture | undefined {
+  return swimLanes?.picture;
+}
+
 /** The folds that are closed. One that fills the whole view hides nothing, and has an ordinary axis. */
 export function foldsOf({ swimLanes, unfolded, window }: ViewState): readonly Fold[] | undefined {
   if (swimLanes === null) return undefined;
+  if (swimLanes.picture !== undefined) return swimLanes.picture.folds;
   const closed = swimLanes.folds.filter(({ fromNs, toNs }) => !unfolded.includes(fromNs) && (fromNs > window.fromNs || toNs < window.toNs));
   return withMargins(closed, swimLanes.durationNs);
 }

@@ -40,19 +40,18 @@ function limitNote({ text, files, packageName }: NonNullable<WhyAnswer['limit']>
   return element('p', { class: 'chain-limit' }, text, ' ', files.length === 0 ? t('Run the program with fewer items.') : action);
 }
 
-/** One column for each call, and one row for each of their deeds. */
-function storyTable(
+/** The lanes show the order of these lines. Here, each leads to its source. */
+function storyList(
   { title, calls, lines, finding }: WhyStory,
   placeLink: (location: SourceLocation, row: number) => HTMLElement,
 ): HTMLElement {
-  const rows = lines.map(({ call, text, source, at }) =>
-    element('tr', {}, ...calls.map((_, column) => element('td', {}, ...(column === call ? [text, ' ', placeLink(source, at.row)] : [])))),
+  const items = lines.map(({ call, text, source, at }) =>
+    element('li', {}, element('b', {}, calls[call]), ` ${text} `, placeLink(source, at.row)),
   );
-  const head = element('thead', {}, element('tr', {}, ...calls.map((name) => element('th', { scope: 'col' }, name))));
   return element(
     'div',
     {},
-    element('table', { class: 'race', 'aria-label': title }, head, element('tbody', {}, ...rows)),
+    element('ol', { class: 'related-rows race', 'aria-label': title }, ...items),
     finding === null ? null : element('p', { class: 'dim' }, t('Also a finding: {0}', finding)),
   );
 }
@@ -75,7 +74,7 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
     return element('li', {}, element('span', { id: `${id}-${position}` }, each.text), ' ', placeLink(each.source, each.row), ' ', why);
   });
   const list = items.length === 0 ? null : element('ul', { class: 'related-rows' }, ...items);
-  const related = story === null ? list : storyTable(story, placeLink);
+  const related = story === null ? list : storyList(story, placeLink);
   return element(
     'li',
     {},

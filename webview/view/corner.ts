@@ -1,4 +1,4 @@
-// The buttons above the labels: they switch between the lists of rows, show clocks, and open the table.
+// The buttons above the labels: they switch between the lists of rows and between their axes, show clocks, and open the table.
 
 import { type TableKind, tableKinds } from '../../src/protocol/activityTable.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
@@ -47,16 +47,19 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
     return button({ class: 'outlined', title: tooltip, hidden: true }, () => runCommand(id), label);
   };
   const [lanes, clocks] = [commandButton('swimLanes', ''), commandButton('clocks', t('Clocks'))];
+  const axis = commandButton('axis', t('Steps'));
   store.subscribe(({ rowOptions, rows, swimLanes }, before) => {
     if (rowOptions === before.rowOptions && rows === before.rows) return;
     back.hidden = rowOptions.subject === undefined;
     lanes.hidden = !back.hidden;
     lanes.textContent = swimLanes === null ? t('Swim-lanes') : t('Overview');
-    clocks.hidden = swimLanes === null;
+    axis.hidden = swimLanes === null;
+    axis.ariaPressed = String(swimLanes?.picture !== undefined);
+    clocks.hidden = swimLanes === null || !back.hidden;
     clocks.ariaPressed = String(rowOptions.showsClocks === true);
   });
   return {
-    element: element('div', { class: 'corner' }, back, lanes, clocks, opener),
+    element: element('div', { class: 'corner' }, back, lanes, axis, clocks, opener),
     show({ activities }) {
       kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
       opener.hidden = kind === undefined;

@@ -2,6 +2,7 @@
 
 import type { TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
+import type { Scale } from '../draw/scale.ts';
 import type { ViewHost } from '../host/host.ts';
 import { createAnnouncer } from '../panels/announcer.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
@@ -18,13 +19,18 @@ import type { LiveUpdates } from './live/followLiveTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import { emptyView, initialState } from './openedView.ts';
 
-/** @param laneHeight - returns the visible height of the lanes in CSS pixels */
-export function createViewContext(source: TimelineSource, host: ViewHost, live: LiveMode, laneHeight: () => number): ViewContext {
+/** @param laneSize - returns the visible size of the lanes in CSS pixels */
+export function createViewContext(
+  source: TimelineSource,
+  host: ViewHost,
+  live: LiveMode,
+  laneSize: () => Pick<Scale, 'width' | 'height'>,
+): ViewContext {
   const store = createStore<ViewState>(initialState(emptyView));
   const frames = createFrameScheduler((paint) => requestAnimationFrame(paint));
   const announcer = createAnnouncer();
   const onError = (error: unknown): void => announcer.showToast(error instanceof Error ? error.message : String(error));
-  const navigation = createNavigation(store, frames, laneHeight, live.stopFollowing);
+  const navigation = createNavigation(store, frames, laneSize, live.stopFollowing);
   const immediateRowControl = createRowControl(store, source);
   const immediateSelecting = createSelectControl(store, source, navigation, immediateRowControl);
   const selecting = queueSelecting(immediateSelecting, () => live.updates);
@@ -85,6 +91,7 @@ function queueRowControl(rowControl: RowControl, liveUpdates: () => LiveUpdates 
     setFilter: (change, prepare) => enqueue(() => rowControl.setFilter(change, prepare)),
     setSubject: (subject) => enqueue(() => rowControl.setSubject(subject)),
     setSwimLanes: (change) => enqueue(() => rowControl.setSwimLanes(change)),
+    setAxis: (change) => enqueue(() => rowControl.setAxis(change)),
     expand: rowControl.expand,
     get pending() {
       return rowControl.pending;

@@ -1,5 +1,6 @@
 // Shows the details of the selection in the side panel, and announces them to screen readers.
 
+import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import { t } from '../../src/text/translate.ts';
 import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
@@ -8,8 +9,11 @@ import { keyLabel } from '../input/commands.ts';
 import { debugButton } from '../panels/selection/debugRecording.ts';
 import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
+import { stepSection, stepText } from '../panels/selection/stepSection.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import { hasFindingArrived, withoutShownFinding } from '../state/currentFinding.ts';
+import { currentStepOf } from '../state/currentStep.ts';
+import { pictureOf } from '../state/viewState.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -32,19 +36,33 @@ export function showSelectionDetails(
     debugButton: () => debugButton(context, trace.overview),
     keyOf: (command) => keyLabel(commands.find(({ id }) => id === command)?.keys[0] ?? ''),
   };
+  let marked: SourceLocation | null = null;
+  const markLine = (location: SourceLocation | null): void => {
+    if (location !== marked) context.host.editor?.markLine(location);
+    marked = location;
+  };
   store.subscribe((now, before) => {
     const { detail, causes, pair, reference } = now;
-    const isSame = detail === before.detail && causes === before.causes && reference === before.reference;
+    const isSameAxis = detail === null || (pictureOf(now) === undefined) === (pictureOf(before) === undefined);
+    const isSame = isSameAxis && detail === before.detail && causes === before.causes && reference === before.reference;
     if (isSame && !hasFindingArrived(now, before)) return;
+    const step = pair === null ? currentStepOf(now) : -1;
+    const picture = step < 0 ? undefined : pictureOf(now);
+    // A debugger selects steps too, and marks its own line.
+    markLine((document.hasFocus() && picture?.steps[step].location) || null);
     afterPress(side.pages.selection, () =>
       replacePage(
         side,
         detail === null
           ? []
-          : selectionPage(withoutShownFinding(detail, now), now, actions, side.computed.selection, side.values.selection),
+          : [
+              picture ? stepSection(picture, step, actions) : null,
+              ...selectionPage(withoutShownFinding(detail, now), now, actions, side.computed.selection, side.values.selection),
+            ],
       ),
     );
-    const announcement = detail === null ? t('Nothing selected') : screenReaderText(detail, causes, pair);
+    const ofItem = detail === null ? t('Nothing selected') : screenReaderText(detail, causes, pair);
+    const announcement = picture ? `${stepText(picture, step)}. ${ofItem}` : ofItem;
     description.textContent = announcement;
     // Live updates change the details repeatedly, and the tree of events reads its items itself.
     if (!live.updates?.isUpdating && (pair !== null || !document.activeElement?.closest('.outline'))) announcer.announce(announcement);

@@ -47,6 +47,7 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   store.update(initialState(opened));
   listenToKeys(document, panels.commands, panels.runCommand);
   painter.paintAll();
+  if (savedView === null) navigation.frameSteps();
   // Requests the first tile right away instead of waiting for the next frame.
   area.tiles.setViewport(area.lanes.viewport());
   showFullTrace(parts).then(() => {

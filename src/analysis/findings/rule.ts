@@ -30,6 +30,8 @@ export interface Rule {
   readonly timedRow?: (evidence: readonly Evidence[]) => Evidence;
   /** Set if each row of the evidence gets a flag on the timeline. By default, only the first does. */
   readonly flagsAllEvidence?: true;
+  /** Set if the order of the calls in its evidence explains a finding. The timeline then shows their steps. */
+  readonly isAboutOrder?: true;
   /** Returns the most important findings first. */
   readonly find: (trace: Trace) => readonly Found[];
 }

@@ -1,11 +1,15 @@
 // Splits the time of a thread into the stops of its process, the tracer's own work, the loading of each package or file, and the rest.
 
+import { eventCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { TracerWork } from '../../model/kinds/timeKinds.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { traceHas } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
@@ -52,7 +56,7 @@ export function endOfLoading(trace: Trace, thread: ThreadIndex, fromNs: Nanoseco
 
 const piecesOf = oncePerTrace((trace) => {
   const pieces = new Map<ThreadIndex, readonly WorkPiece[]>();
-  for (const [thread, facts] of byThread(trace, observationsOf(trace, 'tracerWork', 'loading', 'nodeLoading'))) {
+  for (const [thread, facts] of byThread(trace, observationsOf(trace, 'tracerWork', 'loading', 'nodeLoading', 'lastImportTyped'))) {
     const own: WorkPiece[] = [];
     const loads: WorkPiece[] = [];
     for (const fact of facts) {
@@ -60,6 +64,7 @@ const piecesOf = oncePerTrace((trace) => {
       if (fact.kind === 'tracerWork') own.push({ kind: 'tracer', work: fact.work, startNs, endNs: fact.timeNs });
       else if (fact.kind === 'nodeLoading')
         loads.push({ kind: 'loading', name: 'Node.js internals', location: null, sinceNs: fact.endNs, startNs, endNs: fact.endNs });
+      else if (fact.kind === 'lastImportTyped') loads.push(lastImportOf(trace, thread, fact));
       else {
         const location = fact.isPackage ? null : { file: fact.name, line: 1, column: 1 };
         loads.push({
@@ -79,6 +84,16 @@ const piecesOf = oncePerTrace((trace) => {
   }
   return pieces;
 });
+
+/** The loader settles a promise when it has compiled the last import. Without that event, the piece ends when the imports were read. */
+function lastImportOf(trace: Trace, thread: ThreadIndex, { name, startNs, readNs }: Observation<'lastImportTyped'>): WorkPiece {
+  const own = trace.threads[thread];
+  const sequence = countEventsBefore(trace, own, readNs) + 1;
+  const next = sequence <= own.eventCount ? eventAt(own, sequence) : -1;
+  const isOfLoader = traceHas(trace, 'level full') && trace.events.kind[next] === eventCode.settle;
+  const endNs = isOfLoader ? trace.events.timeNs.at(next) : readNs;
+  return { kind: 'loading', name: baseName(name), location: { file: name, line: 1, column: 1 }, sinceNs: startNs, startNs, endNs };
+}
 
 /** Sorts the pieces. Of two that overlap, the earlier one keeps its time. */
 function withoutOverlaps(pieces: readonly WorkPiece[]): readonly WorkPiece[] {

@@ -3,12 +3,18 @@
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { type DecidingEvent, type FoundFailure, orderMarks } from '../../model/schedule/report.ts';
+import { TraceIndex } from '../../layout/traceIndex.ts';
+import { type DecidingEvent, type FoundFailure, orderMarks, startMarks } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
+import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
 import { translateText } from '../../text/translate.ts';
+import { decidingOrderOf } from '../../viewmodel/own/decidingOrder.ts';
+import { layoutOwnLanes } from '../../viewmodel/own/ownLanes.ts';
 import type { Installation } from '../installation.ts';
 import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
@@ -33,17 +39,27 @@ export async function recordTimelines(
   const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
-  await writeOutput(html, pageAtOrder(installation, failingTrace), 0o600);
-  return {
-    failing: failingTrace,
-    passing: await record(passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`),
-    html,
-  };
+  const passingTrace = await record(passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`);
+  await writeOutput(html, pageAtOrder(installation, failingTrace, passingTrace), 0o600);
+  return { failing: failingTrace, passing: passingTrace, html };
 }
 
-async function* pageAtOrder(installation: Installation, trace: string): AsyncGenerator<Uint8Array, void> {
-  yield* standalonePage(installation.timelinePage, exploredRunToShare(readRecordedRun(trace)));
-  yield Buffer.from(orderElement);
+async function* pageAtOrder(installation: Installation, failing: string, passing: string | null): AsyncGenerator<Uint8Array, void> {
+  yield* standalonePage(installation.timelinePage, exploredRunToShare(readRecordedRun(failing)));
+  yield Buffer.from(orderElement(passing === null ? null : await passingOrderIn(passing)));
+}
+
+/** The page has no values, so this picture has none either. */
+function passingOrderIn(path: string): Promise<PassingOrder | null> {
+  const { values: _, ...trace } = replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords));
+  const index = new TraceIndex(trace);
+  return readPassingOrder({
+    decidingOrder: async () => decidingOrderOf(trace),
+    async rows(options) {
+      const { rows, own } = layoutOwnLanes(index, options)!;
+      return { rows, generation: 1, swimLanes: own?.swimLanes ?? null };
+    },
+  });
 }
 
 /** A trace with another outcome would show what did not happen, so it is deleted, as is that of a canceled run. */
@@ -54,11 +70,10 @@ async function recordIfSame(
   trace: string,
 ): Promise<string | null> {
   if (signal.aborted) return null;
-  const marks = order.map(({ thread, lineage, text }, index) => ({
-    thread,
-    lineage,
-    text: `${orderMarks[index]}${translateText(text)}`,
-  }));
+  const marks = order.flatMap(({ thread, lineage, text }, index) => [
+    { thread, lineage: lineage.split('#')[0]!, text: startMarks[index]! },
+    { thread, lineage, text: `${orderMarks[index]}${translateText(text)}` },
+  ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
   if (recorded !== null && haveSameOutcome(classifyRun(recorded, usualErrors), run)) return trace;
   removeOwn(trace);

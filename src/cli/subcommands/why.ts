@@ -14,6 +14,7 @@ import { traceAndTarget } from '../arguments/traceArgument.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
 import { limitText, type WhyReport } from '../check/whyReport.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { interleavingLines } from '../terminal/interleaving.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
@@ -34,8 +35,6 @@ printed, or else the last one.
   --steps N      Show up to this many steps (default: ${defaultSteps})
   --json         Print one JSON object
 `;
-
-const maxColumnWidth = 56;
 
 export const whySubcommand: Subcommand = {
   help,
@@ -89,17 +88,9 @@ export function whyText({ title, limit, story, values, origins, hasMore }: WhyRe
 
 /** Two columns, with one row for each thing that either call has done. */
 function storyLines({ calls, lines, finding }: NonNullable<WhyReport['story']>, { colors, width }: TextStyle): readonly string[] {
-  const columnWidth = Math.min(maxColumnWidth, Math.floor((width - 6) / 2));
-  const rowsOf = (call: number, text: string): readonly string[] =>
-    wrap(printable(text), columnWidth).map((part) => `    ${' '.repeat(call * (columnWidth + 2))}${part}`);
-  const [left, right] = calls.map((call) => wrap(printable(call), columnWidth));
-  const heads = Array.from(
-    { length: Math.max(left!.length, right!.length) },
-    (_, at) => `    ${(left![at] ?? '').padEnd(columnWidth)}  ${right![at] ?? ''}`,
-  );
+  const rows = lines.map(({ call, message, place }) => ({ lead: '    ', column: call, text: `${message} at ${shortLocation(place)}` }));
   return [
-    ...heads.map(colors.heading),
-    ...lines.flatMap(({ call, message, place }) => rowsOf(call, `${message} at ${shortLocation(place)}`)),
+    ...interleavingLines(calls, rows, { colors, width }),
     ...(finding === undefined ? [] : wrap(printable(`Also a finding: ${finding}`), width - 4).map((part) => `    ${part}`)),
   ];
 }

@@ -16,6 +16,7 @@ import type { RecordedSources } from '../recordedSources.ts';
 import { completeStep } from '../walkthrough.ts';
 import { savePicture, shareView } from './exportTrace.ts';
 import { lookCloserAt } from './lookCloserAt.ts';
+import { MarkedLine } from './markedLine.ts';
 import { openCpuProfile } from './openCpuProfile.ts';
 import { describeOpenError } from './openErrors.ts';
 import type { OpenedTrace } from './openedTrace.ts';
@@ -61,6 +62,7 @@ export function connectPage(
   const debugListener = debug.onChange(postDebugState);
   const showTitle = (): void => place.showTitle(timelineTitle(trace.uri, titles));
   const titleListener = titles.onChange(showTitle);
+  const markedLine = new MarkedLine();
   let view: number | null = null;
 
   const attach = (): void => {
@@ -94,6 +96,8 @@ export function connectPage(
         return view === null ? undefined : trace.request(view, message.channel, message.message);
       case 'close':
         return view === null ? undefined : trace.closeChannel(view, message.channel);
+      case 'markLine':
+        return void markedLine.show(message.location, readSources(trace), place.column());
       case 'reveal':
         return void revealRecorded(message.location, readSources(trace), place.column());
       case 'shown':
@@ -172,6 +176,7 @@ export function connectPage(
     messageListener.dispose();
     debugListener.dispose();
     titleListener.dispose();
+    markedLine.dispose();
     if (view !== null) trace.removeView(view);
   });
   webview.html = timelinePage(webview, extensionUri, place.kind);

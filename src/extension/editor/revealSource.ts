@@ -48,7 +48,7 @@ export async function revealSource(
 }
 
 /** Prefers the column of another visible text editor to opening a third column. */
-function columnBeside(timelineColumn: vscode.ViewColumn | undefined): vscode.ViewColumn {
+export function columnBeside(timelineColumn: vscode.ViewColumn | undefined): vscode.ViewColumn {
   const other = vscode.window.visibleTextEditors.find(({ viewColumn }) => viewColumn !== undefined && viewColumn !== timelineColumn);
   const isEmpty = vscode.window.tabGroups.activeTabGroup.tabs.length === 0;
   return other?.viewColumn ?? (isEmpty ? vscode.ViewColumn.Active : vscode.ViewColumn.Beside);

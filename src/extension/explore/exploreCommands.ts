@@ -1,13 +1,15 @@
 // The commands Make This Test Fail and Make This File Fail, and those of their result.
 
 import * as vscode from 'vscode';
-import { orderMarks } from '../../model/schedule/report.ts';
+import type { FoundFailure } from '../../model/schedule/report.ts';
+import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
 import { eventsOf } from '../../report/scheduleSearch.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import type { DebugRuns } from '../debug/debugRuns.ts';
+import { connectSource } from '../editor/connectSource.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
+import type { OpenedTrace } from '../editor/openedTrace.ts';
 import { revealSource } from '../editor/revealSource.ts';
-import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
 import { currentFile, type Program, programOfFile } from '../program.ts';
@@ -22,8 +24,6 @@ import { debugFailure, replayFailure } from './repeatFailure.ts';
 import type { ResultCommand } from './resultPage.ts';
 import { type ExploreRequest, startExploration } from './startExploration.ts';
 import { writeRegressionTest } from './writeRegressionTest.ts';
-
-const decidingEvents = { kind: 'marks', prefixes: orderMarks } as const;
 
 export function exploreCommands(
   dependencies: RunDependencies,
@@ -69,7 +69,7 @@ export function exploreCommands(
   };
 }
 
-function createExplorer({ context, panel }: RunDependencies, view: ExplorationView, timelines: Timelines) {
+function createExplorer(dependencies: RunDependencies, view: ExplorationView, timelines: Timelines) {
   return async (request: ExploreRequest): Promise<void> => {
     let known: Exploration | undefined;
     const onInterim = (next: Exploration): void => {
@@ -77,28 +77,40 @@ function createExplorer({ context, panel }: RunDependencies, view: ExplorationVi
       known = { ...next, report: { ...next.report, isCanceled: true } };
     };
     // A failure stays, also if the search ends without a report.
-    const exploration = await startExploration({ ...request, onInterim }, context).finally(() => known && void view.show(known, false));
+    const exploration = await startExploration({ ...request, onInterim }, dependencies.context).finally(
+      () => known && void view.show(known, false),
+    );
     if (exploration === null) return;
     const { report } = exploration;
     await view.show(exploration, known === undefined);
     completeSearchStep('flaky', report);
     void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
-    if (report.kind === 'failure') await showFailingRun(exploration.program, report.failure.timelines?.failing, panel, timelines);
+    if (report.kind === 'failure') await showFailingRun(exploration.program, report.failure.timelines, dependencies, timelines);
   };
 }
 
-/** The failing run is in the panel, below the source. */
+/** The failing run is in the panel, below the source, and the passing order below it. */
 async function showFailingRun(
   { file }: ExploredProgram,
-  failing: string | null | undefined,
-  panel: TimelinePanel,
+  runs: FoundFailure['timelines'],
+  { panel, traces }: RunDependencies,
   timelines: Timelines,
 ): Promise<void> {
   if (vscode.window.visibleTextEditors.length === 0) await vscode.window.showTextDocument(vscode.Uri.file(file));
-  if (!failing) return;
-  const trace = vscode.Uri.file(failing);
+  if (runs === null) return;
+  const trace = vscode.Uri.file(runs.failing);
   await revealRun(trace, panel, timelines, true);
-  await timelines.find(trace)?.show(decidingEvents, 1);
+  const passing = runs.passing === null ? null : await passingOrderOf(traces.acquire(vscode.Uri.file(runs.passing)));
+  await timelines.find(trace)?.show({ kind: 'order', passing }, 1);
+}
+
+/** Null if the trace can't be read. The failing run is then shown alone. */
+function passingOrderOf(trace: OpenedTrace): Promise<PassingOrder | null> {
+  const { source, load, close } = connectSource(trace);
+  return load()
+    .then(() => readPassingOrder(source))
+    .catch(() => null)
+    .finally(close);
 }
 
 async function showBothRuns(timelines: Timelines, { failure }: FailedExploration): Promise<void> {
@@ -111,7 +123,7 @@ async function showOrder(timelines: Timelines, file: string | null | undefined, 
   if (!file) return;
   const trace = vscode.Uri.file(file);
   await openWideTimeline(trace, { viewColumn, preserveFocus: viewColumn !== vscode.ViewColumn.One });
-  await timelines.find(trace)?.show(decidingEvents, 1);
+  await timelines.find(trace)?.show({ kind: 'order', passing: null }, 1);
 }
 
 /**

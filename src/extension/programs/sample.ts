@@ -1,4 +1,4 @@
-// The command Run the Sample: copies the sample program to the extension's storage, so that it needs no workspace and can be edited.
+// The commands that run a sample. They copy its program to the extension's storage, so that it needs no workspace and can be edited.
 
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,14 +7,12 @@ import { pathOf } from '../pathOf.ts';
 import type { Program } from '../program.ts';
 import { whenWalkthroughHasOpened } from '../walkthrough.ts';
 
-const entry = 'crawler.ts';
-
 export function sampleFolder({ globalStorageUri }: vscode.ExtensionContext): string {
   return join(pathOf(globalStorageUri), 'sample');
 }
 
 /** Opens the source of the sample and returns its program. Keeps the user's changes. @param keepsEditor - opens it beside the active tab */
-export async function openSample(context: vscode.ExtensionContext, keepsEditor: boolean): Promise<Program> {
+export async function openSample(context: vscode.ExtensionContext, keepsEditor: boolean, entry = 'crawler.ts'): Promise<Program> {
   const cwd = sampleFolder(context);
   cpSync(context.asAbsolutePath('media/sample'), cwd, { recursive: true, force: false });
   writeFileSync(join(cwd, 'package.json'), '{ "private": true, "type": "module" }\n');

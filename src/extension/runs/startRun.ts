@@ -90,7 +90,7 @@ export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies:
     .then(({ trace, code, signal }) => {
       log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
       if (!trace) return;
-      completeRunSteps(activeRun.program.kind, activeRun.program.cwd === sampleFolder(dependencies.context));
+      completeRunSteps(activeRun.program, activeRun.program.cwd === sampleFolder(dependencies.context));
       deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
     })
     .catch((error: unknown) => log().warn(`Could not delete old traces: ${describeSystemError(error)}`));

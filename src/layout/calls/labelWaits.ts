@@ -1,5 +1,6 @@
 // Names the waits and slices of a tile that have room for a label: what was awaited, and for how long.
 
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import { coroutineCodes } from '../../model/codes.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
@@ -52,11 +53,19 @@ function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[
   if (Number.isNaN(ns) && keywordOfWait(trace, wait) === 'yield')
     return [t('suspended at {0}', shortLocation(source)), shortLocation(source)];
   if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
-  const { awaitedName } = factsAt(trace, waits.source[wait]);
-  const target = awaitedCall(trace, wait) ?? (awaitedName === undefined ? shortLocation(source) : `${awaitedName}()`);
+  const target = awaitedText(trace, wait) ?? shortLocation(source);
   const duration = formatDuration(waitLength(trace, wait));
   const spelled = `${keywordOfWait(trace, wait)} ${target}`;
   return reason === 'await' ? [`${spelled}  ${duration}`, spelled, target, duration] : [`${reason}  ${duration}`, reason, duration];
+}
+
+/** The words of the awaited call, or else as {@link awaitedCall}, or else the call that the source awaits. */
+export function awaitedText(trace: Trace, wait: WaitIndex): string | null {
+  const awaited = trace.waits.awaited[wait];
+  const words = coroutineCodes.has(trace.tasks.kind[awaited]) ? wordsOfCall(trace, awaited) : '';
+  if (words !== '') return words.endsWith(')') ? words : `${words}()`;
+  const { awaitedName } = factsAt(trace, trace.waits.source[wait]);
+  return awaitedCall(trace, wait) ?? (awaitedName === undefined ? null : `${awaitedName}()`);
 }
 
 /** `load()` or `Promise.all()`; null if the wait was for neither an async function nor several promises. */

@@ -25,7 +25,7 @@ export interface Arrangement extends Omit<Placed, 'folds'>, Pick<Chosen, 'shown'
   readonly partitions: readonly Partition[];
 }
 
-type TimedBand = Band & { readonly fromNs: number; readonly toNs: number };
+type TimedBand = Band & BandLabel & { readonly fromNs: number; readonly toNs: number };
 
 const maxHighlights = 300;
 
@@ -148,12 +148,13 @@ function bandsOf(
   toNs: number,
 ): TimedBand[][] {
   const { count, node, kind, detail, timeNs } = graph.points;
-  const plain = { text: '', hue: grayHue, isDown: false };
+  const plain = { text: '', value: '', hue: grayHue, isDown: false };
   const bands = nodes.map((_, row): TimedBand[] => [{ ...plain, row, fromX, toX, fromNs: 0, toNs }]);
   /** By row: its last point that is shown. */
   const last = nodes.map(() => -1);
   for (let point = 0; point < count; point++) {
-    const [code, row] = [kind[point], rowOf[node[point]]];
+    const code = kind[point];
+    const row = rowOf[node[point]];
     const own = bands[row];
     if (own === undefined || shown[point] === shownCode.hidden) continue;
     if (code === pointCode.start && last[row] < 0) own[0] = { ...own[0], fromX: x[point] };
@@ -180,7 +181,7 @@ function highlightsOf(bands: readonly (readonly TimedBand[])[]): readonly TimedB
   const colored = bands.flat().filter(({ hue }) => hue !== grayHue);
   const byValue = Map.groupBy(
     colored.sort((a, b) => a.fromNs - b.fromNs),
-    ({ hue }) => hue,
+    ({ value }) => value,
   );
   const score = (own: readonly TimedBand[]): number => {
     let [sumNs, coveredNs, endNs] = [1, 0, 0];

@@ -3,10 +3,12 @@
 import { type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import { shownState } from '../../analysis/nodes/parseState.ts';
 import type { NodeState } from '../../model/trace/nodes.ts';
-import { grayHue } from '../hue.ts';
+import { grayHue, huesOfNames } from '../hue.ts';
 
 export interface BandLabel {
   readonly text: string;
+  /** The text of the first field, which decides the color. */
+  readonly value: string;
   readonly hue: number;
 }
 
@@ -18,51 +20,39 @@ const maxColored = 10;
 
 /**
  * By the index of a state. The first field is the label, and the second one is added if it changes about as rarely, as a term does.
- * The usual value is gray. O(points).
+ * The value in which most nodes start is gray. No color depends on a duration, which would differ in the next run.
+ * O(points).
  */
 export function labelStates({ points, states, nodes }: NodeGraph): readonly BandLabel[] {
   const fields = states.map(shownState).map((state) => [fieldText(state, 0), fieldText(state, 1)]);
   const changes = [0, 0];
-  const durations = nodes.map(() => new Map<string, number>());
+  const firstValues = new Map<number, string>();
   const last = nodes.map(() => -1);
-  const leave = (point: number, atNs: number): void => {
-    const value = fields[points.detail[point]]?.[0];
-    const own = durations[points.node[point]];
-    if (value !== undefined) own.set(value, (own.get(value) ?? 0) + atNs - points.timeNs[point] + 1);
-  };
   for (let point = 0; point < points.count; point++) {
-    const [kind, node] = [points.kind[point], points.node[point]];
+    const kind = points.kind[point];
+    const node = points.node[point];
     if (kind !== pointCode.state && kind !== pointCode.down && kind !== pointCode.end) continue;
-    leave(last[node], points.timeNs[point]);
+    const value = kind === pointCode.state ? fields[points.detail[point]]?.[0] : undefined;
+    if (value && !firstValues.has(node)) firstValues.set(node, value);
     if (kind === pointCode.state)
       for (const at of [0, 1]) if (fields[points.detail[point]]?.[at] !== fields[points.detail[last[node]]]?.[at]) changes[at]++;
     last[node] = kind === pointCode.state ? point : -1;
   }
-  for (const point of last) leave(point, points.timeNs[points.count - 1]);
-  const ranked = rankValues(durations);
+  const initial = mostFrequent([...firstValues.values()]);
+  const others = [...new Set(fields.map(([first]) => first))].filter((value) => value !== initial && value !== '');
+  const hueOfValue = huesOfNames(others.length < maxColored ? others : [], hues);
   const hasSecond = fields.some(([, second]) => second !== fields[0][1]) && changes[1] <= 2 * changes[0] + 4;
   return fields.map(([first, second]) => ({
     text: hasSecond && second !== '' ? `${first} · ${second}` : first,
-    hue: (ranked.length <= maxColored ? hues[ranked.indexOf(first) - 1] : undefined) ?? grayHue,
+    value: first,
+    hue: hueOfValue.get(first) ?? grayHue,
   }));
 }
 
-/**
- * The usual value comes first, and the others by their durations. Of the values in which some node spends most of its time, it is the one
- * that most nodes have had: two leaders can outlast their follower, but both have been followers. `durations`: by node and value.
- */
-function rankValues(durations: readonly ReadonlyMap<string, number>[]): readonly string[] {
-  const byDuration = (own: ReadonlyMap<string, number>): readonly string[] =>
-    [...own].sort(([, a], [, b]) => b - a).map(([value]) => value);
-  const [totals, holders] = [new Map<string, number>(), new Map<string, number>()];
-  for (const own of durations)
-    for (const [value, ns] of own) {
-      totals.set(value, (totals.get(value) ?? 0) + ns);
-      holders.set(value, (holders.get(value) ?? 0) + 1);
-    }
-  const [ranked, lasting] = [byDuration(totals), new Set(durations.map((own) => byDuration(own)[0]))];
-  const [usual] = ranked.filter((value) => lasting.has(value)).sort((a, b) => holders.get(b)! - holders.get(a)!);
-  return [usual, ...ranked.filter((value) => value !== usual)];
+/** The alphabet decides a tie, because nodes start in any order. */
+function mostFrequent(values: readonly string[]): string | undefined {
+  const groups = Map.groupBy(values.toSorted(), (value) => value);
+  return [...groups.values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }
 
 /** `leader`, `term 2`. A word in the first field speaks for itself. */

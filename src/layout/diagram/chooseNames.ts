@@ -3,7 +3,7 @@
 import { type Aside, fateCode, type MessageName, type NodeGraph } from '../../analysis/nodes/nodeGraph.ts';
 import { requestNameIn } from '../../model/wire/responses.ts';
 import { t, translatable } from '../../text/translate.ts';
-import { grayHue } from '../hue.ts';
+import { grayHue, huesOfNames } from '../hue.ts';
 import type { DiagramName } from './diagram.ts';
 
 /** Only for drawing: a wrong guess makes a line dashed. */
@@ -31,7 +31,7 @@ export function chooseNames({ messages, names }: NodeGraph, toggled: readonly st
   const totals = new Map<string, number>();
   for (const [at, name] of names.entries()) if (isNamed(at)) totals.set(familyOf(name), (totals.get(familyOf(name)) ?? 0) + counts[at]);
   const ranked = [...totals].sort(([, a], [, b]) => b - a).map(([family]) => family);
-  const hues = huesOfFamilies(ranked);
+  const hues = huesOfNames(ranked);
   return names.map((name, at) => ({
     key: keyOf(name),
     text: name.aside === undefined ? name.text : t(asideTexts[name.aside]),
@@ -61,23 +61,6 @@ function labelOf(name: MessageName, texts: ReadonlySet<string>): string {
         .slice(family.length)
         .replace(/^[-_.: ]+/, '')
         .toLowerCase();
-}
-
-/**
- * A name chooses its hue, so that it has the same one in each run. If that is taken, it gets the next free one. Names choose in
- * alphabetical order, because counts and times differ between runs.
- */
-function huesOfFamilies(families: readonly string[]): ReadonlyMap<string, number> {
-  const taken = new Set<number>();
-  return new Map(
-    families.toSorted().map((family) => {
-      if (taken.size === grayHue) taken.clear();
-      let hue = [...family].reduce((hash, letter) => (Math.imul(hash, 31) + letter.codePointAt(0)!) >>> 0, 0) % grayHue;
-      while (taken.has(hue)) hue = (hue + 1) % grayHue;
-      taken.add(hue);
-      return [family, hue];
-    }),
-  );
 }
 
 function familyOf({ text, isReply }: MessageName): string {

@@ -2,17 +2,18 @@
 
 import type { PointKind } from '../../analysis/nodes/nodeGraph.ts';
 import type { Arrow, Diagram, Dot, Link, Order } from './diagram.ts';
+import type { Route } from './passBeside.ts';
 import { type Frame, type Ink, middleOf, pixelOf, type Shape, type Sign, type SignedShape, signed } from './shapes.ts';
 
 const head = { length: 8, width: 3.2, gap: 4 };
 /** Of an arrow whose other end has no record, in real time. */
 const minStub = 14;
 
-export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, order: Order | null): readonly SignedShape[] {
+export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, order: Order | null, route: Route): readonly SignedShape[] {
   const { hue, isReply } = names[arrow.name];
   const ink: Ink = { hue, strength: 'fill' };
   const isSelected = order !== null && (arrow.send === order.point || arrow.receive === order.point);
-  const points = pathOfArrow(arrow, frame);
+  const points = route(pathOfArrow(arrow, frame));
   const [x, y] = points.slice(-2);
   const sign = isReply ? 'reply' : 'message';
   const line: SignedShape = { sign, kind: 'line', points, ink, width: isSelected ? 2.6 : 1.2, dash: isReply ? 'dashed' : 'solid' };
@@ -27,8 +28,9 @@ export function linkShapes(
   { kind, fromX, toX, fromRow, toRow, cause, effect }: Link,
   frame: Frame,
   order: Order | null,
+  route: Route,
 ): readonly SignedShape[] {
-  const points = [pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)];
+  const points = route([pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)]);
   const width = cause === order?.point || effect === order?.point ? 2.4 : 1.4;
   const ink = kind === 'indirect' ? 'accent' : 'dim';
   const line: Shape = { kind: 'line', points, ink, width, dash: 'dotted' };

@@ -5,6 +5,7 @@ import type { Diagram, DiagramSlice, Extent, Order, Violation } from './diagram.
 import { arrowShapes, dotShapes, linkShapes } from './drawArrows.ts';
 import { labelShapes } from './drawLabels.ts';
 import { pauseShapes } from './faultMarks.ts';
+import { routeBeside } from './passBeside.ts';
 import { bottomOf, boxOf, cutInMiddle, type Frame, fontSize, heightOf, margins, middleOf, pixelOf, type SignedShape } from './shapes.ts';
 
 const bandHeight = 18;
@@ -21,13 +22,14 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     folds: slice.folds.filter(isVisible),
     partitions: slice.partitions.filter(isVisible),
   };
-  const arrows = slice.arrows.filter(isVisible).flatMap((arrow) => arrowShapes(arrow, diagram, frame, order));
+  const route = routeBeside(slice.dots, frame);
+  const arrows = slice.arrows.filter(isVisible).flatMap((arrow) => arrowShapes(arrow, diagram, frame, order, route));
   return [
     ...backdrop(visible, frame),
     ...pauseShapes(diagram, frame),
     ...densityShapes(slice, frame),
     ...cutLines(diagram, frame, order),
-    ...visible.links.flatMap((link) => linkShapes(link, frame, order)),
+    ...visible.links.flatMap((link) => linkShapes(link, frame, order, route)),
     ...arrows,
     ...dots.flatMap((dot) => dotShapes(dot, frame, order)),
     ...diagram.violations.filter(({ x, row }) => row >= 0 && isVisible({ fromX: x, toX: x })).map((each) => violationFrame(each, frame)),

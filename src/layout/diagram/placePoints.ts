@@ -16,12 +16,15 @@ export interface Placed extends Extent {
 }
 
 /** In columns. */
-const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3 };
+const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3, overlap: 1 };
 
 export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { shown }: Chosen): Placed {
   let [fromX, toX] = [Number.POSITIVE_INFINITY, 0];
-  for (let point = 0; point < count; point++)
-    if (shown[point] > 0) [fromX, toX] = [Math.min(fromX, timeNs[point]), Math.max(toX, timeNs[point])];
+  for (let point = 0; point < count; point++) {
+    if (shown[point] === shownCode.hidden) continue;
+    fromX = Math.min(fromX, timeNs[point]);
+    toX = Math.max(toX, timeNs[point]);
+  }
   fromX = Math.min(fromX, toX);
   // The last states need room for their bands.
   return { x: timeNs, folds: [], breaks: [], fromX, toX: Math.max(toX + (toX - fromX) * 0.04, fromX + 1e6), stubX: 0 };
@@ -40,9 +43,11 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
   const nearNs = 4 * usualFlight(graph, shown);
+  const keepOverlaps = overlapKeeper(graph);
   let [floor, end, lastNs, old, lastEnd] = [0, 0, Number.NaN, 0, -1];
   for (let point = 0; point < count; point++) {
-    const [own, stretch] = [node[point], stretches[folds.length]];
+    const own = node[point];
+    const stretch = stretches[folds.length];
     if (point === stretch?.first) {
       folds.push({ fromX: end + 1.5, toX: end + 1.5 + widths.fold });
       x.fill(end + 1.5 + widths.fold / 2, point, stretch.last + 1);
@@ -56,10 +61,11 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
       x[point] = level[own] = Math.max(level[own], after, floor);
       continue;
     }
-    if (kind[point] === pointCode.down || kind[point] === pointCode.end || kind[point] === pointCode.exit) {
+    if (endsLife(kind[point])) {
       // The nodes of a thread end with it, at one moment.
       if (event[point] === event[lastEnd] && level[own] < x[lastEnd]) {
         x[point] = level[own] = x[lastEnd];
+        keepOverlaps(point, x[point]);
         continue;
       }
       lastEnd = point;
@@ -72,7 +78,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     const isFault = kind[point] === pointCode.down || kind[point] === pointCode.up || kind[point] === pointCode.partition;
     // The end of an arrow that was lost before a recovery stays at its left.
     if (isFault) floor = Math.max(floor, end + (kind[point] === pointCode.down ? 0 : 1));
-    x[point] = level[own] = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
+    const leastX = Math.max(level[own] + 1, floor + 1, cause[point] < 0 ? 0 : after + widths.arrow);
+    x[point] = level[own] = keepOverlaps(point, leastX);
     const peer = untracedPeerAt(graph, point);
     if (peer >= 0) {
       // The ends on its line have no points. They keep the order in which the traced nodes have sent and received.
@@ -87,6 +94,32 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.stub };
 }
 
+/**
+ * Two states overlap if each starts before the other ends. So a state ends right of all earlier starts, and does not start left of an
+ * earlier end. The function takes the drawn points in order, each with its least position, and returns its position.
+ */
+function overlapKeeper({ points: { kind, node }, nodes }: NodeGraph): (point: number, leastX: number) => number {
+  const hasState = new Uint8Array(nodes.length);
+  let lastStartX = 0;
+  let lastEndX = 0;
+  return (point, leastX) => {
+    const isStart = kind[point] === pointCode.state;
+    if (!isStart && !endsLife(kind[point])) return leastX;
+    const endsState = hasState[node[point]] === 1;
+    // A node without a state can share its end with the other nodes of its thread.
+    const afterStarts = endsState || !isStart ? lastStartX + widths.overlap : 0;
+    const x = Math.max(leastX, afterStarts, isStart ? lastEndX : 0);
+    if (isStart) lastStartX = Math.max(lastStartX, x);
+    if (endsState) lastEndX = Math.max(lastEndX, x);
+    hasState[node[point]] = Number(isStart);
+    return x;
+  };
+}
+
+function endsLife(code: number): boolean {
+  return code === pointCode.down || code === pointCode.end || code === pointCode.exit;
+}
+
 function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
   const flights: number[] = [];
   for (let point = 0; point < count; point++)
@@ -95,7 +128,7 @@ function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, show
 }
 
 function percentile(values: readonly number[], share: number): number {
-  return Float64Array.from(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
+  return new Float64Array(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
 }
 
 /** Much longer than almost all other times between two points, and a visible part of the run. */

@@ -2,14 +2,19 @@
 
 import type { Extent } from './diagram.ts';
 
-/** A color of the theme, or a strength of a hue. */
+/** A color of the theme, or a strength of a hue. `text` is for words on its `fill`. */
 export type Ink =
   | 'background'
   | 'foreground'
   | 'dim'
   | 'alarm'
   | 'accent'
-  | { readonly hue: number; readonly strength: 'fill' | 'waiting' | 'idle' };
+  | { readonly hue: number; readonly strength: 'fill' | 'waiting' | 'idle' | 'text' };
+
+/** A halo in the color of the background keeps a text readable on arrows. */
+export function needsHalo(ink: Ink): boolean {
+  return typeof ink === 'string' || ink.strength !== 'text';
+}
 
 /** The lengths of a stroke and of a gap. */
 export const dashes = { solid: [], dashed: [5, 3], dotted: [1.5, 3] } as const;

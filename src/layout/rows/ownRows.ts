@@ -1,5 +1,6 @@
 // Builds a row list from chosen calls and activities, each on a row of its own.
 
+import type { Step } from '../../analysis/steps/findSteps.ts';
 import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Row, RowItem } from '../geometry.ts';
@@ -28,11 +29,15 @@ export interface ChosenRows {
   }[];
   /** Set if each thread is a band with its calls. */
   readonly swimLanes?: SwimLanes;
+  /** Those of the calls in the swim-lanes. */
+  readonly steps?: readonly Step[];
 }
 
 /** The usual height of the lanes in a view, and the heights that a swim-lane can have. There are few, so that a live run rarely changes it. */
 const viewPixels: Readonly<Record<ViewHeight, number>> = { low: 380, normal: 640, tall: 1300 };
 const laneHeights = [30, 24, 20, 17];
+/** A few lanes get a gap that holds the names of arrows, if they then fill at most this share of the usual height. */
+const spacious = { heights: [60, 44], share: 0.6 };
 
 /** O(lanes + rows + messages). `earlier` passes its choices on, for the time when all rows are shown again. */
 export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options: RowOptions, earlier?: RowLayout): RowLayout {
@@ -40,7 +45,9 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const builder = new RowBuilder(index, options, earlier?.choices);
   const rowsOf = { task: new Map<number, number>(), span: new Map<number, number>() };
   const calls = new Map<number, LaneCalls>();
-  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows.length, options.viewHeight);
+  // While a program runs, each new lane could move the others.
+  const maySpread = trace.header.ended !== null && options.subject === undefined;
+  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows, maySpread, options.viewHeight);
   for (const row of chosen.rows) {
     if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
     else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
@@ -68,12 +75,19 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   return { rows, contents, hiddenBy, rowOfLane, options, choices: earlier?.choices ?? builder.choices, own };
 }
 
-function swimLaneSizes(rows: number, viewHeight: ViewHeight = 'normal'): Readonly<Record<'strip' | 'lane', RowSize>> {
-  const height = laneHeights.find((each) => each * rows <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
+function swimLaneSizes(
+  rows: readonly ChosenRow[],
+  maySpread: boolean,
+  viewHeight: ViewHeight = 'normal',
+): Readonly<Record<'strip' | 'lane', RowSize>> {
+  const height = laneHeights.find((each) => each * rows.length <= viewPixels[viewHeight]) ?? laneHeights.at(-1)!;
   const [stripHeight, barHeight] = [Math.min(height, 26), Math.max(14, Math.round(height * 0.66))];
+  const lanes = rows.filter(({ kind }) => kind === 'item').length;
+  const room = maySpread ? spacious.share * viewPixels[viewHeight] - (rows.length - lanes) * stripHeight : 0;
+  const laneHeight = spacious.heights.find((each) => each * lanes <= room) ?? height;
   return {
     strip: { height: stripHeight, barTop: (stripHeight - 6) >> 1, barHeight: 6 },
-    lane: { height, barTop: (height - barHeight) >> 1, barHeight },
+    lane: { height: laneHeight, barTop: (laneHeight - barHeight) >> 1, barHeight },
   };
 }
 

@@ -2,10 +2,12 @@
 
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { LaneIndex, MessageIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Grouping } from '../calls/taskGroup.ts';
 import type { Fold } from '../folds.ts';
 import type { Row, RowItem } from '../geometry.ts';
+import type { StepPicture } from '../steps/stepPicture.ts';
 import type { Callers } from './callTree.ts';
 import type { LaneMap } from './laneMap.ts';
 
@@ -37,6 +39,10 @@ export interface StoredRowOptions {
   readonly swimLaneArea?: (TimeRange & { readonly rows: readonly number[] | null }) | undefined;
   /** Whether their arrows have vector clocks. */
   readonly showsClocks?: boolean | undefined;
+  /** Their time. With `auto`, it is logical where the order matters, or could not be seen in real time. The default is `real`. */
+  readonly axis?: 'auto' | 'logical' | 'real' | undefined;
+  /** Whether logical time also has the steps that only repeat others. */
+  readonly showsRepetitions?: boolean | undefined;
 }
 
 /** The lanes of a race belong to an answer, which is not stored. */
@@ -44,9 +50,23 @@ export interface RowOptions extends StoredRowOptions {
   readonly subject?: RowSubject | undefined;
 }
 
-/** With `calls`, the own lanes are those of a race: the name and the tasks of each of its calls. */
+export const defaultRowOptions: RowOptions = {
+  toggled: [],
+  oneTaskPerRow: [],
+  pinned: [],
+  hideIdle: false,
+  filter: '',
+  hideUnmatched: false,
+};
+
+/** With `calls`, the own lanes are the swim-lanes of the calls whose order matters, as in a race or a deadlock. */
 export type RowSubject = RowItem & {
+  /** A name replaces that of the request for which the tasks work, unless it is empty. */
   readonly calls?: readonly { readonly name: string; readonly tasks: readonly number[] }[] | undefined;
+  /** What has decided, in words. The steps at these times are marked. */
+  readonly notes?:
+    | readonly { readonly task: number; readonly atNs: number; readonly text: string; readonly location: SourceLocation | null }[]
+    | undefined;
 };
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */
@@ -90,6 +110,8 @@ export interface LaneCalls {
 export interface SwimLanes {
   readonly durationNs: number;
   readonly folds: readonly Fold[];
+  /** Set if they are shown in logical time. */
+  readonly picture?: StepPicture;
 }
 
 /** What the next row list of a growing trace needs to keep its rows in place. */

@@ -59,7 +59,7 @@ function ownLines({ messages }: TraceIndex, own: OwnRows, window: TileWindow): R
     .map((line) => ({ ...line, count: 1 }));
 }
 
-function captionsOf(
+export function captionsOf(
   { trace }: TraceIndex,
   { own, options }: RowLayout,
   shown: readonly MessageIndex[],

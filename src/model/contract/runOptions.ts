@@ -74,7 +74,11 @@ export const recordingOptions: OptionTable = {
     setting: 'recordOutput',
     help: 'Do not record what the program prints, nor the messages of its errors. Includes --no-names',
   },
-  'no-names': { group: 'content', setting: 'recordNames', help: 'Do not record the names of messages, nor annotations' },
+  'no-names': {
+    group: 'content',
+    setting: 'recordNames',
+    help: 'Do not record the names of messages, the words of calls, nor annotations',
+  },
   'name-field': {
     group: 'content',
     value: 'FIELD',

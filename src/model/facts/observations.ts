@@ -26,7 +26,16 @@ const rows = {
   /** The call at the site returned a promise that its caller ignores. `newer` promises followed it; `alternatives` of them can be the result instead. */
   ignoredPromise: { newer: 'number', alternatives: 'number' },
   /** An access of shared state that relies on an earlier one. `otherNs` is 0 unless a conflicting write came between them. */
-  secondAccess: { access: accessKinds as typeof accessKinds, firstSource: 'site', firstNs: 'time', otherSource: 'site', otherNs: 'time' },
+  secondAccess: {
+    access: accessKinds as typeof accessKinds,
+    firstSource: 'site',
+    firstNs: 'time',
+    otherSource: 'site',
+    otherNs: 'time',
+    /** If that write is of the same kind: the access that it has relied on. */
+    otherFirstSource: 'site',
+    otherFirstNs: 'time',
+  },
   /** Work has no store of an `AsyncLocalStorage`, although its caller had one. */
   missingContext: { step: contextSteps as typeof contextSteps, queuedSource: 'site' },
   /** Work has the store of another caller. */
@@ -474,6 +483,14 @@ const rows = {
   timerSet: { ms: 'number' },
   /** The synchronous function at the site starts. Its first call came from a file of `skipFiles`. */
   handlerCalled: {},
+  /** The site has called the running coroutine, with these words if they say more than its name. Only for the first calls of a thread. */
+  called: { words: 'text' },
+  /** The same for the operation that starts at this very time. It has no site if no user code is on the stack. */
+  operationStarted: { words: 'text' },
+  /** The running reaction has user code on its stack. If the outermost is the top-level code of a module, the site is its line. */
+  userCodeInReaction: {},
+  /** The last file of `importsRead` is TypeScript. Its loading lasts from `startNs` until the first event after `readNs`. */
+  lastImportTyped: { name: 'text', startNs: 'time', readNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -115,6 +115,8 @@ const types = {
   calledPackage: 'text',
   /** Its file is in the `skipFiles` of its project. The tracer adds it. */
   isSkipped: 'flag',
+  /** Of a timer without `knownAs`: the method that is all its callback calls, such as `bank.transfer`. */
+  calledMethod: 'text',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;
@@ -136,6 +138,8 @@ export interface Site extends SiteFacts {
   readonly column: number;
   /** With `--variables`: the JSON of the function's `PlannedSpot`s. It is no part of the site's record. */
   readonly spots?: string;
+  /** Of an async function: one of its parameters has the name of a secret. Only the tracer reads it. */
+  readonly takesSecret?: true;
   /** In a file with a source map: where the first part of the name is declared. It is no part of the record either. */
   readonly namedAt?: { readonly line: number; readonly column: number };
 }

@@ -90,7 +90,7 @@ function convertObservation(
       if (first?.kind !== 'firstAccess') return undefined;
       const timeOf = (row: Row | undefined): number => (row === undefined ? 0 : row.object * 2 ** 32 + row.value);
       const earlier = { firstSource: first.site, firstNs: timeOf(first), otherSource: other?.site ?? 0, otherNs: timeOf(other) };
-      return stored(kind, { access: accessKinds[value]!, ...earlier });
+      return stored(kind, { access: accessKinds[value]!, ...earlier, otherFirstSource: 0, otherFirstNs: 0 });
     }
     case 'missingContext':
     case 'foreignContext':

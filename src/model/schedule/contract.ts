@@ -42,7 +42,7 @@ export interface SchedulerContract {
   readonly isPaced: boolean;
   /** Under a debugger, a replay waits for other threads without a limit. This thread waits for the debugger, unless one is attached. */
   readonly debuggedThread: string | null;
-  /** Steps that call `performance.mark`, for the timeline. */
+  /** Steps that call `performance.mark`, for the timeline. The lineage of an operation marks its start. */
   readonly marks: readonly { readonly thread: string; readonly lineage: string; readonly text: string }[];
 }
 

@@ -10,6 +10,8 @@ export const defaultRuns = 100;
 
 /** In the traces of a failure, the two events whose order decides have performance marks that start with these texts. */
 export const orderMarks = ['First: ', 'Second: '] as const;
+/** These marks are in the code that has started their operations. */
+export const startMarks = ['start of the first event', 'start of the second event'] as const;
 
 export interface DecidingEvent {
   readonly thread: string;

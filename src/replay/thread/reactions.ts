@@ -10,6 +10,10 @@ export class Reactions {
   readonly #settling: Settling;
   /** The loop that waits as soon as it has derived one more promise. */
   #wrappingLoop: StackFrame | undefined;
+  /** Whether the running reaction was taken for one of the module loader. */
+  #isInLoader = false;
+  /** Whether it has a task that does not own its promise. */
+  #hasExtraTask = false;
 
   constructor(thread: ThreadTasks, settling: Settling) {
     this.#thread = thread;
@@ -53,12 +57,37 @@ export class Reactions {
     const thread = this.#thread;
     if (!thread.promises.has(promise)) return;
     this.#settling.forget();
-    if (this.#isLoading(promise)) {
+    this.#isInLoader = this.#isLoading(promise);
+    if (this.#isInLoader) {
       thread.entry &&= 'running';
       thread.nowNs = time;
       this.#settling.reaction = promise;
       return;
     }
+    this.#run(time, promise);
+  }
+
+  /**
+   * Gives the user's code in the running reaction a task, unless it is the entry. It has none if it is the `then` of a thenable, or a
+   * module that follows the top-level `await` of another one.
+   */
+  runsUserCode(isModule: boolean): void {
+    const thread = this.#thread;
+    const { stack, tasks, promises, root } = thread;
+    const { reaction } = this.#settling;
+    if (this.#isInLoader && reaction !== 0 && stack.task === root) {
+      const hasAwaited = stack.top!.event !== tasks.createEvent[root];
+      const callsThenable = promises.parent[reaction] === 0;
+      if (isModule ? hasAwaited : callsThenable) this.#run(thread.nowNs, reaction);
+    }
+    this.#isInLoader = false;
+    if (stack.depth > 0) return;
+    thread.beginUnknownReaction(0, 'promise reaction');
+    this.#hasExtraTask = true;
+  }
+
+  #run(time: number, promise: number): void {
+    const thread = this.#thread;
     thread.entry = undefined;
     thread.beginOnEmptyStack(time, false);
     this.#settling.reaction = promise;
@@ -108,6 +137,8 @@ export class Reactions {
     const thread = this.#thread;
     thread.nowNs = time;
     if (this.#settling.reaction === promise) this.#settling.reaction = 0;
+    if (this.#hasExtraTask) thread.unwindTo(0);
+    this.#hasExtraTask = false;
     if (thread.entry === 'running') thread.entry = 'paused';
     if (!thread.promises.has(promise)) return;
     const task = thread.promises.owner[promise];

@@ -733,6 +733,10 @@ export class ThreadReplay implements Records {
     // The segment of the launcher has no task, which the others need.
     if (kind === hintsCode) return this.node.readHints(values);
     if (kind === stopCode) return void this.stops.push(readStop(time, values));
+    if (kind === observationTypes.userCodeInReaction.code) {
+      this.#reactions.runsUserCode(site !== 0);
+      if (site === 0) return;
+    }
     const observation = decodeObservation(this.state, this.#observedIds, kind, site, values);
     // It is written when the next turn starts. Code whose end has no record, such as top-level code, has not run until then.
     if (observation?.kind === 'busyTurn') this.state.nowNs = lastActiveNs;

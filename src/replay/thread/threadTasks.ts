@@ -262,7 +262,7 @@ export class ThreadTasks {
    */
   beginSleep(source: number): void {
     if (this.#sleepingTask >= 0) this.endSleep(-1);
-    if (this.stack.depth === 0) this.#beginUnknownReaction(source);
+    if (this.stack.depth === 0) this.beginUnknownReaction(source, 'unknown reaction');
     this.#holdStack(reasonCode['Atomics.wait'], source);
   }
 
@@ -285,8 +285,8 @@ export class ThreadTasks {
   }
 
   /** Adds a task for running code whose start was not recorded, such as a reaction at level `watch`. */
-  #beginUnknownReaction(source: number): void {
-    this.wake(this.createLate(taskCode.promise, this.groups.groupOf(taskCode.promise, 'unknown reaction', source), -1, this.nowNs));
+  beginUnknownReaction(source: number, name: string): void {
+    this.wake(this.createLate(taskCode.promise, this.groups.groupOf(taskCode.promise, name, source), -1, this.nowNs));
   }
 
   /**

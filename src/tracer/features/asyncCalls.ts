@@ -4,6 +4,7 @@ import { guarded } from '../base/guard.ts';
 import type { Feature, Tracer } from '../sources/feature.ts';
 import { createHookEnabler } from '../tasks/programHooks.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
+import { callersOf } from './callers/callers.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
 import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
@@ -31,7 +32,7 @@ export const asyncCalls: Feature = {
     const levels = levelsOf(tracer);
     const foreignTimers = new ForeignTimers(recorder, resources);
     const suspended = (site: number): void => loading?.unsettled.suspended(site);
-    const full = createFullProbes(tracer, foreignTimers, suspended);
+    const full = createFullProbes(tracer, foreignTimers, callersOf(tracer), suspended);
     const ofLevel = createLevelProbes(recorder, full, levels?.createProbes(suspended) ?? full);
     const probes = withInstances({ ...ofLevel, l: guarded('calls', createFactProbe, tracer, ofLevel.l) ?? ofLevel.l }, tracer);
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;

@@ -22,6 +22,15 @@ export interface ErrorPlace {
   readonly name: string;
 }
 
+/** Frames of the user's code on the current stack. */
+export interface RunningCode {
+  readonly innermost: Frame | undefined;
+  /** Only if it has called the innermost one directly. */
+  readonly caller: Frame | undefined;
+  /** The outermost one, if it is top-level code. */
+  readonly module: Frame | undefined;
+}
+
 /** V8's getter. The stack of an error from another realm has a different one, which would call that realm's formatter. */
 const getStack = Object.getOwnPropertyDescriptor(new Error(), 'stack')?.get;
 /** Maximum length of the script and function name of a place, in UTF-16 units. Places stay in memory. */
@@ -59,6 +68,25 @@ export class ErrorPlaces {
   /** The topmost frames of the current stack that are in user code. Reads no source maps. */
   callers(count: number): readonly Frame[] {
     return this.#inUserCode(this.#callSites.current(), count);
+  }
+
+  /** Undefined if no file of the user runs. Reads no source maps. */
+  runningCode(): RunningCode | undefined {
+    const { corrector } = this.#callSites;
+    const sites = this.#callSites.current();
+    let first = 0;
+    while (first < sites.length && !corrector.runsUserFile(sites[first]!)) first++;
+    if (first === sites.length) return undefined;
+    let last = sites.length - 1;
+    while (!corrector.runsUserFile(sites[last]!)) last--;
+    // With `--deep`, it can be in a package.
+    const innermost = corrector.locateInUserCode(sites[first]!);
+    const hasCaller = innermost !== undefined && first < last && corrector.runsUserFile(sites[first + 1]!);
+    return {
+      innermost,
+      caller: hasCaller ? corrector.locateInUserCode(sites[first + 1]!) : undefined,
+      module: corrector.isTopLevelCode(sites[last]!) ? corrector.locateInUserCode(sites[last]!) : undefined,
+    };
   }
 
   /** With the name of the outermost function, such as the callback of Node.js that has started it all. */

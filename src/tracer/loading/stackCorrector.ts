@@ -20,6 +20,7 @@ const methodNames = [
   'getEnclosingColumnNumber',
   'getPosition',
   'getEvalOrigin',
+  'isAsync',
   'isPromiseAll',
   'toString',
 ] as const;
@@ -106,6 +107,18 @@ export class StackCorrector {
   /** The frames below it only await the result of `Promise.all`. They have not called those above. */
   isPromiseAll(site: object): boolean {
     return this.#call('isPromiseAll', site) === true;
+  }
+
+  /** Whether it runs now, in a loaded file of the user. The other frames of such files only await the running code. */
+  runsUserFile(site: object): boolean {
+    const script = this.#scriptOf(site);
+    return typeof script === 'string' && this.#files.has(script) && this.#call('isAsync', site) !== true;
+  }
+
+  /** V8 runs a module as a function without a name that starts where its file does. */
+  isTopLevelCode(site: object): boolean {
+    const startsFile = this.#call('getEnclosingLineNumber', site) === 1 && this.#call('getEnclosingColumnNumber', site) === 1;
+    return startsFile && this.functionNameOf(site) === '';
   }
 
   /** Empty if it is anonymous. */

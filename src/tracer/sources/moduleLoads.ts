@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { attempt } from '../../model/attempt.ts';
 import { packageNameOf } from '../../model/packageName.ts';
+import { isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { guarded } from '../base/guard.ts';
 import { defineProperty, getOwnPropertyDescriptor } from '../base/intrinsics.ts';
 import { Module } from '../base/nodeModules.ts';
@@ -42,6 +43,7 @@ export const moduleLoads: Feature = {
     observeFirstFetch(recorder, stallDetector.lostTime);
     return {
       moduleLoaded: (name) => loads.link(name),
+      moduleRead: (path) => loads.timeTypeRemoval(path),
       afterActivity: () => recorder.clock.keepingReading(() => loads.endLinking()),
       beforeEnd: () => loads.end(),
     };
@@ -98,6 +100,8 @@ class Loads {
   #awaitsEntry = true;
   /** While the imports of an entry that is an ES module are read: when the last one was. */
   #importedNs: number | undefined;
+  /** The TypeScript file that the CommonJS loader has read, and not yet started. */
+  #typed: { readonly module: object; readonly exports: unknown; readonly owner: Owner; readonly startNs: number } | undefined;
 
   constructor(recorder: Recorder, bundles: string) {
     this.#recorder = recorder;
@@ -124,11 +128,42 @@ class Loads {
     });
   }
 
+  /** The CommonJS loader removes the types after the load hook, and reads `module.exports` right before it runs the file. */
+  timeTypeRemoval(path: string): void {
+    const module = dataProperty(getOwnPropertyDescriptor(Module, '_cache')?.value, path) as object | undefined;
+    if (module === undefined || !isTypeScriptFile(path) || this.#current() !== undefined) return;
+    const property = getOwnPropertyDescriptor(module, 'exports');
+    if (dataProperty(module, 'loaded') !== false || !property?.writable || !property.configurable) return;
+    const exports: unknown = property.value;
+    this.#typed = { module, exports, owner: ownerOf(path), startNs: this.#recorder.now() };
+    defineProperty(module, 'exports', {
+      get: () => {
+        guarded(part, () => this.#endTypeRemoval(true));
+        return exports;
+      },
+      set: (value: unknown) => {
+        this.#typed = undefined;
+        defineProperty(module, 'exports', { value, writable: true });
+      },
+    });
+  }
+
+  /** @param isBeforeStart - false if the file may have run, as a required ES module does without reading `module.exports` */
+  #endTypeRemoval(isBeforeStart: boolean): void {
+    if (this.#typed === undefined) return;
+    const { module, exports, owner, startNs } = this.#typed;
+    this.#typed = undefined;
+    defineProperty(module, 'exports', { value: exports, writable: true });
+    if (isBeforeStart) this.#record(owner, startNs, this.#recorder.now());
+  }
+
   /**
    * Node.js reports only that it starts to read an ES module. If the next one is a static import, the time in between has gone into reading
    * and compiling the first. Otherwise the program may have run.
    */
   link(url: string): void {
+    // An entry that turns out to be an ES module is read once more.
+    if (this.#typed !== undefined && url.startsWith('file:')) this.#endTypeRemoval(dataProperty(this.#typed.module, 'id') === '.');
     if (this.#importedNs !== undefined && url.startsWith('node:') && isStaticImport()) this.#importedNs = this.#recorder.now();
     if (!url.startsWith('file:') || this.#current() !== undefined) return;
     const isEntry = this.#awaitsEntry;
@@ -149,10 +184,20 @@ class Loads {
   }
 
   endLinking(): void {
+    this.#endTypeRemoval(false);
     if (this.#linked !== undefined) this.#record(this.#linked.owner, this.#linked.startNs, this.#linked.endNs);
+    this.#recordLastImport();
     this.#linked = undefined;
     if (this.#importedNs !== undefined) this.#recorder.observe('importsRead', 0, { atNs: Math.round(this.#importedNs) }, true);
     this.#importedNs = undefined;
+  }
+
+  /** No further import ends the time in which Node.js removes the types of the last one. */
+  #recordLastImport(): void {
+    const linked = this.#linked;
+    if (linked === undefined || this.#importedNs === undefined || linked.owner.isPackage || !isTypeScriptFile(linked.owner.name)) return;
+    const name = this.#recorder.recordedPath(linked.owner.name);
+    this.#recorder.observe('lastImportTyped', 0, { name, startNs: Math.round(linked.endNs), readNs: Math.round(this.#importedNs) }, true);
   }
 
   end(): void {

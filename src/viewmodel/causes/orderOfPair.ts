@@ -1,9 +1,14 @@
 // Answers which of two items happened first, and why.
 
+import { pointOfEvent } from '../../analysis/blocks/blocks.ts';
 import { type Connection, findConnection } from '../../analysis/causes/findConnection.ts';
 import { eventStep, momentOfEvent } from '../../analysis/causes/step.ts';
 import { happensBefore } from '../../analysis/clocks/clocks.ts';
+import { traceHas } from '../../analysis/coverage.ts';
+import { findQueueRule, type QueueRule } from '../../analysis/steps/queueOrder.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import type { EventIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { PairOrder } from '../../protocol/causes.ts';
 import type { Selection } from '../../protocol/selection.ts';
 import { t, translatable, translateCount } from '../../text/translate.ts';
@@ -27,6 +32,15 @@ const explanations: Readonly<Record<Connection['kind'], string>> = {
   undecided: translatable('No chain of causes from {0} to {1} was found, but the search was incomplete.'),
 };
 
+const queueRules: Readonly<Record<QueueRule, string>> = {
+  sameQueue: translatable('The same code has led to both, and {0} was queued first. That queue keeps its order.'),
+  jobsInTurn: translatable(
+    'No other callback of the event loop ran between them. Node.js empties one queue of ticks or microtasks before it turns to the other.',
+  ),
+  jobsFirst: translatable('Node.js runs all ticks and microtasks before the next callback of the event loop, so {0} comes before {1}.'),
+  immediateAfterIo: translatable('After an I/O callback, the event loop runs the immediates before the timers.'),
+};
+
 /** Null if one of them has no event, such as a lane. */
 export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selection): PairOrder | null {
   const items = [itemOf(index, 'A', a), itemOf(index, 'B', b)].filter((item) => item !== null);
@@ -48,6 +62,9 @@ export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selec
   }
   const { kind, steps } = findConnection(clocks, first.event, second.event);
   const isCaused = kind === 'causal' || kind === 'synchronous';
+  const rule = isCaused ? null : queueRuleOf(index.trace, first.event, second.event);
+  if (rule !== null)
+    return { ...unconnected, verdict: t('A queue runs {0} first', first.name), explanation: t(queueRules[rule], first.name, second.name) };
   return {
     items,
     verdict: isCaused ? causalVerdict(first.name, steps.length) : t('{0} ran first in this run', first.name),
@@ -55,6 +72,13 @@ export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selec
     steps: isCaused || steps.length > 0 ? steps.slice(0, maxSteps).map((step) => describeStep(index, step)) : null,
     omitted: Math.max(0, steps.length - maxSteps),
   };
+}
+
+/** Without all callbacks, it is unknown to which one a microtask belongs. */
+function queueRuleOf(trace: Trace, first: EventIndex, second: EventIndex): QueueRule | null {
+  const [from, to] = [first, second].map((event) => pointOfEvent(trace, event));
+  const hasAllCallbacks = traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+  return from && to && hasAllCallbacks ? findQueueRule(trace, from.block, to.block) : null;
 }
 
 function causalVerdict(name: string, steps: number): string {

@@ -5,9 +5,10 @@ import { layoutRows, type RowLayout, type RowOptions } from '../../layout/rows.t
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TraceOrigin } from '../overview.ts';
 import { statisticsScopeOf, wholeScope } from '../statistics/scope.ts';
+import { layoutOnAxis } from '../swimLanes/chooseAxis.ts';
 import { rowsOfSmallRun, swimLaneRows } from '../swimLanes/swimLaneRows.ts';
 import { tableKindOf } from '../table/tableSpans.ts';
-import { raceRows } from './raceRows.ts';
+import { involvedRows } from './involvedRows.ts';
 import { stopRows } from './stopRows.ts';
 import { waterfallRows } from './waterfallRows.ts';
 
@@ -15,9 +16,8 @@ import { waterfallRows } from './waterfallRows.ts';
 export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?: RowLayout): RowLayout | null {
   const { subject } = options;
   const { tasks, spans } = index.trace;
-  if (subject?.calls !== undefined) return layoutChosenRows(index, raceRows(index, subject.calls), options, earlier);
-  if (subject?.kind === 'task' && subject.index < tasks.count)
-    return layoutChosenRows(index, stopRows(index, subject.index), options, earlier);
+  if (subject?.calls !== undefined) return layoutOnAxis(index, involvedRows(index, subject), options, earlier);
+  if (subject?.kind === 'task' && subject.index < tasks.count) return layoutOnAxis(index, stopRows(index, subject.index), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
   return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index), options, earlier) : null;
 }
@@ -28,9 +28,9 @@ export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options:
   if (swimLanes === undefined || filter !== '') return null;
   if (swimLanes === 'always') {
     const scope = area === undefined ? wholeScope(index.trace) : statisticsScopeOf(index.trace, layoutRows(index, options, earlier), area);
-    return layoutChosenRows(index, swimLaneRows(index, scope), options, earlier);
+    return layoutOnAxis(index, swimLaneRows(index, scope), options, earlier);
   }
   const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
   const rows = origin.isPartial || hasOutgrown ? null : rowsOfSmallRun(index);
-  return rows && layoutChosenRows(index, rows, options, earlier);
+  return rows && layoutOnAxis(index, rows, options, earlier);
 }

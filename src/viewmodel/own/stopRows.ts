@@ -1,4 +1,4 @@
-// Chooses the rows for a stop of the debugger: the paused call below those that await it, and then the other open calls of its function.
+// Chooses the rows for a stop of the debugger in a large run: the swim-lanes of all calls in progress, or a list if they are too many.
 
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
@@ -12,14 +12,28 @@ import { isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { asyncStackOf } from '../debugTasks.ts';
+import { involvedRows } from './involvedRows.ts';
 import { type ItemRow, itemRow, section, threadRows } from './rowParts.ts';
 
 const maxCalls = 500;
 /** More would push the other calls of the function out of view. */
 const maxFurtherAwaiters = 5;
 
-/** No row is indented, because the labels of a debugged timeline are narrow. */
+/** More would not fit a view. */
+const maxLanes = 24;
+
+/** O(tasks). */
 export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
+  const { trace } = index;
+  const inProgress: TaskIndex[] = [];
+  for (let each = 0; each < trace.tasks.count; each++) if (each === task || isOpenCall(trace, each)) inProgress.push(each);
+  if (inProgress.length > maxLanes) return listedRows(index, task, inProgress);
+  // The row of a paused thread has its controls.
+  return involvedRows(index, { calls: [{ name: '', tasks: inProgress }] }, pausedThreads(trace));
+}
+
+/** The paused call below those that await it, and then the other calls of its function. No row is indented, because the labels are narrow. */
+function listedRows(index: TraceIndex, task: TaskIndex, inProgress: readonly TaskIndex[]): ChosenRows {
   const { trace } = index;
   const owner = remoteOwnerOf(trace, task);
   const chain = callersOf(trace, task);
@@ -29,6 +43,8 @@ export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
   const callRow = (call: TaskIndex, facts = ''): ItemRow => itemRow(index, { kind: 'task', index: call }, 0, facts);
   const otherRows = others.slice(0, maxCalls).map((each) => callRow(each, lineText(waitsAt(trace, each))));
   const lateAwaiters = further.slice(maxFurtherAwaiters, maxCalls).map((each) => callRow(each));
+  const listed = new Set([task, ...above, ...others]);
+  const rest = inProgress.filter((each) => !listed.has(each));
   const paused = new Set([trace.tasks.thread[task], ...pausedThreads(trace)]);
   const running = [...trace.threads.keys()].filter((thread) => !paused.has(thread));
   const rows: ChosenRow[] = [
@@ -38,6 +54,12 @@ export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
     { ...callRow(task, trace.header.ended === null ? t('paused') : ''), startsBlock: true },
     ...section(t('Other calls'), otherRows, others.length, countPlaces(trace, others)),
     ...section(t('Also awaited by'), lateAwaiters, further.length - maxFurtherAwaiters),
+    ...section(
+      t('Also in progress'),
+      rest.slice(0, maxCalls).map((each) => callRow(each)),
+      rest.length,
+      countPlaces(trace, rest),
+    ),
     ...section(t('Other threads'), threadRows(running), running.length),
   ];
   return { rows, messages: [] };

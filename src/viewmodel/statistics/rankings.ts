@@ -1,6 +1,6 @@
 // Ranks functions by their running time, and source lines by the time that was waited there.
 
-import { threadName } from '../../analysis/threadNames.ts';
+import { familyKey, threadName } from '../../analysis/threadNames.ts';
 import { grayHue } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { LaneIndex, SourceIndex } from '../../model/trace/indexes.ts';
@@ -33,7 +33,8 @@ export function sumOf<Item>(items: readonly Item[], value: (item: Item) => numbe
 export function rankRunning(index: TraceIndex, runningNs: Float64Array, lanes: readonly LaneIndex[]): Ranking {
   const { trace, isUserLane: isUser } = index;
   const parts = lanes.map((lane) => ({ lane, ns: runningNs[lane] }));
-  const keyOf = (lane: LaneIndex): string => (isUser[lane] === 0 ? '' : `${index.hueOfLane[lane]} ${functionKey(trace, lane)}`);
+  const keyOf = (lane: LaneIndex): string =>
+    isUser[lane] === 0 ? '' : `${familyKey(trace, trace.lanes[lane].thread)} ${functionKey(trace, lane)}`;
   const { top, ...totals } = rank(parts, ({ lane }) => keyOf(lane));
   const entries = top.map(({ members, ns }) => {
     const [{ lane }] = members;

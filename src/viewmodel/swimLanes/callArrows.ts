@@ -13,6 +13,7 @@ import { blockOf, nextInBlock, pointOfEvent } from '../../analysis/blocks/blocks
 import { graphOf } from '../../analysis/nodes/graphOf.ts';
 import { observationsOf } from '../../analysis/observations.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { effectsOf } from '../../analysis/steps/effects.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { taskCode, transportCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -46,26 +47,35 @@ export const arrowNamesOf: (trace: Trace) => ReadonlyMap<MessageIndex, string> =
 });
 
 /**
- * A synchronous listener often has no task of its own. If a callback of Node.js has sent from a line of the user, or has started one of
- * `calls`, then it has run such a listener, and takes its place.
+ * A synchronous listener often has no task of its own. If a callback of Node.js has sent from a line of the user, has started one of
+ * `calls` or has an effect such as output, then it has run such a listener, and takes its place.
  */
 export function arrowsOf(index: TraceIndex, messages: readonly MessageIndex[], calls: ReadonlySet<TaskIndex>): readonly CallArrow[] {
   const { trace } = index;
   const { events, tasks } = trace;
   const { send, receive } = trace.messages;
   const arrows = messages.map((message) => arrowOf(index, message, calls));
-  const ownSends = arrows.filter(({ from, message }) => from < 0 && isUserSource(trace, events.source[send[message]] ?? 0));
+  const withEffects = new Set(effectsOf(trace).map(({ task }) => task));
+  const isOwnSend = (message: MessageIndex): boolean => isUserSource(trace, events.source[send[message]] ?? 0);
+  const ownSends = arrows.filter(({ from, message }) => from < 0 && isOwnSend(message));
   const listeners = new Set([
     ...ownSends.map(({ message }) => events.task[send[message]]),
     ...Array.from(calls, (call) => tasks.parent[call]),
+    ...withEffects,
   ]);
   const orListener = (call: TaskIndex, event: EventIndex): TaskIndex => {
     const task = events.task[event];
     return call < 0 && listeners.has(task) && tasks.lastSlice[task] >= 0 && !isUserCall(trace, task) ? task : call;
   };
+  // A job with an effect has a lane, so it does not pass its arrow on to the call that has queued it.
+  const senderOf = ({ from, message }: CallArrow): TaskIndex => {
+    const task = events.task[send[message]];
+    const hasOwnLane = withEffects.has(task) && !callbackCodes.has(tasks.kind[task]) && !isUserCall(trace, task);
+    return hasOwnLane && isOwnSend(message) ? task : orListener(from, send[message]);
+  };
   return arrows.map((arrow) => ({
     ...arrow,
-    from: orListener(arrow.from, send[arrow.message]),
+    from: senderOf(arrow),
     to: orListener(arrow.to, receive[arrow.message]),
   }));
 }
@@ -78,9 +88,34 @@ function arrowOf(index: TraceIndex, message: MessageIndex, calls: ReadonlySet<Ta
     message,
     name: withPeer(trace, message, labelOfMessage(trace, message, arrowNamesOf(trace).get(message) || transportLabel(transport[message]))),
     from: callBehind(trace, client?.end === 'from' ? client.task : writerOf(trace, send[message], calls), calls),
-    to: receiverOf(index, message, calls) ?? callBehind(trace, client?.end === 'to' ? client.task : -1, calls),
+    to:
+      receiverOf(index, message, calls) ??
+      collectorOf(trace, message, calls) ??
+      callBehind(trace, client?.end === 'to' ? client.task : -1, calls),
   };
 }
+
+/** A message that settles one member of a `Promise.all` resumes no call, but it is for the call that awaits them all. */
+function collectorOf(trace: Trace, message: MessageIndex, calls: ReadonlySet<TaskIndex>): TaskIndex | undefined {
+  const receive = trace.messages.receive[message];
+  const block = pointOfEvent(trace, receive)?.block ?? -1;
+  if (block < 0 || arrivalsIn(trace, block).length > 1) return undefined;
+  const members = membersBySettlerOf(trace).get(trace.events.task[receive]) ?? [];
+  const settled = members.filter(({ settle, waiter }) => calls.has(waiter) && pointOfEvent(trace, settle)?.block === block);
+  const waiters = new Set(settled.map(({ waiter }) => waiter));
+  return waiters.size === 1 ? settled[0].waiter : undefined;
+}
+
+/** By the callback that has settled them. */
+const membersBySettlerOf = oncePerTrace(({ aggregates, waits, events, tasks }) => {
+  const members: { settle: EventIndex; waiter: TaskIndex }[] = [];
+  for (let row = 0; row < aggregates.count; row++)
+    for (let member = aggregates.firstMember[row]; member < aggregates.firstMember[row + 1]; member++) {
+      const settle = aggregates.memberSettle[member];
+      if (callbackCodes.has(tasks.kind[events.task[settle]])) members.push({ settle, waiter: waits.task[aggregates.wait[row]] });
+    }
+  return Map.groupBy(members, ({ settle }) => events.task[settle]);
+});
 
 /** A peer that was not traced has no band, so the caption names it. */
 function withPeer({ messages: { peer, reason, send }, strings }: Trace, message: MessageIndex, name: string): string {

@@ -1,4 +1,4 @@
-// Gives each call a lane below that of its caller. Calls of one function that follow each other share a lane.
+// Gives each call a lane below that of its caller. Calls of one function that follow each other share a lane, unless their words differ.
 //
 //     main      ████████████████████████
 //       serve 1   ███████████               serve 1 and 2 overlap, so each has a lane
@@ -6,6 +6,7 @@
 //       serve 2    ██████████████
 
 import { findAncestor } from '../../analysis/ancestors.ts';
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
@@ -18,15 +19,20 @@ export interface CallLane {
   readonly children: CallLane[];
 }
 
+/** With more different words, the calls of a function share lanes under its name. */
+const maxWordings = 4;
+
 /** `calls`: of one thread, in the order of their starts. The result is in the order of the rows. */
 export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly CallLane[] {
   const { lane: functionOf, kind, parent } = trace.tasks;
   const top: CallLane = { tasks: [], depth: -1, children: [] };
   const laneOf = new Map<TaskIndex, CallLane>();
+  const wordsOf = separatingWords(trace, calls);
   for (const call of calls) {
     const isSetBy = (task: TaskIndex): boolean => task === parent[call] && kind[task] === taskCode.timer && kind[call] === taskCode.timer;
     const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call) || isSetBy(task);
-    const isFree = ({ tasks }: CallLane): boolean => functionOf[tasks[0]] === functionOf[call] && isOver(tasks.at(-1)!);
+    const isAlike = (task: TaskIndex): boolean => functionOf[task] === functionOf[call] && wordsOf.get(task) === wordsOf.get(call);
+    const isFree = ({ tasks }: CallLane): boolean => isAlike(tasks[0]) && isOver(tasks.at(-1)!);
     // A caller that has ended has only scheduled the call, as a timer does that starts itself again. The event loop calls a callback.
     const isCaller = (task: TaskIndex): boolean => laneOf.has(task) && !isOver(task);
     const caller = findAncestor(trace, call, (task) => isCaller(task) || !functionCodes.has(kind[task]));
@@ -39,6 +45,16 @@ export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly C
     laneOf.set(call, lane);
   }
   return lanesBelow(top);
+}
+
+/** By call: the words that keep it out of the lanes of other calls of its function. */
+function separatingWords(trace: Trace, calls: readonly TaskIndex[]): ReadonlyMap<TaskIndex, string> {
+  const separating = new Map<TaskIndex, string>();
+  for (const ofFunction of Map.groupBy(calls, (call) => trace.tasks.lane[call]).values()) {
+    const wordings = new Set(ofFunction.map((call) => wordsOfCall(trace, call)));
+    if (wordings.size <= maxWordings) for (const call of ofFunction) separating.set(call, wordsOfCall(trace, call));
+  }
+  return separating;
 }
 
 function lanesBelow({ children }: CallLane): readonly CallLane[] {

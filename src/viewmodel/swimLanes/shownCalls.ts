@@ -17,6 +17,7 @@ import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { stoppedCallsOf } from './stoppedCalls.ts';
 
 /** The calls of these lanes that overlap a range, with top-level code, in the order of their starts. */
 export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iterable<LaneIndex>, range: TimeRange): TaskIndex[] {
@@ -30,12 +31,12 @@ export function findCalls({ trace, groups, isUserLane }: TraceIndex, lanes: Iter
 /** The ends of arrows, and the calls that say something of their own, in the order of their starts. No thread loses all its calls. */
 export function chooseCalls(trace: Trace, found: readonly TaskIndex[], ends: readonly TaskIndex[]): readonly TaskIndex[] {
   const { thread } = trace.tasks;
-  const chosen = new Set([...ends, ...found.filter((call) => !isImplied(trace, call))]);
+  const chosen = new Set([...ends, ...found.filter((call) => stoppedCallsOf(trace).has(call) || !isImplied(trace, call))]);
   const threads = new Set(Array.from(chosen, (call) => thread[call]));
   return [...chosen, ...found.filter((call) => !threads.has(thread[call]))].sort(byStart(trace));
 }
 
-function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
+export function byStart(trace: Trace): (a: TaskIndex, b: TaskIndex) => number {
   return (a, b) => startOfCall(trace, a) - startOfCall(trace, b) || a - b;
 }
 

@@ -1,14 +1,18 @@
 // Chooses the rows of the swim-lanes: one band for each thread, with a lane for each call of the user's code.
 
+import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { hasTests } from '../../analysis/nodes/aboutMessages.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { effectsOf } from '../../analysis/steps/effects.ts';
+import { findSteps, type Step, type StepRequest } from '../../analysis/steps/findSteps.ts';
 import { inOrderOfCreation } from '../../analysis/threadNames.ts';
+import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
-import type { EventIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { displayName } from '../../text/displayName.ts';
@@ -17,10 +21,10 @@ import { t } from '../../text/translate.ts';
 import { taskName } from '../labels.ts';
 import { itemRow } from '../own/rowParts.ts';
 import { type Scope, threadsOf, wholeScope } from '../statistics/scope.ts';
-import { arrowNamesOf, arrowsOf } from './callArrows.ts';
+import { arrowNamesOf, arrowsOf, type CallArrow } from './callArrows.ts';
 import { findFolds } from './findFolds.ts';
 import { type CallLane, packCalls } from './packCalls.ts';
-import { chooseCalls, findCalls, startOfCall } from './shownCalls.ts';
+import { byStart, chooseCalls, findCalls, startedNsOf, startOfCall } from './shownCalls.ts';
 
 /** A run is small up to these numbers. `slices` includes those of packages, and saves a large run the rest of the test. */
 const small = { threads: 12, lanes: 32, calls: 120, arrows: 80, slices: 20_000 };
@@ -51,34 +55,87 @@ function chooseIfSmall(index: TraceIndex): ChosenRows | null {
     : null;
 }
 
-export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
+/** What the swim-lanes show. Each step belongs to one of the calls. */
+interface LaneContent {
+  readonly calls: readonly TaskIndex[];
+  readonly arrows: readonly CallArrow[];
+  readonly steps: readonly Step[];
+}
+
+/** Has at most `limit` calls that were found in the scope, and as many messages. */
+export function laneContentOf(index: TraceIndex, scope: Scope, limit: number): LaneContent & { readonly isCut: boolean } {
   const { trace } = index;
-  const [found, messages] = [findCalls(index, scope.lanes, scope), messagesIn(index, scope)];
-  const arrows = arrowsOf(index, messages.slice(0, maxShown), new Set(found));
+  const found = findCalls(index, scope.lanes, scope);
+  const messages = messagesIn(index, scope);
+  const arrows = arrowsOf(index, messages.slice(0, limit), new Set(found));
   const ends = arrows.flatMap(({ from, to }) => [from, to]).filter((task) => task >= 0);
-  const calls = chooseCalls(trace, found.slice(0, maxShown), ends);
+  // From the first call without a lane on, steps would be missing between the others.
+  const range = {
+    fromNs: scope.fromNs,
+    toNs: found.length > limit ? Math.max(scope.fromNs, startOfCall(trace, found[limit])) : scope.toNs,
+  };
+  const effects = effectsOf(trace).filter(({ task }) => scope.lanes.has(trace.tasks.lane[task]));
+  const chosen = chooseCalls(trace, found.slice(0, limit), ends);
+  const all = stepsOfCalls(index, { calls: chosen, arrows, effects, range });
+  const withEffects = [...new Set([...chosen, ...all.map(({ task }) => task)])].slice(chosen.length);
+  const steps =
+    withEffects.length > limit
+      ? all.slice(
+          0,
+          all.findIndex(({ task }) => task === withEffects[limit]),
+        )
+      : all;
+  const calls = [...chosen, ...withEffects.slice(0, limit)].sort(byStart(trace));
+  return { calls, arrows, steps, isCut: Math.max(found.length, messages.length, withEffects.length) > limit };
+}
+
+/** Top-level code that has an effect is shown from its start. */
+export function stepsOfCalls(
+  { trace }: TraceIndex,
+  wanted: Omit<LaneContent, 'steps'> & Pick<StepRequest, 'effects' | 'range'>,
+): readonly Step[] {
+  const { effects, range } = wanted;
+  const roots = effects.map(({ task }) => task).filter((task) => trace.tasks.kind[task] === taskCode.root);
+  const calls = new Set([...wanted.calls, ...roots]);
+  const sends = wanted.arrows.map(({ message }) => trace.messages.send[message]);
+  const arrowStarts = new Set([...sends, ...findWakeUps(trace, calls).map(({ event }) => event)]);
+  return findSteps(trace, { calls, effects, arrowStarts, range, startedNs: startedNsOf(trace) });
+}
+
+/** A band for each of `threads`, and for each thread of a call or an arrow. */
+export function bandsOf(index: TraceIndex, { calls, arrows, steps }: LaneContent, threads: Iterable<ThreadIndex> = []): ChosenRows {
+  const { trace } = index;
   const byThread = Map.groupBy(calls, (call) => trace.tasks.thread[call]);
-  const events = arrows.flatMap(({ message }) => eventsOf(index, message));
-  const threads = new Set([...threadsOf(trace, scope), ...events.map((event) => threadOfEvent(trace, event))]);
-  const bands = inOrderOfCreation(trace)
-    .filter((thread) => threads.has(thread))
+  const ofArrows = arrows.flatMap(({ message }) => eventsOf(index, message)).map((event) => threadOfEvent(trace, event));
+  const shown = new Set([...threads, ...byThread.keys(), ...ofArrows]);
+  const rows = inOrderOfCreation(trace)
+    .filter((thread) => shown.has(thread))
     .flatMap((thread): ChosenRow[] => [
       { kind: 'thread', thread },
       ...packCalls(trace, byThread.get(thread) ?? []).map((lane) => rowOf(index, lane)),
     ]);
-  const isCut = Math.max(found.length, messages.length) > maxShown;
+  const messages = arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) }));
+  return { rows, messages, steps, swimLanes: { durationNs: trace.header.durationNs, folds: [] } };
+}
+
+export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
+  const { trace } = index;
+  const content = laneContentOf(index, scope, maxShown);
+  const { calls, isCut } = content;
+  const bands = bandsOf(index, content, threadsOf(trace, scope));
+  const events = content.arrows.flatMap(({ message }) => eventsOf(index, message));
   const note = t('Only the first {0} calls and messages are shown. Select an area of the overview for the others.', formatCount(maxShown));
   // While the program runs, the width of a fold would change with each update. In a part of a run, a gap may have other calls.
   const isFolded =
     !isCut && trace.header.ended !== null && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
   return {
-    rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands] : bands,
-    messages: arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) })),
+    ...bands,
+    rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands.rows] : bands.rows,
     swimLanes: { durationNs: trace.header.durationNs, folds: isFolded ? findFolds(trace, calls, events) : [] },
   };
 }
 
-function messagesIn(index: TraceIndex, scope: Scope): readonly MessageIndex[] {
+export function messagesIn(index: TraceIndex, scope: Scope): readonly MessageIndex[] {
   const { trace, messages } = index;
   const threads = threadsOf(trace, scope);
   return [...arrowNamesOf(trace).keys()]
@@ -95,11 +152,18 @@ function itemOf(task: TaskIndex): RowItem | null {
   return task < 0 ? null : { kind: 'task', index: task };
 }
 
+/** The words that all the calls have, or else the name of their function. */
+function sharedName({ trace }: TraceIndex, calls: readonly TaskIndex[]): string {
+  const words = wordsOfCall(trace, calls[0]);
+  const isCommon = words !== '' && calls.every((call) => wordsOfCall(trace, call) === words);
+  return isCommon ? words : displayName(trace.lanes[trace.tasks.lane[calls[0]]].name);
+}
+
 function rowOf(index: TraceIndex, { tasks, depth }: CallLane): ChosenRow {
   const { trace } = index;
   const [first] = tasks;
   const isShared = tasks.length > 1;
-  const name = isShared ? displayName(trace.lanes[trace.tasks.lane[first]].name) : taskName(index, first);
+  const name = isShared ? sharedName(index, tasks) : taskName(index, first);
   return {
     ...itemRow(index, { kind: 'task', index: first }, depth + 1, isShared ? `×${formatCount(tasks.length)}` : ''),
     label: trace.tasks.kind[first] === taskCode.root ? t('top-level code') : name,

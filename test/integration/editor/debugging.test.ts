@@ -89,9 +89,10 @@ describe('a debug session', () => {
     await waitForStop('reserve #2');
   });
 
-  it('gives the paused call its own lane, below its caller and above the call that waits', async () => {
+  it('shows the steps of the paused call and of the one that waits, each below its caller', async () => {
     const rows = async (): Promise<string> => (await timeline.locator('.labels .row').allTextContents()).join('\n');
-    await expect.poll(rows).toMatch(/order #2.*\nreserve #2 paused\nOther calls 1\nreserve #1 line 7/);
+    await expect.poll(rows).toMatch(/order #1.*\nreserve #1.*\norder #2.*\nreserve #2/);
+    await timeline.getByRole('button', { name: 'Steps', pressed: true }).waitFor();
     await workbench.takeScreenshot('debug-lanes');
   });
 
@@ -125,7 +126,7 @@ describe('a debug session', () => {
 
   it('shows the context menu of the timeline instead of that of VS Code', async () => {
     await timeline.locator('.timeline').click({ button: 'right' });
-    const back = timeline.getByRole('menuitem', { name: 'All lanes' });
+    const back = timeline.getByRole('menuitem').first();
     await back.waitFor();
     expect(await workbench.page.getByRole('menuitem', { name: 'Paste' }).count()).toBe(0);
     await back.press('Escape');

@@ -24,7 +24,7 @@ useSharedWorkbench((shared, sight) => {
 describe('after an installation into a running window', () => {
   it('shows the walkthrough beside the open file, with no step completed', () => {
     expect(firstSight).toEqual({
-      expandedStep: expect.stringContaining('Run the Sample'),
+      expandedStep: expect.stringContaining('Run the Small Sample'),
       completedSteps: 0,
       activeTab: expect.stringContaining('report.ts'),
     });
@@ -81,6 +81,7 @@ if (isThorough)
       await empty.command('Welcome: Open Walkthrough');
       await empty.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
       await empty.takeScreenshot('empty-walkthrough');
+      await empty.page.locator('.getting-started-step[data-step-id$="#run"]').click();
       await empty.page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' }).click();
       const timeline = await empty.timeline('.findings:has-text("never settled")');
       await (await empty.runs()).filter({ hasText: /crawler\.ts.*\d finding/ }).waitFor();

@@ -62,8 +62,8 @@ it('each command that the palette hides is in a menu or on a button', () => {
   const items = Object.values(menus).flatMap((menu) => menu.filter(({ when }) => when !== 'false'));
   const offered = new Set([...items, ...buttons].map(({ command }) => command));
   const others = commands.map(({ command }) => command).filter((id) => paletteClauseOf(id) === 'false' && !offered.has(id));
-  // The link of a problem and three buttons of the timeline, which the tests in the editor click.
-  expect(others).toEqual(['runWithVariables', 'showFinding', 'stopRunOfTrace', 'runAgainFromTrace']);
+  // A button of the walkthrough, the link of a problem and three buttons of the timeline, which the tests in the editor click.
+  expect(others).toEqual(['runWithVariables', 'showFinding', 'runSmallSample', 'stopRunOfTrace', 'runAgainFromTrace']);
 });
 
 describe.each(['en', 'es', 'pt-br'])('in the language %s', (language) => {

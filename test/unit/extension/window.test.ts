@@ -76,9 +76,14 @@ it.each(['flaky', 'break'] as const)('only a search that has found a failure com
   expect(completedSteps()).toEqual([step]);
 });
 
+it('the small sample completes only the first step', () => {
+  completeRunSteps({ kind: 'program', name: 'order.ts' }, true);
+  expect(completedSteps()).toEqual(['steps']);
+});
+
 it('only the trace of a cluster completes the step of the cluster', () => {
-  completeRunSteps('program', true);
+  completeRunSteps({ kind: 'program', name: 'crawler.ts' }, true);
   expect(completedSteps()).toEqual(['run']);
-  completeRunSteps('cluster', false);
+  completeRunSteps({ kind: 'cluster' }, false);
   expect(completedSteps()).toEqual(['run', 'own', 'cluster']);
 });

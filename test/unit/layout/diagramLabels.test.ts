@@ -17,7 +17,7 @@ it.each([
   ['timeout', { arrows: [lost], dots: [{ kind: 'mark', row: 1, x: 120, text: 'timeout' }] }],
 ])('the label "%s" does not cover the cross of a lost message', (text, parts) => {
   const slice = { ...empty, ...parts } as unknown as DiagramSlice;
-  const [line] = arrowShapes(slice.arrows[0], diagram, frame, null);
+  const [line] = arrowShapes(slice.arrows[0], diagram, frame, null, (path) => path);
   const [crossX, crossY] = line.kind === 'line' ? line.points.slice(-2) : [];
   const labels = labelShapes(diagram, slice, frame, null).flatMap((shape) => (shape.kind === 'text' && shape.text === text ? shape : []));
   expect(labels.map(({ x, y }) => x <= crossX && crossX <= x + textWidth(text) && Math.abs(y - crossY) < 10)).toEqual([false]);

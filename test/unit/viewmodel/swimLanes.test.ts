@@ -32,15 +32,26 @@ it('a thread with only top-level code keeps that lane', () => {
   expect(lanesOf('a exit').map(({ label }) => label)).toEqual(['top-level code']);
 });
 
+function wakeUpsOf(tokens) {
+  const index = indexOf(tokens);
+  const { own } = layoutChosenRows(index, rowsOfSmallRun(index), defaultRowOptions);
+  const { fromRow, toRow } = gatherWakeUps(index.trace, own, { originNs: 0, fromNs: 0, toNs: 1e9 });
+  return [...fromRow, ...toRow];
+}
+
 it('a call that settles the promise of another one wakes it, and a call that returns does not', () => {
-  const wakeUpsOf = (tokens) => {
-    const index = indexOf(tokens);
-    const { own } = layoutChosenRows(index, rowsOfSmallRun(index), defaultRowOptions);
-    const { fromRow, toRow } = gatherWakeUps(index.trace, own, { originNs: 0, fromNs: 0, toNs: 1e9 });
-    return [...fromRow, ...toRow];
-  };
   expect(wakeUpsOf('enter(f) promise(p) await(f,p) enter(g) settle(p) exit(g) resume(f) exit(f) exit')).toEqual([2, 1]);
   expect(wakeUpsOf('enter(f) enter(g) await(g) await(f,g) resume(g) exit(g) settle(g) resume(f) exit(f) exit')).toEqual([]);
+});
+
+it('a call is woken also if the program ends before it runs again', () => {
+  expect(wakeUpsOf('enter(f) promise(p) await(f,p) enter(g) settle(p) a')).toEqual([2, 1]);
+});
+
+it('a few lanes stand further apart if the view has room', () => {
+  const index = indexOf(`${'enter(f) await(f) '.repeat(7)} exit`);
+  const heightIn = (viewHeight) => layoutChosenRows(index, rowsOfSmallRun(index), { ...defaultRowOptions, viewHeight }).rows[1].height;
+  expect(['low', 'normal'].map(heightIn)).toEqual([30, 44]);
 });
 
 it('a run with more than 32 lanes is not small', () => {

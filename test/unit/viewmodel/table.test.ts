@@ -96,22 +96,32 @@ describe('a command', () => {
   });
 });
 
-it('a paused call is below the call that awaits it, and above the unfinished calls of its function with their lines', async () => {
-  const drawing = 'A: enter(f) exit(f) enter(f) await(f) enter(other) await(other) enter(main) enter(f) await(f) await(main,f) resume(f)';
-  const trace = traceFromText(drawing);
+const crowd = 'enter(other) await(other) '.repeat(30);
+
+async function lanesAtStop(drawing: string): Promise<readonly string[]> {
+  const trace = traceFromText(`A: ${drawing}`);
   const paused = Array.from(trace.tasks.name).findLastIndex((name) => trace.strings[name] === 'f');
-  expect((await lanesOf(sourceOfTrace(trace), { kind: 'task', index: paused })).slice(-4)).toEqual([
+  return (await lanesOf(sourceOfTrace(trace), { kind: 'task', index: paused })).slice(1);
+}
+
+it('a stop has a swim-lane for each call in progress, whatever its function', async () => {
+  const lanes = await lanesAtStop('enter(done) exit(done) enter(other) await(other) enter(main) enter(f) await(f) await(main,f) resume(f)');
+  expect(lanes).toEqual([' other', ' main', '  f']);
+});
+
+it('among many calls, the paused one is below the call that awaits it, and above the others of its function with their lines', async () => {
+  const lanes = await lanesAtStop(`enter(f) exit(f) enter(f) await(f) ${crowd}enter(main) enter(f) await(f) await(main,f) resume(f)`);
+  expect(lanes.slice(0, 5)).toEqual([
     'main',
     'f #3 | paused',
     'Other calls | 1 | 1 waiting at app.ts:2',
     'f #2 | line 2',
+    expect.stringContaining('Also in progress | 30'),
   ]);
 });
 
 it('a call that has only started the paused one is not among its callers', async () => {
-  const trace = traceFromText('A: enter(main) enter(f) await(f) await(main) resume(f)');
-  const paused = Array.from(trace.tasks.name).findIndex((name) => trace.strings[name] === 'f');
-  expect((await lanesOf(sourceOfTrace(trace), { kind: 'task', index: paused })).slice(1)).toEqual(['f | paused']);
+  expect((await lanesAtStop(`${crowd}enter(main) enter(f) await(f) await(main) resume(f)`))[0]).toBe('f | paused');
 });
 
 it('no call of a run that has ended is said to be paused', async () => {

@@ -15,7 +15,18 @@ const step = 4;
 /** A clock that is further along its arrow would seem to belong to the other end. */
 const clockReach = 0.4;
 /** What a place costs, in pixels of distance from the preferred end of its arrow. */
-const costs = { arrow: 400, run: 300, wait: 120 };
+const costs = { doubt: 900, arrow: 400, run: 300, wait: 120, ownLane: 40 };
+/** A name could belong to any arrow that is this close to it. */
+const doubtPixels = 8;
+/** Half of the length of an arrowhead. */
+const headRadius = 4.5;
+
+interface Place {
+  readonly tag: Tag;
+  readonly cost: number;
+  /** Whether it is in the lane of an end of its arrow, which tells that arrow from others that pass. */
+  readonly isInOwnLane: boolean;
+}
 
 /** Arrows choose first. Returns what it has written. */
 export function drawCaptions(
@@ -30,8 +41,17 @@ export function drawCaptions(
   const runs = [...boxesOf(tile.slices, tile, scale), ...boxesOf(tile.strips, tile, scale)];
   const waits = boxesOf(tile.waits, tile, scale);
   const crossings = (tag: Tag): number => segments.filter((segment) => crosses(segment, tag)).length;
-  const costOf = (tag: Tag): number =>
-    crossings(tag) * costs.arrow + (fitsAmong(tag, runs, scale) ? 0 : costs.run) + (fitsAmong(tag, waits, scale) ? 0 : costs.wait);
+  const heads = arrows.flatMap(({ paths }) => paths.map(headOf));
+  const isFree = ({ tag }: Place): boolean => fitsAmong(tag, tags, scale) && fitsAmong(tag, heads, scale);
+  const costOf = ({ tag, cost, isInOwnLane }: Place, own: ReadonlySet<Segment>): number => {
+    const around = { ...tag, left: tag.left - doubtPixels, width: tag.width + 2 * doubtPixels };
+    const near = segments.filter((segment) => crosses(segment, around));
+    const rivals = isInOwnLane ? segments.filter((segment) => endsBeside(segment, around)) : near;
+    const isInDoubt = rivals.some((segment) => !own.has(segment));
+    const ofArrows = near.filter((segment) => crosses(segment, tag)).length * costs.arrow;
+    const ofBars = (fitsAmong(tag, runs, scale) ? 0 : costs.run) + (fitsAmong(tag, waits, scale) ? 0 : costs.wait);
+    return cost + ofArrows + ofBars + (isInDoubt ? costs.doubt : 0);
+  };
   const write = (tag: Tag | undefined, color: string, hasHalo: boolean): void => {
     if (tag === undefined) return;
     tags.push(tag);
@@ -40,11 +60,17 @@ export function drawCaptions(
   setFont(ctx, `600 ${tagFont(theme)}`);
   for (const { lines, paths } of arrows)
     for (const end of ['send', 'receive'] as const)
-      for (const { path, text } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
-        const places = placesAlong(path, end, text, tagWidth(ctx, text), lines.captions?.[path.line].receive ? clockReach : 1).filter(
-          (tag) => fitsAmong(tag, tags, scale),
-        );
-        const [best] = places.map((tag, at) => ({ tag, cost: costOf(tag) + (at * step) / 2 })).sort((a, b) => a.cost - b.cost);
+      for (const { path, text, own } of joinBursts(ctx, paths, ({ line }) => lines.captions?.[line][end] ?? '')) {
+        const { line, segments: parts } = path;
+        const hasClocks = Boolean(lines.captions?.[line].receive);
+        const width = tagWidth(ctx, text);
+        const inLanes = {
+          send: placesInLane(lines.fromRow[line], parts[0].x0, { text, width }, scale),
+          receive: placesInLane(lines.toRow[line], parts.at(-1)!.x1, { text, width }, scale),
+        };
+        const along = placesAlong(path, end, text, width, hasClocks ? clockReach : 1);
+        const places = [...along, ...inLanes[end], ...(hasClocks ? [] : inLanes.receive)].filter(isFree);
+        const [best] = places.map((place) => ({ tag: place.tag, cost: costOf(place, own) })).sort((a, b) => a.cost - b.cost);
         write(best?.tag, lines.hue[path.line] === grayHue ? theme.dim : theme.hues[lines.hue[path.line]].fill, true);
       }
   setFont(ctx, tagFont(theme));
@@ -63,21 +89,26 @@ function joinBursts(
   ctx: CanvasRenderingContext2D,
   paths: readonly MessagePath[],
   textOf: (path: MessagePath) => string,
-): readonly { readonly path: MessagePath; readonly text: string }[] {
+): readonly { readonly path: MessagePath; readonly text: string; readonly own: ReadonlySet<Segment> }[] {
   const keyOf = (path: MessagePath): string => `${path.segments[0].y0} ${path.segments.at(-1)!.y1} ${textOf(path)}`;
-  const bursts: { path: MessagePath; count: number }[] = [];
+  const bursts: { path: MessagePath; count: number; segments: Segment[] }[] = [];
   const latest = new Map<string, (typeof bursts)[number]>();
   for (const path of paths.filter((each) => textOf(each) !== '').sort((a, b) => a.segments[0].x0 - b.segments[0].x0)) {
     const burst = latest.get(keyOf(path));
     if (burst !== undefined && path.segments[0].x0 - burst.path.segments[0].x0 < tagWidth(ctx, textOf(path))) {
       burst.path = path;
       burst.count++;
+      burst.segments.push(...path.segments);
     } else {
-      bursts.push({ path, count: 1 });
+      bursts.push({ path, count: 1, segments: [...path.segments] });
       latest.set(keyOf(path), bursts.at(-1)!);
     }
   }
-  return bursts.map(({ path, count }) => ({ path, text: count === 1 ? textOf(path) : `${textOf(path)} ×${count}` }));
+  return bursts.map(({ path, count, segments }) => ({
+    path,
+    own: new Set(segments),
+    text: count === 1 ? textOf(path) : `${textOf(path)} ×${count}`,
+  }));
 }
 
 function boxesOf({ from, to, row }: Tile['calls'], { originNs }: Tile, scale: Scale): readonly Tag[] {
@@ -89,15 +120,30 @@ function boxesOf({ from, to, row }: Tile['calls'], { originNs }: Tile, scale: Sc
   }));
 }
 
+/** The room that no caption may take. */
+function headOf({ segments }: MessagePath): Tag {
+  const { x0, y0, x1, y1 } = segments.at(-1)!;
+  const share = headRadius / (Math.hypot(x1 - x0, y1 - y0) || 1);
+  return { text: '', left: x1 - (x1 - x0) * share - headRadius, width: 2 * headRadius, top: y1 - (y1 - y0) * share - tagHeight / 2 };
+}
+
+/** On both sides of an end of an arrow, at the height of its call. */
+function placesInLane(row: number, x: number, caption: Pick<Tag, 'text' | 'width'>, scale: Scale): readonly Place[] {
+  if (row < 0) return [];
+  const top = Math.round(middleOf(scale, row) - tagHeight / 2);
+  const lefts = [x - headRadius - caption.width, x + headRadius];
+  return lefts.map((left) => ({ tag: { ...caption, top, left }, cost: costs.ownLane, isInOwnLane: true }));
+}
+
 /** On both sides of an arrow, from one of its ends on. `reach`: for this part of its height. */
-function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: string, width: number, reach: number): readonly Tag[] {
+function placesAlong({ segments }: MessagePath, end: 'send' | 'receive', text: string, width: number, reach: number): readonly Place[] {
   const segment = segments[end === 'send' ? 0 : segments.length - 1];
   const [fromY, toY] = end === 'send' ? [segment.y0, segment.y1] : [segment.y1, segment.y0];
   const count = Math.max(1, Math.min(100, (Math.abs(toY - fromY) * reach - tagHeight / 2) / step));
   return Array.from({ length: count }, (_, at) => {
     const top = Math.round(fromY + Math.sign(toY - fromY) * (tagHeight / 2 + at * step) - tagHeight / 2);
     const [left, right] = extentAt(segment, top);
-    return [right + 1, left - 1 - width].map((x) => ({ text, width, top, left: x }));
+    return [right + 1, left - 1 - width].map((x) => ({ tag: { text, width, top, left: x }, cost: at * step, isInOwnLane: false }));
   }).flat();
 }
 
@@ -123,6 +169,11 @@ function crosses(segment: Segment, { left, top, width }: Tag): boolean {
   if (Math.max(segment.y0, segment.y1) <= top || Math.min(segment.y0, segment.y1) >= top + tagHeight) return false;
   const [from, to] = extentAt(segment, top);
   return to > left && from < left + width;
+}
+
+function endsBeside({ x0, y0, x1, y1 }: Segment, { left, top, width }: Tag): boolean {
+  const isBeside = (x: number, y: number): boolean => x > left && x < left + width && Math.abs(y - top - tagHeight / 2) < tagHeight;
+  return isBeside(x0, y0) || isBeside(x1, y1);
 }
 
 function writeTag(ctx: CanvasRenderingContext2D, { text, left, top }: Tag, color: string, halo: string | null): void {

@@ -5,20 +5,26 @@ import { spanOf } from '../../../src/layout/timeWindow.ts';
 import { formatDuration } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { Theme } from '../../theme/theme.ts';
-import { type Scale, xOf } from '../scale.ts';
+import { type Scale, xOf, yOf } from '../scale.ts';
 import { type Tag, tagWidth } from '../threads/tags.ts';
 
 export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Theme): void {
+  const bottom = Math.min(scale.height, yOf(scale, scale.rows.length));
   for (const fold of drawnFolds(scale)) {
     const [left, right] = edgesOf(fold, scale);
     ctx.globalAlpha = 0.55;
     ctx.fillStyle = theme.background;
-    ctx.fillRect(left, 0, right - left, scale.height);
+    ctx.fillRect(left, 0, right - left, bottom);
     ctx.globalAlpha = 1;
     ctx.strokeStyle = theme.dim;
     ctx.lineWidth = 1;
     ctx.setLineDash([3, 4]);
-    ctx.strokeRect(left + 0.5, -1, right - left, scale.height + 2);
+    ctx.beginPath();
+    for (const x of [left, right]) {
+      ctx.moveTo(x + 0.5, 0);
+      ctx.lineTo(x + 0.5, bottom);
+    }
+    ctx.stroke();
     ctx.setLineDash([]);
   }
 }
@@ -43,7 +49,7 @@ export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly 
 }
 
 function drawnFolds({ folds = [] }: Scale): readonly Fold[] {
-  return folds.filter(({ kind }) => kind !== 'margin');
+  return folds.filter(({ kind }) => kind !== 'undrawn');
 }
 
 function edgesOf({ fromNs, toNs }: Fold, scale: Scale): readonly number[] {

@@ -18,9 +18,17 @@ export function createLegend(getHue: () => number): { readonly dialog: HTMLDialo
     dialog: createDialog(t('Legend'), body),
     paint(theme) {
       const shown = withFirstHue(theme, getHue());
-      body.replaceChildren(...legendSections().map(([heading, entries]) => createSection(heading, entries, shown)));
+      body.replaceChildren(...legendSections().map(([heading, entries]) => createSection(heading, entries, shown)), stepsSection());
     },
   };
+}
+
+function stepsSection(): HTMLElement {
+  const sentences = [
+    t('A solid bar runs, a pale one waits, and a hatched one is ready.'),
+    t('The row of a thread names the queue that ran each step. A red frame marks the steps of a race, and a dashed arrow wakes a call.'),
+  ];
+  return element('section', {}, element('h2', {}, t('Logical time')), element('p', {}, sentences.join(' ')));
 }
 
 /** The samples have the first hue, so it trades places with that of the bars. */

@@ -35,7 +35,10 @@ export function legendSections(): readonly (readonly [heading: string, entries: 
 function threadEntries(): readonly LegendEntry[] {
   const loading = { ...strip([1]), labels: [{ from: 10, to: 90, texts: [t('load')], isUserCode: true }] };
   return [
-    { meaning: t('A thread: the higher a column, the more it ran. Threads of one file share a color.'), threads: [strip(shares)] },
+    {
+      meaning: t('A thread: the higher a column, the more it ran. Among many threads, those of one file share a color.'),
+      threads: [strip(shares)],
+    },
     { meaning: t('Gray: Node.js, libraries, and untraced callbacks that they call.'), threads: [strip(shares, [0, 0, 0.5, 0])] },
     {
       meaning: t('Hatched: waiting for a CPU, as a mean over 50 ms or more. Only Linux measures it.'),

@@ -3,6 +3,7 @@
 import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import type { ViewHost } from '../../host/host.ts';
+import type { RowControl } from '../../state/rowControl.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
 import type { LinkActions } from '../phrases.ts';
 import type { LeftActions } from './leftList.ts';
@@ -10,7 +11,7 @@ import type { LeftActions } from './leftList.ts';
 export interface StoryActions extends LeftActions {
   followPointer(isOn: boolean): void;
   readonly findHolders: ViewHost['findHolders'];
-  /** Selects a row of its evidence, by default the first. */
+  /** Selects a row of its evidence, by default the first. For a race or a deadlock, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
   highlight(action: string | null): void;
@@ -21,17 +22,21 @@ interface Dependencies {
   readonly links: LinkActions;
   readonly source: TimelineSource;
   readonly host: ViewHost;
+  readonly rowControl: RowControl;
+  readonly onError: (error: unknown) => void;
 }
 
-export function createStoryActions({ store, links, source, host }: Dependencies): StoryActions {
+export function createStoryActions({ store, links, source, host, rowControl, onError }: Dependencies): StoryActions {
   return {
     ...links,
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),
-    showFinding({ id, evidence }, position = 0) {
+    showFinding({ id, evidence, involved = [] }, position = 0) {
       store.update({ visitedFinding: id });
-      links.select(evidence[position]);
+      const select = (): void => links.select(evidence[position]);
+      if (involved.length < 2) return select();
+      rowControl.setSubject({ kind: 'task', index: involved[0], calls: [{ name: '', tasks: involved }] }).then(select, onError);
     },
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };

@@ -7,7 +7,7 @@ import { createStoryActions } from '../../panels/run/storyActions.ts';
 import { clipboardText } from '../../panels/selection/selectionText.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
 import { adjacentFinding } from '../../state/currentFinding.ts';
-import { shownAnswer } from '../../state/viewState.ts';
+import { pictureOf, shownAnswer } from '../../state/viewState.ts';
 import type { TimelineContext } from '../lanes/timelineArea.ts';
 
 export function stepToFinding(context: ViewContext, by: 1 | -1): void {
@@ -63,13 +63,14 @@ export function stepSelection(context: TimelineContext, direction: Step): void {
     context.asking.showStep(shown.step + (direction === 'cause' ? 1 : -1), 'zoom');
     return;
   }
-  if (context.store.get().selection === null) {
+  const takesStep = pictureOf(context.store.get()) !== undefined && (direction === 'next' || direction === 'previous');
+  if (context.store.get().selection === null && !takesStep) {
     selectInAdjacentRow(context, 1);
     return;
   }
   void context.selecting.step(direction).then((moved) => {
     const end = direction === 'cause' || direction === 'effect' ? context.store.get().causes?.[direction].end : undefined;
-    if (!moved) context.announcer.showToast(end ?? t(noNeighborTexts[direction]));
+    if (!moved) context.announcer.showToast(takesStep ? t('No further step') : (end ?? t(noNeighborTexts[direction])));
   }, context.onError);
 }
 

@@ -3,20 +3,57 @@
 import { fitInterval } from '../../../src/layout/timeWindow.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
+import { pictureOf } from '../../state/viewState.ts';
 
-export function swimLaneCommands(context: ViewContext): Record<'swimLanes' | 'clocks' | 'fold', () => void> {
+const playedStepMs = 900;
+
+export function swimLaneCommands(context: ViewContext): Record<'swimLanes' | 'clocks' | 'fold' | 'axis' | 'play', () => void> {
   const { store, rowControl, announcer, onError } = context;
   return {
     swimLanes: () => void switchLanes(context).catch(onError),
+    axis: () => void switchAxis(context).catch(onError),
+    play: createPlayer(context),
     clocks() {
       const { swimLanes, rowOptions } = store.get();
       if (swimLanes === null) announcer.showToast(t('The swim-lanes and the Messages view show clocks.'));
       else rowControl.setSwimLanes({ showsClocks: !rowOptions.showsClocks }).catch(onError);
     },
     fold() {
-      const { swimLanes, unfolded } = store.get();
-      store.update({ unfolded: unfolded.length > 0 ? [] : (swimLanes?.folds.map(({ fromNs }) => fromNs) ?? []) });
+      const { swimLanes, unfolded, rowOptions } = store.get();
+      if (swimLanes?.picture) rowControl.setAxis({ showsRepetitions: !rowOptions.showsRepetitions }).catch(onError);
+      else store.update({ unfolded: unfolded.length > 0 ? [] : (swimLanes?.folds.map(({ fromNs }) => fromNs) ?? []) });
     },
+  };
+}
+
+/** Only the swim-lanes have logical time, so the overview changes to them. */
+async function switchAxis(context: ViewContext): Promise<void> {
+  const { store, rowControl, navigation, announcer } = context;
+  const wasLogical = pictureOf(store.get()) !== undefined;
+  if (store.get().swimLanes === null) await switchLanes(context);
+  await rowControl.setAxis({ axis: wasLogical ? 'real' : 'logical' });
+  const { subject, swimLaneArea } = store.get().rowOptions;
+  if (wasLogical && subject === undefined) navigation.goToSelection(swimLaneArea ?? navigation.bounds);
+  if (wasLogical) announcer.announce(t('Real time'));
+  else if (pictureOf(store.get()) === undefined) announcer.showToast(t('No step of your code is recorded here.'));
+  else announcer.announce(t('Logical time'));
+}
+
+/** Returns the command that starts or stops taking one step after another. Any other selection stops it too. */
+function createPlayer({ store, selecting, announcer, onError }: ViewContext): () => void {
+  let playing: object | null = null;
+  const play = async (own: object): Promise<void> => {
+    while (playing === own && pictureOf(store.get()) !== undefined && (await selecting.step('next'))) {
+      const { selection } = store.get();
+      await new Promise((resolve) => setTimeout(resolve, playedStepMs));
+      if (store.get().selection !== selection) break;
+    }
+    if (playing === own) playing = null;
+  };
+  return () => {
+    if (pictureOf(store.get()) === undefined) return announcer.showToast(t('Only logical time has steps to play.'));
+    playing = playing === null ? {} : null;
+    if (playing !== null) play(playing).catch(onError);
   };
 }
 

@@ -53,6 +53,10 @@ export function createAxisView(): AxisView {
       standstills = next;
     },
     paint({ window, cursorNs }, scale, theme) {
+      if (scale.picture) {
+        const time = cursorNs === null ? null : { timeNs: cursorNs, label: formatInstant(cursorNs) };
+        return drawAxis(context, { ticks: [], cursor: time }, { ...scale, height }, theme);
+      }
       const ticks = ticksOf(window, scale.width, scale.folds).map(({ at, label }) => ({ timeNs: at, label }));
       const cursor = cursorNs === null ? null : { timeNs: cursorNs, label: cursorLabel(cursorNs, scale, standstills) };
       drawAxis(context, { ticks, cursor, breaks: standstills.map(({ atNs }) => atNs) }, { ...scale, height }, theme);

@@ -13,6 +13,8 @@ type Link = Pick<CauseStep, 'from' | 'to' | 'label' | 'time'>;
 
 export function causeShapes(shown: Shown, scale: Scale): CauseShapes {
   const { causes, pair, reference, rows } = shown;
+  // In logical time, the queues take the place of the strips. Only the two items of a comparison are marked there.
+  if (scale.picture && reference === null) return { boxes: [], segments: [], markers: [] };
   const isShown = (point: LanePoint): boolean => stripOf(rows, point) >= 0;
   // The line runs along the lower edge of a strip, where it hides nothing.
   const spotOf = (point: LanePoint): Point => {

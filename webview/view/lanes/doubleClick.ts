@@ -3,6 +3,8 @@
 import { t } from '../../../src/text/translate.ts';
 import type { ViewContext } from '../../panels/viewContext.ts';
 import { currentFinding } from '../../state/currentFinding.ts';
+import { currentStepOf } from '../../state/currentStep.ts';
+import { pictureOf } from '../../state/viewState.ts';
 
 /** The returned function acts on the selection, which the clicks of the double click have made. */
 export function doubleClick(context: ViewContext, isAtArrowhead = false): void {
@@ -16,7 +18,8 @@ export function doubleClick(context: ViewContext, isAtArrowhead = false): void {
 
 /** Opens the source location of the finding that the panel shows, or else of the selection. */
 export function revealSelection({ store, links, announcer }: ViewContext): void {
-  const source = currentFinding(store.get())?.finding.location ?? store.get().detail?.source ?? null;
+  const step = pictureOf(store.get())?.steps[currentStepOf(store.get())];
+  const source = currentFinding(store.get())?.finding.location ?? step?.location ?? store.get().detail?.source ?? null;
   if (source === null) announcer.showToast(t('No known source location'));
   else links.reveal(source);
 }

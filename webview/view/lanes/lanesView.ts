@@ -11,8 +11,9 @@ import { type Scale, totalHeight, visibleRowRange } from '../../draw/scale.ts';
 import { stickRows } from '../../draw/stickyRows.ts';
 import { createLabels, type LabelActions } from '../../panels/labels/labels.ts';
 import { stripOf } from '../../state/causeTrail.ts';
+import { currentStepOf } from '../../state/currentStep.ts';
 import type { Viewport } from '../../state/tileStore.ts';
-import { foldsOf, type Store, type ViewState } from '../../state/viewState.ts';
+import { foldsOf, pictureOf, type Store, type ViewState } from '../../state/viewState.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';
 import { causeShapes } from './causeShapes.ts';
@@ -64,6 +65,7 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       rows,
       stuck,
       folds,
+      picture: pictureOf(store.get()),
     };
   };
 
@@ -90,7 +92,11 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       const background = { rows, grid: ticksOf(window, width).map(({ at }) => at) };
       const selectedMessages = new Set(detail?.messages);
       const boxedRows = new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread)));
-      renderer.drawScene({ background, tile, selectedMessages, hasChain: causes !== null, boxedRows }, now, theme);
+      renderer.drawScene(
+        { background, tile, selectedMessages, selectedStep: currentStepOf(store.get()), hasChain: causes !== null, boxedRows },
+        now,
+        theme,
+      );
       labels.show(store.get(), now, tile);
     },
     paintFocus(theme) {
@@ -114,7 +120,9 @@ function createTimelineElement(scene: HTMLCanvasElement, focus: HTMLCanvasElemen
 
 function viewportOf({ window, rows, generation }: ViewState, scale: Scale): Viewport {
   const { first, end } = visibleRowRange({ ...scale, rows });
-  return { window, nsPerPixel: scale.nsPerPixel, firstRow: first, endRow: end, rowCount: rows.length, generation };
+  // In logical time, only the keyboard uses the tile.
+  const nsPerPixel = scale.picture ? spanOf(window) / scale.width : scale.nsPerPixel;
+  return { window, nsPerPixel, firstRow: first, endRow: end, rowCount: rows.length, generation };
 }
 
 function createScroller(

@@ -3,6 +3,7 @@
 import { type Fold, foldAt } from '../../../src/layout/folds.ts';
 import { rowAt, timeAt } from '../../draw/scale.ts';
 import { isAtArrowhead, pickAt } from '../../input/pick.ts';
+import { isOnRepetition, stepAt } from '../../input/pickStep.ts';
 import { listenToPointer } from '../../input/pointer.ts';
 import { createFlags, type Flags } from '../../panels/run/flags.ts';
 import { createStoryActions } from '../../panels/run/storyActions.ts';
@@ -38,8 +39,10 @@ export function createTimelineArea(context: ViewContext, onChange: () => void): 
   const hovering = createHovering(source, card);
   const flags = createFlags(createStoryActions(context).showFinding);
   lanes.timeline.append(flags.element, card.element);
-  // The steps of an answer have numbers too.
-  store.subscribe((now) => flags.element.toggleAttribute('hidden', shownAnswer(now) !== null));
+  // The steps of an answer have numbers too, and the lanes of a finding need no flag.
+  store.subscribe((now) =>
+    flags.element.toggleAttribute('hidden', shownAnswer(now) !== null || now.rowOptions.subject?.calls !== undefined),
+  );
   context.asking.prepareRowsWith((list) => tiles.prepare(lanes.viewport(list)));
   connectPointer(context, { lanes, tiles, hovering });
   return { lanes, flags, tiles, hovering };
@@ -90,11 +93,13 @@ export function connectPointer(context: ViewContext, { lanes, tiles, hovering }:
       const tile = tiles.tileFor(store.get().generation);
       wasAtArrowhead = tile !== null && pick?.kind === 'message' && isAtArrowhead(tile, lanes.scale(), pick.index, x, y);
       selected = null;
-      if (foldUnder(x) !== undefined && pick?.kind !== 'message') unfold(foldUnder(x));
+      if (isOnRepetition(lanes.scale(), x)) context.rowControl.setAxis({ showsRepetitions: true }).catch(onError);
+      else if (foldUnder(x) !== undefined && pick?.kind !== 'message') unfold(foldUnder(x));
       else if (pick === null && !withShift) selecting.clear();
       else if (pick !== null) {
         // An arrow spans several rows; everything else belongs to the row that was clicked.
-        const row = pick.kind === 'message' ? {} : { row: rowAt(lanes.scale(), y) };
+        const part = stepAt(lanes.scale(), x, y);
+        const row = pick.kind === 'message' ? {} : { row: part?.row ?? rowAt(lanes.scale(), y), part };
         selected = selecting.select(pick, { reveal: 'no', ...row, reference: referenceOfClick(store.get(), withShift) });
         selected.catch(onError);
       }

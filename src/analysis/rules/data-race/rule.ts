@@ -13,6 +13,7 @@ import { threadName } from '../../threadNames.ts';
 
 export const dataRace: Rule = {
   name: 'data-race',
+  isAboutOrder: true,
   question: 'Which threads use the same shared memory without an order?',
   help: [
     'Two accesses to the same bytes of a `SharedArrayBuffer` are a data race if they come from different threads, one of them writes, they are not both atomic, and neither happened before the other. An update can then be lost, or a reader can see half of a change. The rule also reports a race that did no harm in this run.',

@@ -37,6 +37,7 @@ interface CycleStep {
 
 export const deadlock: Rule = {
   name: 'deadlock',
+  isAboutOrder: true,
   question: 'Who waits for whom in a cycle?',
   help: [
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, [Web Locks, `Atomics` and messages](../reference/locks.md). Reports and the timeline draw it: each party with its request or test, the lock that it holds, and the one that it wants. The locks are numbered, because the same call can lead to different ones.',

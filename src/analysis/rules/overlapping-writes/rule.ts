@@ -10,6 +10,7 @@ import { mergeAlike } from '../../waitGraph/describeWaits.ts';
 
 export const overlappingWrites: Rule = {
   name: 'overlapping-writes',
+  isAboutOrder: true,
   question: 'Which calls write the same file at the same time?',
   help: [
     '`writeFile` and `createWriteStream` truncate a file when they open it, and write later. If two of them have it open at the same time, both write from its start. The file can then have the older content, or the shorter text followed by the rest of the longer one.',

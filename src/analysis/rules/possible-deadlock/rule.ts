@@ -32,6 +32,7 @@ const maxHeld = 8;
 
 export const possibleDeadlock: Rule = {
   name: 'possible-deadlock',
+  isAboutOrder: true,
   question: 'Which lock orders can deadlock in another run?',
   help: [
     'One call acquired lock A and then B, and another one B and then A. This run was lucky. With other timing, each gets its first lock and waits forever for the second.',

@@ -29,6 +29,7 @@ const maxUpdates = 1000;
 
 export const readAwaitWrite: Rule = {
   name: 'read-await-write',
+  isAboutOrder: true,
   question: 'Who changed this between my read and my write?',
   help: [
     'Other code runs at every `await`, so what a function has read before it can be out of date after it. This causes lost updates (`total += await price()`), checks that several calls pass (double spending, double initialization, a cache stampede), and calls that continue with the data of another call (a module-level `currentUser`). The rule covers variables, fields, entries of maps and sets, pairs of calls such as `get` and `set`, and files, also between processes.',

@@ -18,9 +18,11 @@ type OutputStream = 'stdout' | 'stderr';
 export class OutputLines {
   readonly #recorder: Recorder;
   readonly #kind: number;
+  readonly #findSite: () => number;
   #incompleteLine = '';
 
-  constructor(recorder: Recorder, kind: OutputStream) {
+  constructor(recorder: Recorder, kind: OutputStream, findSite: () => number) {
+    this.#findSite = findSite;
     this.#recorder = recorder;
     this.#kind = codeOf(markKinds, kind);
   }
@@ -37,7 +39,8 @@ export class OutputLines {
     this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
     else refuse('details');
-    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!));
+    const site = this.#findSite();
+    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!), site);
   }
 }
 

@@ -2,15 +2,18 @@
 
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import type { Feature } from '../../sources/feature.ts';
+import { callersOf } from '../callers/callers.ts';
 import { OutputLines, visibleStart } from './outputLines.ts';
 
 export const output: Feature = {
   name: 'output',
   level: 'watch',
-  start({ recorder }) {
-    const lines = { stdout: new OutputLines(recorder, 'stdout'), stderr: new OutputLines(recorder, 'stderr') };
+  start(tracer) {
+    const { recorder } = tracer;
+    const findSite = (): number => callersOf(tracer).siteOfOutput();
+    const lines = { stdout: new OutputLines(recorder, 'stdout', findSite), stderr: new OutputLines(recorder, 'stderr', findSite) };
     return {
-      consoleWriting: (text) => recorder.mark(codeOf(markKinds, 'console'), visibleStart(String(text))),
+      consoleWriting: (text) => recorder.mark(codeOf(markKinds, 'console'), visibleStart(String(text)), findSite()),
       outputWritten: (stream, chunk, encoding) => lines[stream].add(chunk, encoding),
     };
   },

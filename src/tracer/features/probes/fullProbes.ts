@@ -21,8 +21,19 @@ const counters = 0x10000;
 /** A nested call that shares a counter can only hide promises. */
 const startCounters = 256;
 
+/** The part of callers/callers.ts that records the start of a thread's first calls. */
+interface FirstCalls {
+  readonly callsLeft: number;
+  enter(site: number): number;
+}
+
 /** @param topLevelSuspended - called with each site where top-level code suspends */
-export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevelSuspended: (site: number) => void): Probes {
+export function createFullProbes(
+  tracer: Tracer,
+  timers: ForeignTimers,
+  callers: FirstCalls,
+  topLevelSuspended: (site: number) => void,
+): Probes {
   const { recorder, promises } = tracer;
   const { clock } = recorder;
   const startLoop = followLoopWaits(tracer);
@@ -51,12 +62,12 @@ export function createFullProbes(tracer: Tracer, timers: ForeignTimers, topLevel
     e(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.program;
-      return recorder.enter(site);
+      return callers.callsLeft > 0 ? callers.enter(site) : recorder.enter(site);
     },
     b(site: number): number {
       clock.now(ranSinceReading.instant);
       clock.ran = ranSinceReading.instant;
-      return recorder.enter(site);
+      return callers.callsLeft > 0 ? callers.enter(site) : recorder.enter(site);
     },
     y<T>(task: number, value: T): T {
       recorder.begin().resumeYield(clock.read(), task);

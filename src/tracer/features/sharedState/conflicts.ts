@@ -11,6 +11,7 @@ export type AccessReport = readonly [kind: number, firstSite: number, sinceNs: n
 interface Access {
   readonly kind: AccessKind;
   readonly site: number;
+  readonly firstSite: number;
   readonly sinceNs: number;
   readonly timeNs: number;
   /** See {@link nameValue}. */
@@ -58,18 +59,21 @@ export class Conflicts {
     const kind = accessKinds[report[0]]!;
     const last = this.#lastWrites.get(place);
     const [timeNs, value] = [this.#recorder.now(), nameValue(evaluate(report[3]))];
-    const access = { kind, site, sinceNs: report[2], timeNs, value, isFirst: last === undefined };
+    const access = { kind, site, firstSite: report[1], sinceNs: report[2], timeNs, value, isFirst: last === undefined };
     const isUnchanged = kind === 'use' || (kind === 'lend' && last !== undefined && isSameValue(last, access));
     if (!isUnchanged) this.#lastWrites.set(place, access);
     const other = last !== undefined && isConflict[kind](last, access) ? last : undefined;
     // A store can be a file, whose other writers only the reader of the trace knows.
     if (other === undefined ? kind !== 'storeUpdate' || !this.#storeUpdates.take(site) : !this.#conflicts.take(site)) return;
+    const alike = other?.kind === kind ? other : undefined;
     const earlier = {
       access: kind,
       firstSource: report[1],
       firstNs: access.sinceNs,
       otherSource: other?.site ?? 0,
       otherNs: other?.timeNs ?? 0,
+      otherFirstSource: alike?.firstSite ?? 0,
+      otherFirstNs: alike?.sinceNs ?? 0,
     };
     this.#recorder.observe('secondAccess', site, earlier);
   }

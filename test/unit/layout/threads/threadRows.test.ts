@@ -40,9 +40,14 @@ describe('threads', () => {
     expect(labelsOf(trace)).toEqual(['app.ts', 'reader 1', 'reader 2', 'reader 3', 'app 1', 'hash.ts']);
   });
 
-  it('share a hue if they have the same file, or the same name apart from a number', () => {
+  it('have a hue each if there are enough', () => {
     const rows = threadRows(programWith('threadId', ['a.ts', 'a.ts', 'b 1', 'b 2', 'app.ts']));
-    expect(rows.map(({ hue }) => hue)).toEqual([0, 3, 3, 2, 2, 1]);
+    expect(rows.map(({ hue }) => hue)).toEqual([0, 3, 4, 2, 5, 1]);
+  });
+
+  it('otherwise share a hue if they have the same file, or the same name apart from a number', () => {
+    const rows = threadRows(programWith('threadId', ['a.ts', 'a.ts', 'a.ts', 'b 1', 'b 2', 'app.ts']));
+    expect(rows.map(({ hue }) => hue)).toEqual([0, 3, 3, 3, 2, 2, 1]);
   });
 
   it('get their hues in the order in which a live view has seen them start, whichever process they are in', () => {

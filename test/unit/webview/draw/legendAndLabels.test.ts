@@ -35,13 +35,8 @@ function drawn(draw: (ctx: CanvasRenderingContext2D) => void): readonly unknown[
   return used;
 }
 
-it('the legend has the colors of the first functions below it', () => {
-  const rows = [
-    rowAt(0, { kind: 'heading', legend: 'functions' }),
-    rowAt(40, { kind: 'tasks', hue: grayHue }),
-    rowAt(80, { kind: 'tasks', hue: 2 }),
-  ];
-  const scale = { fromNs: 0, nsPerPixel: 1, width: 800, height: 120, scrollTop: 0, rows };
+function drawnRows(rows: readonly Row[], parts = {}): readonly unknown[] {
+  const scale = { fromNs: 0, nsPerPixel: 1, width: 800, height: 120, scrollTop: 0, rows, ...parts };
   const pen = new Proxy({}, { get: (_, name) => () => (name === 'getImageData' ? { data: new Uint8Array(4) } : null) });
   vi.stubGlobal(
     'OffscreenCanvas',
@@ -51,7 +46,22 @@ it('the legend has the colors of the first functions below it', () => {
   );
   const used = drawn((ctx) => drawRows(ctx, { rows, grid: [] }, scale, theme));
   vi.unstubAllGlobals();
-  expect(used).toEqual(expect.arrayContaining(['fill 2', 'calling 2', 'waiting 2']));
+  return used;
+}
+
+it('swim-lanes explain their hatching below them, if there is room', () => {
+  const rows = [rowAt(0, { kind: 'tasks', hue: 0 })];
+  expect(drawnRows(rows, { folds: [] })).toEqual(expect.arrayContaining(['ready', 'waiting for a CPU']));
+  expect(drawnRows(rows, { folds: [], height: 50 })).not.toContain('ready');
+});
+
+it('the legend has the colors of the first functions below it', () => {
+  const rows = [
+    rowAt(0, { kind: 'heading', legend: 'functions' }),
+    rowAt(40, { kind: 'tasks', hue: grayHue }),
+    rowAt(80, { kind: 'tasks', hue: 2 }),
+  ];
+  expect(drawnRows(rows)).toEqual(expect.arrayContaining(['fill 2', 'calling 2', 'waiting 2']));
 });
 
 it('the legend of the timeline has an entry for each layer of a tile, and for each shape of a span', () => {

@@ -1,9 +1,9 @@
-// Paints the shapes of a diagram on a canvas.
+// Paints the shapes of a diagram or of steps on a canvas.
 
-import { dashes, fontSize, type Ink, type Shape } from '../../src/layout/diagram/shapes.ts';
+import { dashes, fontSize, type Ink, needsHalo, type Shape } from '../../src/layout/diagram/shapes.ts';
 import { grayHue } from '../../src/layout/hue.ts';
-import { hatchOf } from '../draw/hatch.ts';
 import type { Theme } from '../theme/theme.ts';
+import { hatchOf } from './hatch.ts';
 
 export function paintShapes(ctx: CanvasRenderingContext2D, shapes: readonly Shape[], theme: Theme): void {
   const colorOf = (ink: Ink): string => (typeof ink === 'string' ? theme[ink] : theme.hues[ink.hue][ink.strength]);
@@ -31,7 +31,7 @@ export function paintShapes(ctx: CanvasRenderingContext2D, shapes: readonly Shap
 }
 
 function paintBox(ctx: CanvasRenderingContext2D, { x, y, width, height, style, ink }: Shape & { kind: 'box' }, theme: Theme): void {
-  if (style === 'hatched') ctx.fillStyle = hatchOf(ctx, theme, grayHue);
+  if (style === 'hatched') ctx.fillStyle = hatchOf(ctx, theme, typeof ink === 'string' ? grayHue : ink.hue);
   ctx.globalAlpha = style === 'tinted' ? 0.1 : 1;
   if (style !== 'dashed') ctx.fillRect(x, y, width, height);
   ctx.globalAlpha = 1;
@@ -39,11 +39,10 @@ function paintBox(ctx: CanvasRenderingContext2D, { x, y, width, height, style, i
   if (style === 'dashed' || typeof ink !== 'string') ctx.strokeRect(x, y, width, height);
 }
 
-/** The halo keeps it readable on arrows. */
-function paintText(ctx: CanvasRenderingContext2D, { x, y, text, isBold }: Shape & { kind: 'text' }, theme: Theme): void {
+function paintText(ctx: CanvasRenderingContext2D, { x, y, text, isBold, ink }: Shape & { kind: 'text' }, theme: Theme): void {
   ctx.font = `${isBold ? 600 : 400} ${fontSize}px ${theme.font}`;
   ctx.strokeStyle = theme.background;
   ctx.lineWidth = 3;
-  ctx.strokeText(text, x, y);
+  if (needsHalo(ink)) ctx.strokeText(text, x, y);
   ctx.fillText(text, x, y);
 }

@@ -1,0 +1,91 @@
+// The effects of code: what it has printed, read, written, locked or thrown.
+
+import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
+import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { never } from '../waitGraph/lock.ts';
+import { locksOf } from '../waitGraph/lockUses.ts';
+import { forwardedOutputOf } from './forwardedOutput.ts';
+import { sharedAccessesOf } from './sharedAccesses.ts';
+
+/** A `note` has its own words, as a performance mark or a line of an answer of `why` has. */
+export type EffectKind = 'print' | 'read' | 'write' | 'request' | 'acquire' | 'release' | 'reject' | 'note';
+
+export interface Effect {
+  readonly kind: EffectKind;
+  /** The printed text, or the name of a place or a lock. */
+  readonly text: string;
+  readonly task: TaskIndex;
+  readonly atNs: Nanoseconds;
+  readonly location: SourceLocation | null;
+  /** Set if it is a part of a race. */
+  readonly isMarked?: boolean;
+  /** Set if no task was running, as in a listener of `exit`. Its task is then the top-level code. */
+  readonly isOutsideTasks?: boolean;
+}
+
+const kindOfMark: Readonly<Record<number, EffectKind>> = {
+  [markCode.console]: 'print',
+  [markCode.stdout]: 'print',
+  [markCode.stderr]: 'print',
+  [markCode['fs.read']]: 'read',
+  [markCode['fs.write']]: 'write',
+  [markCode['performance.mark']]: 'note',
+};
+
+/** In order of time. O(events + observations). */
+export const effectsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trace) => {
+  const accesses = sharedAccessesOf(trace).map(({ isWrite, ...access }): Effect => ({ ...access, kind: isWrite ? 'write' : 'read' }));
+  const all = [...accesses, ...lockEffects(trace), ...eventEffects(trace)];
+  return all.filter(({ task }) => task >= 0).sort((a, b) => a.atNs - b.atNs);
+});
+
+function* eventEffects(trace: Trace): Generator<Effect> {
+  const { events, strings } = trace;
+  const forwarded = forwardedOutputOf(trace);
+  for (let event = 0; event < events.count; event++) {
+    const kind = kindOfEvent(trace, event);
+    if (kind === undefined || forwarded.has(event)) continue;
+    // The source of a rejection is that of its function.
+    const location = kind === 'reject' ? null : sourceLocation(trace, events.source[event]);
+    const isOutsideTasks = kind === 'print' && events.task[event] < 0;
+    const task = events.task[isOutsideTasks ? eventAt(trace.threads[threadOfEvent(trace, event)], 1) : event];
+    yield {
+      kind,
+      text: strings[events.name[event]],
+      task,
+      ...(isOutsideTasks && { isOutsideTasks }),
+      atNs: events.timeNs.at(event),
+      location,
+    };
+  }
+}
+
+function kindOfEvent(trace: Trace, event: EventIndex): EffectKind | undefined {
+  const { events, tasks } = trace;
+  if (events.kind[event] === eventCode.mark) return kindOfMark[events.detail[event]];
+  const task = events.task[event];
+  const isRejection = tasks.settleEvent[task] === event && tasks.outcome[task] === outcomeCode.rejected;
+  return isRejection && isUserCall(trace, task) ? 'reject' : undefined;
+}
+
+function* lockEffects(trace: Trace): Generator<Effect> {
+  for (const { uses } of locksOf(trace)) {
+    for (const { source, requester, holder, requestedNs, grantedNs, releasedNs } of uses) {
+      const text = lockNameAt(trace, source);
+      yield { kind: 'request', text, task: requester, atNs: requestedNs, location: sourceLocation(trace, source) };
+      if (grantedNs !== never) yield { kind: 'acquire', text, task: holder, atNs: grantedNs, location: null };
+      if (releasedNs !== never) yield { kind: 'release', text, task: holder, atNs: releasedNs, location: null };
+    }
+  }
+}
+
+/** `mutex` for the site `mutex.acquire()`. */
+function lockNameAt(trace: Trace, source: SourceIndex): string {
+  return nameOfSource(trace, source).replace(/(\.\w+)?\(\)$/, '');
+}

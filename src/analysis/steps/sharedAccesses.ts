@@ -1,0 +1,118 @@
+// The recorded reads and writes of state that several calls share: in variables, behind a pair of functions, and in shared memory.
+
+import { entryOf } from '../../model/entryOf.ts';
+import { type AccessKind, accessKinds } from '../../model/kinds/accessKinds.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { ValueIndex } from '../../model/trace/values.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isInPackage } from '../../model/userCode.ts';
+import { findDataRaces } from '../memory/dataRaces.ts';
+import { isWrite } from '../memory/findConflicts.ts';
+import { observationsOf } from '../observations.ts';
+import { conflictsOf } from '../races/accessPairs.ts';
+import { isFirstValue, type Place, placeAt } from '../values/places.ts';
+import { type ValueLog, valueLogOf } from '../values/valueLog.ts';
+import { writersOf } from '../values/writers.ts';
+
+interface SharedAccess {
+  readonly isWrite: boolean;
+  /** Such as `balance`, or `balance: 30` if its value is known. */
+  readonly text: string;
+  /** −1 if unknown. */
+  readonly task: TaskIndex;
+  readonly atNs: Nanoseconds;
+  readonly location: SourceLocation | null;
+  /** Set if another access has come between this one and its partner, or has no order with it. */
+  readonly isMarked: boolean;
+}
+
+/** Reading all values of a larger run would delay its picture. An answer of `why` brings its own accesses. */
+const maxValues = 200_000;
+
+/** Which access of a recorded pair writes. */
+const pairs: Readonly<Record<AccessKind, { readonly first: 'read' | 'write' | null; readonly second: 'read' | 'write' }>> = {
+  update: { first: 'read', second: 'write' },
+  storeUpdate: { first: 'read', second: 'write' },
+  act: { first: 'read', second: 'write' },
+  clear: { first: 'read', second: 'write' },
+  use: { first: 'write', second: 'read' },
+  assign: { first: null, second: 'write' },
+  append: { first: null, second: 'write' },
+  lend: { first: null, second: 'write' },
+  response: { first: null, second: 'write' },
+  message: { first: null, second: 'write' },
+};
+
+export function sharedAccessesOf(trace: Trace): readonly SharedAccess[] {
+  const log = (trace.values?.rows.count ?? 0) <= maxValues ? valueLogOf(trace) : null;
+  const withValues = log === null ? [] : valueAccesses(log);
+  return [...(withValues.length > 0 ? withValues : probedAccesses(trace)), ...memoryAccesses(trace)];
+}
+
+function accessAt(trace: Trace, source: SourceIndex): Pick<SharedAccess, 'text' | 'location'> {
+  return { text: nameOfSource(trace, source), location: sourceLocation(trace, source) };
+}
+
+function* probedAccesses(trace: Trace): Generator<SharedAccess> {
+  const conflicts = conflictsOf(trace, ...accessKinds);
+  const otherTasks = new Map(Array.from(conflicts, ({ second, other }) => [`${second.task} ${second.timeNs}`, other.task]));
+  for (const row of observationsOf(trace, 'secondAccess')) {
+    const otherTask = otherTasks.get(`${row.task} ${row.timeNs}`) ?? -1;
+    const { first, second } = pairs[row.access];
+    // All sites of a store are named after the function that reads it, which would mislead at a write.
+    const shared = { isMarked: row.otherNs !== 0, ...(row.access === 'storeUpdate' && { text: '' }) };
+    const accesses = [
+      { kind: first, task: otherTask, source: row.otherFirstSource, atNs: row.otherFirstNs },
+      { kind: first, task: row.task, source: row.firstSource, atNs: row.firstNs },
+      { kind: 'write', task: otherTask, source: row.otherSource, atNs: row.otherNs },
+      { kind: second, task: row.task, source: row.source, atNs: row.timeNs },
+    ];
+    for (const { kind, task, source, atNs } of accesses)
+      if (kind !== null && atNs > 0) yield { ...accessAt(trace, source), ...shared, isWrite: kind === 'write', task, atNs };
+  }
+}
+
+function memoryAccesses(trace: Trace): readonly SharedAccess[] {
+  const racing = findDataRaces(trace).flatMap(({ first, second }) => [first.step, second.step]);
+  return racing.map((each) => ({
+    ...accessAt(trace, each.source),
+    isWrite: isWrite(each),
+    task: each.task,
+    atNs: trace.events.timeNs.at(each.event),
+    isMarked: true,
+  }));
+}
+
+/** Those of the places that one call changes after their creation, and that another call uses. */
+function valueAccesses(log: ValueLog): readonly SharedAccess[] {
+  const byPlace = new Map<string, Map<ValueIndex, SharedAccess>>();
+  const idOf = ({ owner, key }: Place): string => `${owner} ${key}`;
+  const firstValues = new Set<ValueIndex>();
+  for (let owner = 1; owner < log.recorded.ownerCount; owner++)
+    for (const change of writersOf(log).changesOf(owner)) {
+      if (isFirstValue(log, change)) firstValues.add(change.row);
+      else
+        entryOf(byPlace, idOf({ owner, key: change.key }), () => new Map()).set(
+          change.row,
+          valueAccess(log, change.row, change.value, true),
+        );
+    }
+  for (let row = 0; row < log.rows.count; row++) {
+    const place = firstValues.has(row) ? null : placeAt(log, row);
+    const accesses = place && byPlace.get(idOf(place));
+    if (accesses && !accesses.has(row)) accesses.set(row, valueAccess(log, row, row, false));
+  }
+  const shared = [...byPlace.values()].filter((accesses) => new Set(Array.from(accesses.values(), ({ task }) => task)).size > 1);
+  const inOrder = shared.flatMap((accesses) => [...accesses]).sort(([a], [b]) => a - b);
+  return inOrder.map(([, access]) => access).filter(({ location }) => !isInPackage(location!.file, log.trace.header.includedPaths));
+}
+
+function valueAccess(log: ValueLog, row: ValueIndex, value: ValueIndex, isWrite: boolean): SharedAccess {
+  const spot = log.spotOf(row);
+  // The change by a method, such as `set`, is recorded at its argument.
+  const { name } = spot.method !== '' && spot.receiver > 0 ? spot.siblings[spot.receiver] : spot;
+  const text = value >= 0 && log.hasValue(value) ? `${name}: ${log.previewOf(value)}` : name;
+  return { isWrite, text, task: log.rows.task[row], atNs: log.rows.timeNs.at(row), location: log.locationOf(row), isMarked: false };
+}

@@ -1,0 +1,104 @@
+// Gives steps, waits and arrows their positions in logical time, so that each has room for its words.
+
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import type { Extent } from '../diagram/diagram.ts';
+import { textWidth } from '../diagram/shapes.ts';
+import { findRepetitions } from './findRepetitions.ts';
+import { createLogicalAxis, type Need } from './logicalAxis.ts';
+import {
+  queueLabel,
+  type Repetition,
+  repetitionAt,
+  type ShownArrow,
+  type ShownStep,
+  type ShownWait,
+  type StepPicture,
+  stepLabel,
+} from './stepPicture.ts';
+
+export interface StepContent {
+  readonly steps: readonly ShownStep[];
+  readonly waits: readonly ShownWait[];
+  readonly arrows: readonly ShownArrow[];
+  readonly omitted: number;
+}
+
+const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6, openWait: 190 };
+/** Steps can have the same time, but each needs an interval of its own. */
+const minStepNs = 1;
+
+export function placeSteps(content: StepContent, foldsRepetitions: boolean): StepPicture {
+  const steps = withOwnIntervals(content.steps);
+  const repetitions = (foldsRepetitions ? findRepetitions(steps) : []).map((each) => ({ ...each, ...rangeOf(steps, each) }));
+  const isShown = (item: TimeRange): boolean => !repetitions.some(({ fromNs, toNs }) => item.fromNs >= fromNs && item.toNs <= toNs);
+  const shownSteps = steps.filter((_, at) => repetitionAt(repetitions, at) === undefined);
+  const waits = content.waits.filter(isShown);
+  const arrows = content.arrows.filter(isShown);
+  const heads = findHeads(shownSteps);
+  const needs = [
+    ...shownSteps.map((step) => needOf(step, Math.max(widths.minStep, textWidth(stepLabel(step)) + widths.padding))),
+    ...repetitions.map((repetition) => needOf(repetition, widths.repetition)),
+    ...heads.map((head) => needOf(head, textWidth(queueLabel(head.queue)) + widths.padding)),
+    ...arrows.map((arrow) => needOf(arrow, widths.arrow + textWidth(arrow.caption))),
+    ...waits.flatMap(needsOfWait),
+  ];
+  const { xOf, width, folds } = createLogicalAxis(withMargins(needs));
+  const place = <Item extends TimeRange>(item: Item): Item & Extent => ({ ...item, fromX: xOf(item.fromNs), toX: xOf(item.toNs) });
+  return {
+    steps: steps.map(place),
+    waits: waits.map((wait) => ({ ...place(wait), readyX: xOf(wait.readyNs) })),
+    arrows: arrows.map(place),
+    heads: heads.map(place),
+    repetitions: repetitions.map(place),
+    omitted: content.omitted,
+    width,
+    folds,
+  };
+}
+
+function withOwnIntervals(steps: readonly ShownStep[]): readonly ShownStep[] {
+  const freeFrom = new Map<number, Nanoseconds>();
+  return steps.map((step) => {
+    const fromNs = Math.max(step.fromNs, freeFrom.get(step.threadRow) ?? 0);
+    const toNs = Math.max(step.toNs, fromNs + minStepNs);
+    freeFrom.set(step.threadRow, toNs);
+    return { ...step, fromNs, toNs };
+  });
+}
+
+/** It ends before the next step, which another thread may have started meanwhile. */
+function rangeOf(steps: readonly ShownStep[], { first, end }: Repetition): TimeRange {
+  return { fromNs: steps[first].fromNs, toNs: Math.min(steps[end - 1].toNs, steps[end].fromNs) };
+}
+
+type Head = Pick<ShownStep, 'threadRow' | 'queue' | 'after' | 'fromNs'> & { toNs: Nanoseconds };
+
+function findHeads(steps: readonly ShownStep[]): readonly Head[] {
+  const heads: Head[] = [];
+  for (const own of Map.groupBy(steps, ({ threadRow }) => threadRow).values())
+    for (const { threadRow, queue, after, fromNs, toNs } of own) {
+      const last = heads.at(-1);
+      if (last?.threadRow === threadRow && last.queue === queue && last.after === after) last.toNs = toNs;
+      else heads.push({ threadRow, queue, after, fromNs, toNs });
+    }
+  return heads;
+}
+
+function needOf({ fromNs, toNs }: TimeRange, width: number): Need {
+  return { fromNs, toNs: Math.max(toNs, fromNs + minStepNs), width };
+}
+
+/** For a wait that never ends, the target matters more than the duration. */
+function needsOfWait({ fromNs, readyNs, isOpen, target, duration, isEndedByLane }: ShownWait): readonly Need[] {
+  const text = isOpen ? `${target} …` : duration;
+  return text === '' || isEndedByLane
+    ? []
+    : [needOf({ fromNs, toNs: readyNs }, Math.min(widths.openWait, textWidth(text) + widths.padding))];
+}
+
+function withMargins(needs: readonly Need[]): readonly Need[] {
+  const firstNs = needs.reduce((ns, { fromNs }) => Math.min(ns, fromNs), needs[0]?.fromNs ?? 0);
+  const lastNs = needs.reduce((ns, { toNs }) => Math.max(ns, toNs), 0);
+  return [needOf({ fromNs: 0, toNs: firstNs }, widths.margin), ...needs, needOf({ fromNs: lastNs, toNs: lastNs }, widths.margin)];
+}

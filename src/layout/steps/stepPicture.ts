@@ -1,0 +1,109 @@
+// The swim-lanes in logical time: everything that the canvas, the panel, the SVG and the table of `steps` show.
+// A position `x` is in pixels at the scale at which every label fits, and a row is an index in the list of rows.
+
+import type { Queue } from '../../analysis/steps/queues.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { MessageIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { t } from '../../text/translate.ts';
+import type { Extent } from '../diagram/diagram.ts';
+import type { Fold } from '../folds.ts';
+
+export interface StepPicture {
+  /** In the order of their starts. The number of a step is its position, from 1. */
+  readonly steps: readonly (ShownStep & Extent)[];
+  readonly waits: readonly (ShownWait & Extent & { readonly readyX: number })[];
+  readonly arrows: readonly (ShownArrow & Extent)[];
+  readonly heads: readonly QueueHead[];
+  readonly repetitions: readonly (Repetition & Extent)[];
+  /** The number of later steps, for which the picture has no room. */
+  readonly omitted: number;
+  readonly width: number;
+  /** Bends real time into this axis, so that whatever has a time has a position. See {@link foldedNsPerX}. */
+  readonly folds: readonly Fold[];
+}
+
+/** The length of one unit of `x` in folded time. The time 0 is at the position 0. */
+export const foldedNsPerX = 1e6;
+
+export interface ShownStep extends TimeRange {
+  readonly row: number;
+  /** The row of its thread. */
+  readonly threadRow: number;
+  readonly slices: readonly SliceIndex[];
+  /** Of its call. */
+  readonly name: string;
+  readonly queue: Queue;
+  /** Of a tick or a microtask: the queue of the callback that it follows, if that callback is no step, as the timer of a sleep is none. */
+  readonly after: Queue | null;
+  readonly location: SourceLocation | null;
+  /** What it has printed, sent, received, read, written or locked, in words. */
+  readonly effects: readonly string[];
+  readonly output: readonly string[];
+  /** Whether it is a part of a race or of an answer. */
+  readonly isMarked: boolean;
+  /** Equal for steps that run the same code. */
+  readonly signature: string;
+}
+
+/** `toNs` is the end of the trace if it has not ended. */
+export interface ShownWait extends TimeRange {
+  readonly wait: WaitIndex;
+  readonly row: number;
+  readonly name: string;
+  readonly location: SourceLocation | null;
+  readonly isOpen: boolean;
+  /** From when it was in `queue`; `toNs` if it never was, or if that is unknown. */
+  readonly readyNs: Nanoseconds;
+  readonly queue: Queue | null;
+  /** Such as `await load()`. */
+  readonly target: string;
+  /** Until it was ready. Empty if it was ready at once, or has not ended. */
+  readonly duration: string;
+  /** Whether the step of another call ends it. The picture then shows why it has taken so long. */
+  readonly isEndedByLane: boolean;
+}
+
+/** A row is −1 if that end is unknown. */
+export interface ShownArrow extends TimeRange {
+  /** −1 if one call wakes another. */
+  readonly message: MessageIndex;
+  readonly fromRow: number;
+  readonly toRow: number;
+  /** Empty if a step names it. */
+  readonly caption: string;
+}
+
+/** Consecutive steps of a thread that one queue has run. */
+interface QueueHead extends Extent, Pick<ShownStep, 'threadRow' | 'queue' | 'after'> {}
+
+/** The steps from `first` to before `end` only repeat those before them, and share one column. */
+export interface Repetition {
+  readonly first: number;
+  readonly end: number;
+}
+
+export function repetitionAt<Found extends Repetition>(repetitions: readonly Found[], step: number): Found | undefined {
+  return repetitions.find(({ first, end }) => step >= first && step < end);
+}
+
+/** These are the names that Node's documentation uses, so they are not translated. */
+export function queueLabel(queue: Queue): string {
+  if (queue === 'unknown') return t('unknown');
+  return queue === 'io' ? 'I/O' : queue;
+}
+
+/** Such as `timers → microtasks`. */
+export function queuePath({ queue, after }: Pick<ShownStep, 'queue' | 'after'>): string {
+  return after === null ? queueLabel(queue) : `${queueLabel(after)} → ${queueLabel(queue)}`;
+}
+
+const maxLabelLength = 48;
+
+/** Its effects, or else its line. */
+export function stepLabel({ effects, location }: ShownStep): string {
+  if (effects.length === 0) return location === null ? t('code') : `:${location.line}`;
+  const text = effects.slice(0, maxLabelLength).join(', ');
+  return text.length <= maxLabelLength ? text : `${text.slice(0, maxLabelLength - 1).toWellFormed()}…`;
+}

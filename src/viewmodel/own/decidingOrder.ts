@@ -1,0 +1,61 @@
+// Finds the calls behind the two events whose order decides a search, in the trace of its failing or its passing run.
+//
+//     [deposit calls readFile: mark "start of the first event"] … [mark "First: readFile reads the file"] [callback of the file]
+//
+// The scheduler marks a callback just before it runs. The event belongs to the call that this callback runs or resumes, or else to the
+// call that has started its operation.
+
+import { findAncestor } from '../../analysis/ancestors.ts';
+import { blockOf, pointOfTask } from '../../analysis/blocks/blocks.ts';
+import { type Effect, effectsOf } from '../../analysis/steps/effects.ts';
+import { macrotaskOf } from '../../analysis/steps/queues.ts';
+import type { RowSubject } from '../../layout/rows/rowLayout.ts';
+import { orderMarks, startMarks } from '../../model/schedule/report.ts';
+import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isUserCall, isUserTask } from '../../model/userCode.ts';
+
+/** Further callers would push the passing order out of view. */
+const maxCallers = 2;
+
+/** Null if the trace has neither mark. A run can end before the second one. */
+export function decidingOrderOf(trace: Trace): RowSubject | null {
+  const notes = orderMarks.flatMap((prefix, at) => {
+    const mark = findMark(trace, prefix);
+    if (mark === undefined) return [];
+    const block = callbackOf(trace, mark);
+    const atNs = Math.max(mark.atNs, trace.slices.startNs.at(block) + 1);
+    const starter = findMark(trace, startMarks[at])?.task ?? trace.slices.task[block];
+    const calls = [resumedCall(trace, block), findAncestor(trace, starter, (task) => isUserTask(trace, task)), starter];
+    return [{ task: calls.find((call) => call >= 0)!, atNs, text: mark.text.slice(prefix.length), location: null }];
+  });
+  if (notes.length === 0) return null;
+  return { kind: 'task', index: notes[0].task, notes, calls: notes.map(({ task }) => ({ name: '', tasks: withCallers(trace, task) })) };
+}
+
+/** The mark of a timer is within its callback, and that of I/O is a block of its own. */
+function callbackOf(trace: Trace, { task, atNs }: Effect): SliceIndex {
+  const { block } = pointOfTask(trace, task, atNs)!;
+  return trace.slices.task[block] === task ? Math.max(block, blockOf(trace, block, 1)) : block;
+}
+
+function findMark(trace: Trace, prefix: string): Effect | undefined {
+  return effectsOf(trace).find(({ kind, text }) => kind === 'note' && text.startsWith(prefix));
+}
+
+/** The first call of the user's code among a callback and its jobs; −1 if there is none. */
+function resumedCall(trace: Trace, callback: SliceIndex): TaskIndex {
+  for (let block = callback; block >= 0 && macrotaskOf(trace, block) === macrotaskOf(trace, callback); block = blockOf(trace, block, 1))
+    if (isUserTask(trace, trace.slices.task[block])) return trace.slices.task[block];
+  return -1;
+}
+
+function withCallers(trace: Trace, task: TaskIndex): readonly TaskIndex[] {
+  const tasks = [task];
+  while (tasks.length <= maxCallers) {
+    const caller = findAncestor(trace, trace.tasks.parent[tasks.at(-1)!], (each) => isUserCall(trace, each));
+    if (caller < 0) break;
+    tasks.push(caller);
+  }
+  return tasks;
+}

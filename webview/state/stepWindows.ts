@@ -1,0 +1,72 @@
+// The visible range in logical time. It is a range of real time, as always, but is chosen by the room that the steps need.
+
+import type { Extent } from '../../src/layout/diagram/diagram.ts';
+import { foldTime, unfoldTime } from '../../src/layout/folds.ts';
+import { foldedNsPerX, type StepPicture } from '../../src/layout/steps/stepPicture.ts';
+import type { TimeWindow } from '../../src/layout/timeWindow.ts';
+import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
+import { pictureOf, type Store, type ViewState } from './viewState.ts';
+
+/** Down to this scale, the whole picture is shown. The words of a step then stand behind its bar. */
+const minScale = 0.55;
+/** A longer picture is shown in parts. Most fonts are narrower than its estimate. */
+const partScale = 0.9;
+/** A view that is still hidden has no width. */
+const minLaneWidth = 300;
+
+export function extentOf({ folds }: StepPicture, { fromNs, toNs }: TimeWindow): Extent {
+  const xOf = (timeNs: Nanoseconds): number => (foldTime(folds, timeNs) - foldTime(folds, 0)) / foldedNsPerX;
+  return { fromX: xOf(fromNs), toX: xOf(toNs) };
+}
+
+/** A range in which the steps can be read, around `target`. */
+export function legibleWindow(picture: StepPicture, laneWidth: CssPixels, target: Extent): TimeWindow {
+  const room = Math.max(minLaneWidth, laneWidth);
+  const fits = (width: number): boolean => width * minScale <= room;
+  if (fits(picture.width)) return windowAround(picture, target, picture.width);
+  const wanted = (target.toX - target.fromX) * 1.05;
+  return windowAround(picture, target, Math.max(room / partScale, fits(wanted) ? wanted : 0));
+}
+
+/** Moves `window` without a zoom, so that `interval` is in view. Returns the same object if it already is. */
+export function panToSteps(picture: StepPicture, window: TimeWindow, interval: TimeWindow): TimeWindow {
+  const shown = extentOf(picture, window);
+  const target = extentOf(picture, interval);
+  const span = shown.toX - shown.fromX;
+  const overlap = Math.min(shown.toX, target.toX) - Math.max(shown.fromX, target.fromX);
+  const isInView = overlap >= Math.min(target.toX - target.fromX, span / 2);
+  return isInView ? window : windowAround(picture, target, span);
+}
+
+/** The marked steps, or else the selection, or else the start. Of the calls in a deadlock or at a stop, the end matters. */
+export function firstSightOf(picture: StepPicture, { position, rowOptions }: ViewState): Extent {
+  const hasSubject = rowOptions.subject !== undefined;
+  if (position !== null && !hasSubject) return extentOf(picture, position);
+  const x = hasSubject ? picture.width : 0;
+  return markedExtentOf(picture) ?? { fromX: x, toX: x };
+}
+
+export function markedExtentOf({ steps }: StepPicture): Extent | null {
+  const marked = steps.filter(({ isMarked }) => isMarked);
+  return marked.length === 0 ? null : { fromX: marked[0].fromX, toX: marked.at(-1)!.toX };
+}
+
+/** Calls `listener` when an open view changes to logical time, or to the steps of other calls. */
+export function onNewPicture(store: Store<ViewState>, listener: () => void): void {
+  let shown: ViewState['rowOptions'] | undefined;
+  store.subscribe((now, before) => {
+    if (now.swimLanes === before.swimLanes) return;
+    const { subject, showsRepetitions } = now.rowOptions;
+    const isOther = pictureOf(before) === undefined || subject !== shown?.subject || showsRepetitions !== shown?.showsRepetitions;
+    shown = now.rowOptions;
+    if (isOther && pictureOf(now) !== undefined && before.rows.length > 0) listener();
+  });
+}
+
+/** Of a target that does not fit, it has the start. */
+function windowAround({ folds, width }: StepPicture, { fromX, toX }: Extent, span: number): TimeWindow {
+  const centered = Math.min(fromX, (fromX + toX - span) / 2);
+  const left = Math.max(0, Math.min(width - span, centered));
+  const timeAt = (x: number): Nanoseconds => unfoldTime(folds, foldTime(folds, 0) + x * foldedNsPerX);
+  return { fromNs: timeAt(left), toNs: timeAt(Math.min(width, left + span)) };
+}
