@@ -1,11 +1,12 @@
 // Watches the folder and the processes of a run while it is recorded: applies the limits to threads that have ended, and finds untraced
 // processes.
 
-import { statSync } from 'node:fs';
+import { lstatSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { ExpiredThreads, RecordingLimits, RunManifest, SegmentName } from '../../model/contract/launch.ts';
 import { samplerPid, segmentFileName } from '../../model/contract/launch.ts';
 import type { SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
-import { expiredFiles, lastFiles } from '../../model/stored/segmentLimits.ts';
+import { endOfKeptTime, expiredFiles, lastFiles } from '../../model/stored/segmentLimits.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { listSegments, runTimeNs, writeManifest } from '../runFolder/runFolder.ts';
 import { readSegment, totalRecords } from '../runFolder/segmentFrames.ts';
@@ -172,13 +173,16 @@ export function deleteExpired(
   before: ExpiredThreads | undefined,
   isKilled: (pid: number) => boolean,
 ): ExpiredThreads | undefined {
+  if (files[0] === undefined) return before;
+  const folder = dirname(files[0].path);
   const isLast = lastFiles(files);
   // The time to keep ends with the last records, so that the trace is not empty if nothing was recorded since then.
   const lastMs = files.reduce((last, { pid, modifiedMs }) => (pid === samplerPid ? last : Math.max(last, modifiedMs)), 0);
+  const endMs = endOfKeptTime(lastMs, (name) => lstatSync(join(folder, name), { throwIfNoEntry: false }));
   const hasEnded = ({ pid, ...last }: SegmentOnDisk): boolean =>
     pid !== samplerPid && (isKilled(pid) || valueOrNull(() => readSegment({ pid, ...last }).endNs) != null);
   let expired = before;
-  for (const file of expiredFiles(files, limits, lastMs, hasEnded)) {
+  for (const file of expiredFiles(files, limits, endMs, hasEnded)) {
     const records = isLast(file) ? (valueOrNull(() => totalRecords(file)) ?? 0) : null;
     // The thread may have deleted the file itself. On Windows, a file that is in use stays until a later check.
     if (valueOrNull(() => removeOwn(file.path)) === null) continue;

@@ -1,6 +1,7 @@
 // The limits of a run's segment files: how large they become, and which ones are deleted.
 
 import { type RecordingLimits, type SegmentName, samplerPid } from '../contract/launch.ts';
+import { triggerFileName, triggerKinds } from '../contract/triggers.ts';
 
 /** About half a million records. A file is the smallest part that can be replayed, so this decides how long the report of a run takes. */
 const largeFileBytes = 2 << 20;
@@ -21,6 +22,25 @@ export interface SegmentOnDisk extends SegmentName {
   readonly path: string;
   readonly bytes: number;
   readonly modifiedMs: number;
+}
+
+/** A trigger that has waited this long for its trace has nobody to save it. */
+const maxSaveDelayMs = 60_000;
+
+/**
+ * When the time to keep ends: now, or at the oldest trigger whose trace is not saved yet. On a busy machine, the launcher can be later
+ * than the whole time to keep.
+ * @param statusOf - of a file in the run's folder; undefined if it does not exist
+ */
+export function endOfKeptTime(
+  nowMs: number,
+  statusOf: (name: string) => { readonly size: number; readonly mtimeMs: number } | undefined,
+): number {
+  return triggerKinds.reduce((endMs, kind) => {
+    const report = statusOf(triggerFileName(kind));
+    const isPending = report !== undefined && report.size > 0 && nowMs - report.mtimeMs < maxSaveDelayMs;
+    return isPending ? Math.min(endMs, report.mtimeMs) : endMs;
+  }, nowMs);
 }
 
 /**

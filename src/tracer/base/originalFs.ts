@@ -17,3 +17,4 @@ export const existsSync: typeof fs.existsSync = fs.existsSync;
 export const ftruncateSync: typeof fs.ftruncateSync = fs.ftruncateSync;
 export const readdirSync: typeof fs.readdirSync = fs.readdirSync;
 export const symlinkSync: typeof fs.symlinkSync = fs.symlinkSync;
+export const lstatSync: typeof fs.lstatSync = fs.lstatSync;

@@ -2,10 +2,10 @@
 
 import { join } from 'node:path';
 import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
-import { expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
+import { endOfKeptTime, expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
 import { preserveStatValues } from '../base/fstatUnobserved.ts';
-import { readdirSync, statSync } from '../base/originalFs.ts';
+import { lstatSync, readdirSync, statSync } from '../base/originalFs.ts';
 import { removeUnobserved } from '../base/removeUnobserved.ts';
 
 /** Minimum interval between checks whether recording is paused. Only a thread that records something checks: idle programs are not woken. */
@@ -61,7 +61,8 @@ export class RecordingPolicy {
     this.#minFileBytes = Math.min(bytes * minDefinitionsRatio, Math.max(2 * bytes, maxFileBytes(this.#limits)));
     // Deletes files of all threads, because idle threads can't delete their own. The launcher deletes those of threads that have ended.
     this.#checkFolder(() => {
-      expiredFiles(listFiles(this.#folder), this.#limits, Date.now(), () => false).forEach(({ path }) => {
+      const endMs = endOfKeptTime(Date.now(), (name) => lstatSync(join(this.#folder, name), { throwIfNoEntry: false }));
+      expiredFiles(listFiles(this.#folder), this.#limits, endMs, () => false).forEach(({ path }) => {
         removeUnobserved(path);
       });
     });
