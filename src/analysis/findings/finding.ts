@@ -1,7 +1,7 @@
 // Findings: problems in a run, with their source location and the rows of the trace that show them.
 
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import type { SourceIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -37,8 +37,19 @@ export interface Finding {
   readonly related: readonly { readonly message: TranslatableText; readonly location: SourceLocation }[];
   /** Of a deadlock: each party waits for the next one, and the last for the first. */
   readonly cycle?: readonly Party[];
+  /** What the calls have done to the state that they share. The picture of the finding marks these. */
+  readonly accesses?: readonly Access[];
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
+}
+
+/** A use of shared state: of a variable, a row or a key. */
+export interface Access {
+  readonly task: TaskIndex;
+  readonly atNs: number;
+  readonly location: SourceLocation | null;
+  /** What the call has done, such as `reads balance`. It has no value. */
+  readonly deed: TextValue;
 }
 
 /** A call, with those that it awaits, or a thread in the cycle of a deadlock. */

@@ -124,6 +124,19 @@ export function ancestorsOf(log: ValueLog, row: ValueIndex, parentOf: typeof sta
   return found;
 }
 
+/** The innermost call to which both rows belong; −1 if there is none, or if that is top-level code. */
+export function commonCallOf(log: ValueLog, a: ValueIndex, b: ValueIndex): FrameIndex {
+  const others = new Set(ancestorsOf(log, b));
+  const call = ancestorsOf(log, a).find((frame) => others.has(frame));
+  return call === undefined || log.functionOf(call).name === topLevelName ? -1 : call;
+}
+
+/** A row, and the row in each call to which it belongs that has led to it. The innermost is first. */
+export function stackOf(log: ValueLog, row: ValueIndex): readonly ValueIndex[] {
+  const callers = ancestorsOf(log, row).map((frame) => startedAt(log, frame));
+  return [row, ...callers.filter((each) => each >= 0)];
+}
+
 /** Where the calls that have led to `row` stood when the earlier row `then` was evaluated; −1 if unknown. */
 export function waitingAt(log: ValueLog, row: ValueIndex, then: ValueIndex): ValueIndex {
   const { frame, previous } = log.rows;

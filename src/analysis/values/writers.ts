@@ -63,6 +63,11 @@ export class Writers {
     return entryOf(this.#changes, owner, () => this.#listChanges(owner));
   }
 
+  /** The rows that may be among {@link changesOf}, without members. O(1). */
+  rowsThatChange(owner: number): Int32Array {
+    return this.#byOwner.of(owner);
+  }
+
   #listChanges(owner: number): readonly Change[] {
     const log = this.#log;
     const made = log.rowsOfObject(owner)[0] ?? -1;

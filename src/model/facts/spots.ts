@@ -118,6 +118,16 @@ export const spotFields = {
   callee: 'text',
   /** The installed package from which the root of the expression is imported, as `axios` is for `axios.get(…)`. */
   packageName: 'text',
+  /** How a comparison, a negation or a difference follows from its operands. See formulas.ts. */
+  formula: 'text',
+  /** Of a test, a spot: the last one within its `if` or `switch`. */
+  lastInBranches: 'number',
+  /** Of a test that also decides about the rest of its function: that of a loop, or one with a branch that jumps or throws. */
+  canLeave: 'flag',
+  /** Of a test that also decides about its callers, because a branch throws. */
+  canThrow: 'flag',
+  /** Of a statement within a `catch` block. */
+  isInCatch: 'flag',
 } as const;
 
 export type SpotFacts = Values<typeof spotFields>;

@@ -17,6 +17,7 @@ import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';
 import { type Context, type Draft, type Facts, joined, peek, probe } from './region.ts';
+import { formulaFacts } from './tests.ts';
 import { classOfPrivate, contextOfValue, variableAt } from './variables.ts';
 
 const constant: Found = { role: 'literal' };
@@ -57,10 +58,12 @@ function addSpot(path: IndexedPath, { role, facts: own }: Found, facts: Facts, {
   const name = nameOfExpression(node);
   const at = is(node, 'CallExpression') ? node.callee : node;
   const hasSecret = isSecret || own?.isSecret === true || namesSecretValue(own?.key ?? '');
+  region.spotsByNode.set(node, region.next);
   // In a chain of calls, each has a line of its own.
   return region.add(role, is(at, 'MemberExpression') && walk.lines.lineAt(at.end) > walk.lines.lineAt(at.start) ? at.property : node, {
     ...(name && { name }),
     ...(packageName && { packageName }),
+    ...formulaFacts(node, region),
     ...own,
     ...facts,
     isSecret: hasSecret,

@@ -44,6 +44,8 @@ const placeholders = /\0(?:<(\d+)>)?/g;
 
 export class Region {
   readonly spots: Draft[] = [];
+  /** The indexes of the spots of expressions. */
+  readonly spotsByNode: Map<Node, number> = new Map();
   /** The id of the call itself, also in its loops. */
   readonly id: string;
   /** Counts the expressions that can have changed something. */

@@ -15,7 +15,8 @@ import { blindProbes } from './blindWrites.ts';
 import { isDerived } from './describe.ts';
 import { planner } from './expressions.ts';
 import { anchorAt } from './planner.ts';
-import { type Context, counter, emptyDeclarator, joined, type LateText, probe, unlessIdle } from './region.ts';
+import { type Context, counter, type Draft, emptyDeclarator, joined, type LateText, probe, unlessIdle } from './region.ts';
+import { formulaFacts, reachOf } from './tests.ts';
 import { bindingProbes, contextOfValue, targetsIn } from './variables.ts';
 
 /** By the type of a statement: the use of its expression. */
@@ -46,9 +47,11 @@ export function planStatement(path: IndexedPath, context: Context): void {
   if (use === undefined && !containers.has(type)) return context.planInner(path, context);
   if (use !== undefined) markStatement(path, context);
   if (is(node, 'BlockStatement', 'Program')) keepColumns(node, context);
+  let expression: Draft | undefined;
   for (const child of childrenOf(path).toSorted((a, b) => a.node.start - b.node.start))
     if (/(?:Statement|Declaration|Case|Clause|Directive)$|^TS(?:Export|Declare)/.test(child.type)) planStatement(child, context);
-    else planner.wrapped(child, context, use && { use });
+    else expression = planner.wrapped(child, context, use && { use });
+  if (use === 'tested' && expression !== undefined) Object.assign(expression, reachOf(path, context.region));
 }
 
 /**
@@ -88,9 +91,9 @@ function planDeclaration(path: IndexedPath, context: Context, recordsNames = tru
     context.planInner(childOf(declarator, id), context);
     // `using` allows no pattern.
     if (kind.endsWith('using') || (kind === 'var' && !init)) continue;
-    const after = recordsNames
-      ? bindingProbes('declaration', id, declarator, { first, isDerived: isDerived(init), holder: holder?.index ?? 0 }, context)
-      : [];
+    const formula = is(id, 'Identifier') && formulaFacts(init, region);
+    const facts = { first, isDerived: isDerived(init), holder: holder?.index ?? 0, ...formula };
+    const after = recordsNames ? bindingProbes('declaration', id, declarator, facts, context) : [];
     const text = (probes: readonly LateText[], start: string, end: string) => (): string =>
       probes.length === 0 ? '' : start + emptyDeclarator(joined(probes)) + end;
     region.surround(declarator.node, text(anchor.probes, '', ','), text(after, ',', ''));
@@ -101,7 +104,9 @@ function planCatch(path: IndexedPath, { param, body }: NodeOf<'CatchClause'>, co
   const block = childOf(path, body);
   const start = childrenOf(block).find(({ isErased }) => !isErased);
   if (param && start) addBefore(start, joined(bindingProbes('caught', param, path, {}, context)), context);
+  const first = context.region.next;
   planStatement(block, context);
+  for (const spot of context.region.spots.slice(first)) if (spot.role === 'statement') spot.isInCatch = true;
 }
 
 type LoopParts = Partial<Record<'init' | 'test' | 'update' | 'left' | 'right' | 'body', Node | null>>;
@@ -137,7 +142,7 @@ function planLoop(path: IndexedPath, context: Context): void {
   walk.statements.add('before', body!, region.code(`const ${own}=${last}=${id}&&${start};`));
   const fields = patterns.flatMap((each) => targetsIn(each)).filter(([target]) => !is(target, 'Identifier'));
   addBefore(body!, joined([...items, ...fields.flatMap(([target]) => blindProbes(target, path, inner))]), inner);
-  if (test) planner.wrapped(test, head, { use: 'tested' });
+  if (test) planner.wrapped(test, head, { use: 'tested', canLeave: true });
   planStatement(body!, inner);
   if (update) planner.wrapped(update, head);
 }

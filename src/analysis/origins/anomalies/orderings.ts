@@ -4,7 +4,7 @@ import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { isBrief } from '../../../model/facts/spots.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
-import { ancestorsOf, waitingAt } from '../../values/callTree.ts';
+import { ancestorsOf, commonCallOf, waitingAt } from '../../values/callTree.ts';
 import { type Change, isFirstValue } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { isSpread } from '../slice/operands.ts';
@@ -59,9 +59,8 @@ export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
   // A package can have read at any time since its call.
   const from = read.of === 'package' && log.spotOf(read.row).role === 'await' ? log.rows.previous[read.row] : read.row;
   if (own === undefined || log.rows.slice[own.row] === log.rows.slice[from]) return undefined;
-  const writers = new Set(ancestorsOf(log, own.row));
-  const call = ancestorsOf(log, read.row).find((frame) => writers.has(frame));
-  if (call === undefined || log.functionOf(call).name === topLevelName) return undefined;
+  const call = commonCallOf(log, read.row, own.row);
+  if (call < 0) return undefined;
   const isLost = (change: Change): boolean =>
     (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
   const other = changesBetween(read, from, own.row).find(isLost);

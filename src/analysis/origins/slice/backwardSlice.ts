@@ -19,6 +19,8 @@ export interface Slice {
   isCut: boolean;
 }
 
+type NodeFilter = (node: SliceNode) => boolean;
+
 const maxNodes = 25_000;
 /** Further rows of a spot wait until all else is done, so that a loop or a recursion can't use up the nodes. */
 const promptVisits = 24;
@@ -27,9 +29,23 @@ const distancePerRank = 1 / 8;
 /** An operand that contains the value in question is nearer by this factor. */
 const likeness = 0.25;
 
-export function backwardSlice(log: ValueLog, rows: readonly ValueIndex[], reasons: readonly Reason[] = []): Slice {
-  const search = new Search(log);
-  const start = { sought: null, parent: undefined, passing: undefined, distance: 0, indirections: 0, lastRead: undefined };
+/** `includes`: limits the slice to the nodes that it accepts. */
+export function backwardSlice(
+  log: ValueLog,
+  rows: readonly ValueIndex[],
+  reasons: readonly Reason[] = [],
+  includes: NodeFilter = () => true,
+): Slice {
+  const search = new Search(log, includes);
+  const start = {
+    sought: null,
+    parent: undefined,
+    dependence: 'same' as const,
+    passing: undefined,
+    distance: 0,
+    indirections: 0,
+    lastRead: undefined,
+  };
   for (const row of rows) search.add({ row, subject: row, asOf: row, ...start });
   const steps = reasons.map(({ type, row }): SliceStep => {
     // An error is mostly what the question is about.
@@ -44,6 +60,7 @@ export function backwardSlice(log: ValueLog, rows: readonly ValueIndex[], reason
 
 class Search {
   readonly #log: ValueLog;
+  readonly #includes: NodeFilter;
   readonly #slice: Slice = { steps: [], reads: [], handovers: [], isCut: false };
   /** The nearest is the last. */
   readonly #open: SliceNode[] = [];
@@ -52,12 +69,13 @@ class Search {
   readonly #seen = new Set<string>();
   readonly #visits = new Map<number, number>();
 
-  constructor(log: ValueLog) {
+  constructor(log: ValueLog, includes: NodeFilter) {
+    this.#includes = includes;
     this.#log = log;
   }
 
   add(node: SliceNode): void {
-    if (node.row < 0 || !this.#log.hasValue(node.row)) return;
+    if (node.row < 0 || !this.#log.hasValue(node.row) || !this.#includes(node)) return;
     const position = countBefore(this.#open.length, (each) => this.#open[each].distance > node.distance);
     if (this.#isFrequent(node)) this.#postpone(node);
     else this.#open.splice(position, 0, node);
@@ -118,6 +136,7 @@ class Search {
           row,
           subject: name === '' || use === 'holder' ? row : node.subject,
           parent: node,
+          dependence: 'same',
           passing: passing ?? 'copied',
           lastRead,
         });
@@ -147,6 +166,7 @@ function dependentOf(log: ValueLog, parent: SliceNode, ...[row, dependence, more
     asOf: asOf < 0 || log.threadOf(asOf) === log.threadOf(row) ? asOf : row,
     sought,
     parent,
+    dependence,
     passing: undefined,
     distance: parent.distance + (distances[dependence] + rank * distancePerRank) * (isAlike ? likeness : 1),
     indirections: parent.indirections + (isDirect ? 0 : 1),

@@ -25,6 +25,8 @@ export type Passing = 'stored' | 'passed' | 'returned' | 'resolved' | 'yielded';
 
 export interface SliceNode extends Criterion {
   readonly parent: SliceNode | undefined;
+  /** How its parent depends on it. */
+  readonly dependence: Dependence;
   /** Only for a copy of its parent's value. */
   readonly passing: Passing | 'copied' | undefined;
   /** The weighted length of the way from the question. */

@@ -15,6 +15,9 @@ import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type AccessPair, accessPairOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
+import { raceFindings } from '../../races/raceFindings.ts';
+import { racesInValues } from './inValues.ts';
+import { type Texts, textsByKind } from './texts.ts';
 
 interface FileUpdate {
   readonly pair: AccessPair;
@@ -40,30 +43,10 @@ export const readAwaitWrite: Rule = {
   severity: 'warning',
   headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
-  find: (trace) => accessFindings(trace, 'readAwaitWrite', betweenThreads(trace), withinThreads(trace)),
-};
-
-type Texts = Pick<Occurrence, 'message' | 'suggestion'>;
-
-const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> = {
-  update: (name) => ({
-    message: translatableText('An update of {0} was lost: another call changed it between this call’s read and write.', name),
-  }),
-  storeUpdate: (name) => ({
-    message: translatableText('Updates can be lost: another call wrote the same data between {0} and this write.', name),
-  }),
-  act: (name) => ({
-    message: translatableText('Several calls passed the check of {0} at once, because it changes only after they have waited.', name),
-    suggestion: translatableText('Make the change before waiting, or hold a lock. In a cache, store the promise instead of its result.'),
-  }),
-  clear: (name) => ({
-    message: translatableText('Items can be lost: they were added to {0} after it was read and before it was emptied.', name),
-    suggestion: translatableText('Take the items out before waiting.'),
-  }),
-  use: (name) => ({
-    message: translatableText('A call set {0}, waited, and then read the value of another call.', name),
-    suggestion: translatableText('Keep the value in a local variable or an AsyncLocalStorage.'),
-  }),
+  find: (trace) => {
+    const probed = accessFindings(trace, 'readAwaitWrite', betweenThreads(trace), withinThreads(trace));
+    return [...probed, ...raceFindings(racesInValues(trace, probed))];
+  },
 };
 
 function* withinThreads(trace: Trace): Generator<Occurrence, void> {

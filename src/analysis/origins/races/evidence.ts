@@ -1,0 +1,96 @@
+// Collects what a call has relied on: the tests that have let it get to a row, and the reads of a place from which a value is computed.
+
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { isWithinLimit } from '../../cutSearches.ts';
+import { type Branch, commonCallOf, stackOf } from '../../values/callTree.ts';
+import { placeAt } from '../../values/places.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import { backwardSlice } from '../slice/backwardSlice.ts';
+import type { SliceNode } from '../slice/slicer.ts';
+import type { Overlap } from './overlaps.ts';
+
+/** The reads of a place before and after the write of the other call. The parents of each lead to the value in question. */
+export interface Reads {
+  readonly stale: readonly SliceNode[];
+  readonly fresh: readonly SliceNode[];
+}
+
+/** The search for one write visits at most so many rows, the nearest first. */
+const maxNodes = 300;
+const maxScannedRows = 300;
+/** For all writes of one expression, so that a busy line can't take the time of the others. */
+const maxNodesPerSpot = 100_000;
+
+export class Evidence {
+  readonly log: ValueLog;
+  readonly #nodesBySpot = new Map<number, number>();
+
+  constructor(log: ValueLog) {
+    this.log = log;
+  }
+
+  /** If not, the report says that some writes were not checked. */
+  hasBudgetFor({ end }: Overlap): boolean {
+    const spent = this.#nodesBySpot.get(this.log.rows.spot[end]) ?? 0;
+    return isWithinLimit(this.log.trace, spent, maxNodesPerSpot, 'overlapping writes of variables');
+  }
+
+  /** Takes the backward slice of `why`, limited to the time of the call and to what a value is computed from. It ends at each read. */
+  readsBehind(value: ValueIndex, { place, other, end, branch }: Overlap): Reads {
+    const { log } = this;
+    const direct: SliceNode[] = [];
+    let count = 0;
+    const includes = (node: SliceNode): boolean => {
+      if (node.row < branch.start || node.row > end || count++ >= maxNodes || !isComputedFrom(log, node)) return false;
+      const own = log.spotOf(node.row).role.startsWith('set') ? null : placeAt(log, node.row);
+      const isRead = own?.owner === place.owner && own.key === place.key;
+      if (isRead) direct.push(node);
+      return !isRead;
+    };
+    // A pattern or a copy of the whole object reads a field without naming it.
+    const indirect = backwardSlice(log, [value], [], includes).reads.filter(({ state }) => state === `${place.owner} ${place.key}`);
+    const spot = log.rows.spot[end];
+    this.#nodesBySpot.set(spot, (this.#nodesBySpot.get(spot) ?? 0) + count);
+    const reads = [...direct, ...indirect.map(({ node }) => node)];
+    const isOwn = (row: ValueIndex): boolean => branch.frames.includes(commonCallOf(log, row, end));
+    return { stale: reads.filter(({ row }) => row < other.row && isOwn(row)), fresh: reads.filter(({ row }) => row > other.row) };
+  }
+}
+
+/** `why` also follows what may matter, such as the arguments of a request. A finding needs more than that. */
+function isComputedFrom(log: ValueLog, { row, parent, dependence }: SliceNode): boolean {
+  if (parent === undefined) return true;
+  if (dependence === 'control') return false;
+  if (dependence === 'address') return log.operandsOf(parent.row).includes(row);
+  if (log.shapeOf(parent.row) !== 'promise' || log.shapeOf(row) === 'promise') return true;
+  // As in `Promise.resolve(value)`: only an input that comes out again is known to be the result.
+  let result: SliceNode | undefined = parent;
+  while (result !== undefined && log.shapeOf(result.row) === 'promise') result = result.parent;
+  return result !== undefined && log.isSame(result.row, row);
+}
+
+/** The tests within a branch that have decided that `row` is reached. Of a test in a loop, only the last pass counts. */
+export function guardsOf(log: ValueLog, row: ValueIndex, branch: Branch): readonly ValueIndex[] {
+  const bySpot = new Map<number, ValueIndex>();
+  let count = 0;
+  const scan = (last: ValueIndex, decides: (test: ValueIndex) => boolean): void => {
+    for (let at = last; at >= 0 && count++ < maxScannedRows; at = log.rows.previous[at]) {
+      const isNewTest = at < row && log.spotOf(at).use === 'tested' && !bySpot.has(log.rows.spot[at]);
+      if (isNewTest && decides(at)) bySpot.set(log.rows.spot[at], at);
+      for (const callee of log.calleesAfter(at).subarray(-maxScannedRows)) scanCallee(callee);
+    }
+  };
+  const scanCallee = (frame: FrameIndex): void => {
+    const hasEnded = log.frames.last[frame] < row && !branch.frames.includes(frame);
+    if (hasEnded) scan(log.frames.last[frame], (test) => log.spotOf(test).canThrow);
+  };
+  for (const call of stackOf(log, row).slice(0, branch.frames.length))
+    scan(call, (test) => test !== call && (log.spotOf(test).canLeave || isInBranches(log, call, test)));
+  return [...bySpot.values()];
+}
+
+/** Whether a row of the same call is within the `if` of a test. */
+export function isInBranches(log: ValueLog, row: ValueIndex, test: ValueIndex): boolean {
+  const { index } = log.spotOf(row);
+  return index > log.spotOf(test).index && index <= log.spotOf(test).lastInBranches;
+}

@@ -1,0 +1,129 @@
+// Finds the anomalies that the values prove, without a question: it asks `why` of each write that has replaced one of another call.
+//
+//     deposit(1)               deposit(2)
+//     reads balance: 0
+//                              reads balance: 0        `read`
+//     writes balance: 1                                `other`
+//                              writes balance: 2       `own`
+//
+// It is a lost update if `own` is computed from `read`. It is a stale check if `read` has only let both calls pass a test that would
+// have stopped the second one after `other`. Names, helpers and files play no part, because the slice follows the values themselves.
+
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import { branchesOf, stackOf } from '../../values/callTree.ts';
+import type { Change } from '../../values/places.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import { writersOf } from '../../values/writers.ts';
+import type { AnomalyType } from '../anomalies/anomaly.ts';
+import { maxNeighbors } from '../anomalies/rivals.ts';
+import { Evidence, guardsOf, isInBranches } from './evidence.ts';
+import { findOverlaps, membersOf, type Overlap } from './overlaps.ts';
+import { wouldDecideOtherwise } from './retest.ts';
+
+interface Proof {
+  readonly type: Extract<AnomalyType, 'lostUpdate' | 'staleCheck' | 'overwritten'>;
+  readonly read: ValueIndex;
+}
+
+export type ValueRace = Overlap & Proof;
+
+/** Linear in the number of writes. */
+export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
+  const evidence = new Evidence(log);
+  for (const overlap of findOverlaps(log)) {
+    if (!evidence.hasBudgetFor(overlap)) continue;
+    const proof = proveLostUpdate(evidence, overlap) ?? proveUndeclared(log, overlap) ?? proveStaleCheck(evidence, overlap);
+    if (proof !== undefined) yield { ...overlap, ...proof };
+  }
+}
+
+function proveLostUpdate(evidence: Evidence, overlap: Overlap): Proof | undefined {
+  const { log } = evidence;
+  const { own, other, branch } = overlap;
+  if (own?.kind !== 'set') return undefined;
+  // Two calls that store one object keep each other's changes.
+  if (log.objectOf(own.value) !== 0 && log.isSame(own.value, other.value)) return undefined;
+  const read = staleReadOfWrite(evidence, overlap, own);
+  if (read === undefined) return undefined;
+  const isRestored = log.isSame(own.value, read);
+  const wasUnchanged = log.isSame(other.value, read);
+  if (isRestored || wasUnchanged) return undefined;
+  const comparesOldWithNew = (test: ValueIndex): boolean => {
+    const { stale, fresh } = evidence.readsBehind(test, overlap);
+    return stale.length > 0 && fresh.length > 0;
+  };
+  return guardsOf(log, own.row, branch).some(comparesOldWithNew) ? undefined : { type: 'lostUpdate', read };
+}
+
+/** A value that is computed from the new one too has lost nothing. But in `{ ...rows.get(id), ...patch }`, a field of the patch can have. */
+function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): ValueIndex | undefined {
+  const { log } = evidence;
+  const { stale, fresh } = evidence.readsBehind(own.value, overlap);
+  if (stale.length === 0 || fresh.length === 0) return stale.at(0)?.row;
+  const others = membersOf(log, overlap.other.value);
+  for (const [key, value] of membersOf(log, own.value)) {
+    const replaced = others.get(key) ?? value;
+    if (replaced === value) continue;
+    const reads = evidence.readsBehind(value, overlap);
+    const read = reads.fresh.length === 0 ? reads.stale.at(0)?.row : undefined;
+    const old = membersOf(log, read ?? -1).get(key);
+    if (old !== undefined && !log.isSame(old, replaced)) return read;
+  }
+  return undefined;
+}
+
+function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {
+  const { log } = evidence;
+  const { other, end, branch } = overlap;
+  const guards = guardsOf(log, end, branch).map((test) => ({ test, ...evidence.readsBehind(test, overlap) }));
+  for (const { test, stale } of guards) {
+    const read = stale.find((each) => wouldDecideOtherwise(log, each, other));
+    if (read === undefined) continue;
+    const later = guards.filter((each) => each.test >= test);
+    const hasCheckedAgain = later.some(({ fresh }) => fresh.length > 0);
+    if (
+      hasCheckedAgain ||
+      !hasOtherPassed(log, overlap, test) ||
+      isOutcome(
+        log,
+        overlap,
+        guards.map((each) => each.test),
+      )
+    )
+      continue;
+    return { type: 'staleCheck', read: read.row };
+  }
+  return undefined;
+}
+
+function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex): boolean {
+  const [branch] = branchesOf(log, other.row, end);
+  return guardsOf(log, other.row, branch).some((each) => log.rows.spot[each] === log.rows.spot[test]);
+}
+
+/**
+ * Whether the write only notes how the wait has ended, as `failed = true` does in a `catch`. The call could not have made it before it
+ * waited, so the test was not meant to admit only one call.
+ */
+function isOutcome(log: ValueLog, { own, other, branch }: Overlap, guards: readonly ValueIndex[]): boolean {
+  if (own === null) return false;
+  const stack = stackOf(log, own.row).slice(0, branch.frames.length);
+  if (stack.some((row) => log.spotOf(log.statementOf(row)).isInCatch)) return true;
+  const { frame, slice } = log.rows;
+  const isWithin = (test: ValueIndex): boolean => stack.some((row) => frame[row] === frame[test] && isInBranches(log, row, test));
+  return guards.some((test) => test > other.row && slice[test] === slice[own.row] && isWithin(test));
+}
+
+/** For `for (k = 0; …; k++)` without a declaration: each call has given the variable its first value, and counts on from the other's. */
+function proveUndeclared(log: ValueLog, { place, own, other }: Overlap): Proof | undefined {
+  if (own === null || log.spotOf(own.row).role !== 'setVariable' || log.spotOf(own.row).block !== 0) return undefined;
+  const { frame, spot } = log.rows;
+  const changes = writersOf(log).changesAt(place);
+  const position = countBefore(changes.length, (each) => changes[each].row <= other.row);
+  const starts = changes
+    .slice(Math.max(0, position - maxNeighbors), position)
+    .filter(({ row }) => spot[row] === spot[changes[0].row]);
+  const haveBothStarted = [own, other].every((write) => starts.some(({ row }) => frame[row] === frame[write.row]));
+  return haveBothStarted ? { type: 'overwritten', read: own.row } : undefined;
+}

@@ -1,0 +1,97 @@
+// Finds the candidates for a race among the values: a write that another call has made while a call was in progress.
+
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import { isInPackage } from '../../../model/userCode.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { type Branch, branchesOf } from '../../values/callTree.ts';
+import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import { writersOf } from '../../values/writers.ts';
+import { isSpread } from '../slice/operands.ts';
+
+export interface Overlap {
+  readonly place: Place;
+  /** The write of the other call. */
+  readonly other: Change;
+  /** The next write of the place. Null if the call has thrown before it got that far. */
+  readonly own: Change | null;
+  /** The row of `own`, or of the `throw`. */
+  readonly end: ValueIndex;
+  /** The calls that have led to `end` and not to `other`. They have started before `other`. */
+  readonly branch: Branch;
+}
+
+/** Of spreads within spreads. */
+const maxDepth = 3;
+
+/** By spot. What a package writes is its own bookkeeping. */
+const userSpotsOf = oncePerTrace(({ files, recorded, trace }: ValueLog): readonly boolean[] => {
+  const own = new Set(files.filter((file) => !isInPackage(file, trace.header.includedPaths)));
+  return recorded.spots.map(({ file }) => own.has(file));
+});
+
+/** O(writes × depth of calls). */
+export function* findOverlaps(log: ValueLog): Generator<Overlap, void> {
+  const isUsers = userSpotsOf(log);
+  const { spot, slice } = log.rows;
+  for (let owner = 1; owner < log.recorded.ownerCount; owner++) {
+    const rows = writersOf(log).rowsThatChange(owner);
+    if (rows.length < 2 || slice[rows[0]] === slice[rows[rows.length - 1]]) continue;
+    const lastByKey = new Map<string, Change>();
+    for (const row of rows)
+      for (const own of isUsers[spot[row]] ? writesAt(log, row) : []) {
+        const other = lastByKey.get(own.key);
+        lastByKey.set(own.key, own);
+        if (other !== undefined) yield* overlapOf(log, { place: { owner, key: own.key }, other, own, end: row });
+      }
+  }
+  for (const [position, { use, siblings }] of log.recorded.spots.entries())
+    if (use === 'thrown' && siblings[0].isAsync && isUsers[position])
+      for (const row of log.rowsOfSpot(position)) yield* overlapsOfThrow(log, row);
+}
+
+function overlapOf(log: ValueLog, candidate: Omit<Overlap, 'branch'>): readonly Overlap[] {
+  const { other, end } = candidate;
+  if (log.rows.slice[other.row] === log.rows.slice[end]) return [];
+  const [branch] = branchesOf(log, end, other.row);
+  return branch.frames.length > 0 && branch.start < other.row ? [{ ...candidate, branch }] : [];
+}
+
+/** The writes of the calls of the same function that have started just before and after the one that has thrown. */
+function* overlapsOfThrow(log: ValueLog, end: ValueIndex): Generator<Overlap, void> {
+  const { rows, frames } = log;
+  const start = frames.first[rows.frame[end]];
+  const starts = log.rowsOfSpot(rows.spot[start]);
+  const position = countBefore(starts.length, (each) => starts[each] < start);
+  for (const neighbor of [starts[position - 1], starts[position + 1]]) {
+    if (neighbor === undefined || neighbor > end || log.shapeOf(neighbor) === 'missed') continue;
+    for (let row = frames.last[rows.frame[neighbor]]; row > start; row = rows.previous[row]) {
+      const place = log.spotOf(row).role.startsWith('set') ? placeAt(log, row) : null;
+      if (place !== null) yield* overlapOf(log, { place, other: changeAt(log, row)!, own: null, end });
+    }
+  }
+}
+
+/** Those with a known key that replace a value. `Object.assign` writes each field that it gets, and `push` writes the length. */
+function writesAt(log: ValueLog, row: ValueIndex): readonly Change[] {
+  const { role, method } = log.spotOf(row);
+  const change = method === '' && (role === 'parameter' || role === 'declaration') ? null : changeAt(log, row);
+  if (change === null || isFirstValue(log, change)) return [];
+  if (method === 'assign') return Array.from(membersOf(log, change.value), ([key, value]) => ({ row, kind: 'set', key, value }));
+  if (change.key === anyKey || change.key === 'end') return [];
+  return method === 'push' ? [{ ...change, key: '.length', value: log.next[row] }] : [change];
+}
+
+/** By key: the rows of the values that recorded code has given to the fields of an object, up to this row of it. */
+export function membersOf(log: ValueLog, row: ValueIndex, depth = 0): ReadonlyMap<string, ValueIndex> {
+  const members = new Map<string, ValueIndex>();
+  if (row < 0 || log.shapeOf(row) !== 'object' || depth === maxDepth) return members;
+  for (const change of writersOf(log).changesOf(log.objectOf(row))) {
+    if (change.row > row) break;
+    if (change.key !== anyKey) members.set(change.key, change.value);
+    else if (change.kind === 'member' && isSpread(log, change.value))
+      for (const [key, value] of membersOf(log, change.value, depth + 1)) members.set(key, value);
+  }
+  return members;
+}

@@ -1,0 +1,78 @@
+// Words the races that the values of `--variables` prove.
+
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import type { Access } from '../../findings/finding.ts';
+import type { Found } from '../../findings/rule.ts';
+import { counterpartOf, pairOf } from '../../origins/anomalies/rivals.ts';
+import { findValueRaces, type ValueRace } from '../../origins/races/findValueRaces.ts';
+import { isSameLine, type Race } from '../../races/raceFindings.ts';
+import { commonCallOf, stackOf } from '../../values/callTree.ts';
+import { type ValueLog, valueLogOf } from '../../values/valueLog.ts';
+import { type Texts, textsByKind } from './texts.ts';
+
+/** Leaves out the races that the probes of a plain run have `found` at one of their lines, so that these keep their ids. */
+export function* racesInValues(trace: Trace, found: readonly Found[]): Generator<Race, void> {
+  const log = valueLogOf(trace);
+  if (log === null) return;
+  const isFound = (row: ValueIndex): boolean => found.some(({ location }) => isSameLine(log.locationOf(row), location));
+  const bySpots = new Map<string, Race>();
+  for (const race of findValueRaces(log)) {
+    const stack = stackOf(log, race.end);
+    // The fault is in the call that joins the read and the write, and not in a helper that only stores a value.
+    const call = commonCallOf(log, race.read, race.end);
+    const depth = Math.max(
+      0,
+      stack.findIndex((row) => log.rows.frame[row] === call),
+    );
+    if (stack.slice(0, depth + 1).some(isFound)) continue;
+    const spots = `${log.rows.spot[stack[depth]]} ${log.rows.spot[race.end]}`;
+    if (!bySpots.has(spots)) bySpots.set(spots, describe(log, race, stack[depth]));
+    yield bySpots.get(spots)!;
+  }
+}
+
+function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
+  const { read, other, own, end } = race;
+  const subject = log.spotOf(read).name;
+  const accessAt = (row: ValueIndex, deed: Access['deed']): Access => ({
+    task: log.rows.task[row],
+    atNs: log.rows.timeNs.at(row),
+    location: log.locationOf(row),
+    deed,
+  });
+  const reads = translatableText('reads {0}', subject);
+  const writes = translatableText('writes {0}', nameOfWrite(log, other.row));
+  const pair = pairOf(log, other.row, read);
+  const otherRead = pair === null ? -1 : counterpartOf(log, read, other.row, pair.isOwn);
+  return {
+    ...textsOf(race, subject),
+    // An error can be just how a program refuses the second call.
+    severity: own === null ? 'information' : 'warning',
+    subject,
+    location: log.locationOf(guilty),
+    name: log.functionOf(log.rows.frame[guilty]).name,
+    read: accessAt(read, reads),
+    write: accessAt(end, own === null ? translatableText('throws') : writes),
+    otherWrite: accessAt(other.row, writes),
+    context: otherRead < 0 ? [] : [accessAt(otherRead, reads)],
+  };
+}
+
+/** The change by a method, such as `set`, is recorded at its argument. */
+function nameOfWrite(log: ValueLog, row: ValueIndex): string {
+  const { method, receiver, siblings, name } = log.spotOf(row);
+  return method === '' ? name : siblings[receiver].name;
+}
+
+function textsOf({ type, own }: ValueRace, subject: string): Texts {
+  if (type === 'lostUpdate') return textsByKind.update!(subject);
+  if (type === 'overwritten')
+    return {
+      message: translatableText('Several calls share {0}, because no file declares it.', subject),
+      suggestion: translatableText('Declare it with let.'),
+    };
+  const texts = textsByKind.act!(subject);
+  return own === null ? { ...texts, message: translatableText('{0} One of them has then thrown an error.', texts.message) } : texts;
+}

@@ -1,0 +1,93 @@
+// The law of races: with `--variables`, a program whose result is wrong is told, however it is spelled, and a correct one gets no warning.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { findingsWithoutInputs } from '../../src/analysis/rules/collectFindings.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { createRandom } from '../../src/model/schedule/random.ts';
+import { generateRacePrograms } from '../support/racePrograms.ts';
+import { byEffort } from '../support/thorough.ts';
+import { lazily } from './support/inTurn.ts';
+import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
+
+const random = createRandom(String(fc.readConfigureGlobal().seed));
+const generated = Array.from({ length: byEffort(40, 200) }, () => generateRacePrograms(random))
+  .flat()
+  .map((program, number) => ({ ...program, title: `${number}-${program.title}` }));
+
+/** The state is in another file, where the probes of a plain run don't follow. */
+const cell = `
+  const cell = { value: undefined };
+  export const look = () => cell.value;
+  export const place = (value) => { cell.value = value; };
+  export const wait = () => new Promise((wake) => setImmediate(wake));`;
+
+/** The first value, the body of two overlapping calls, and the finding. */
+const examples = [
+  ['a check of a text', "'free'", "if (look() === 'taken') return; await wait(); place('taken');", 'warning: Several calls passed'],
+  ['a check of a length', '[]', 'const all = look(); if (all.length < 1) { await wait(); all.push(n); }', 'warning: Several calls passed'],
+  ['a copied list', '[]', 'const old = look(); await wait(); place([...old, n]);', 'warning: An update'],
+  ['a resolved promise', '1', 'const old = await Promise.resolve(look()); await wait(); place(old + n);', 'warning: An update'],
+  ['an undeclared counter', '0', 'for (k = 0; k < 2; k++) await wait();', 'warning: Several calls share'],
+  [
+    'a second call that fails',
+    '{ until: 0 }',
+    "const box = look(); if (box.until < 5) { await wait(); if (n === 2) throw new Error('used'); box.until = 9; }",
+    'information: Several calls passed',
+  ],
+  ['a check that still holds', '9', 'if (look() > 0) { await wait(); place(look() - 1); }', undefined],
+  ['a second check', '1', 'if (look() > 0) { await wait(); if (look() < 1) return; place(0); }', undefined],
+  ['a test that guards nothing', '0', 'if (look() === 0) n++; await wait(); place(look() + 1);', undefined],
+  ['a flag of failure', 'false', "if (look()) return; try { await wait(); JSON.parse(''); } catch { place(true); }", undefined],
+  ['a flag of success', 'false', 'if (look()) return; await wait(); if (n > 0) place(true);', undefined],
+  ['a retry', '1', 'for (;;) { const old = look(); await wait(); if (look() === old) return place(old + n); }', undefined],
+  ['a maximum', '1', 'const bid = look() + n; await wait(); if (bid > look()) place(bid);', undefined],
+  ['a difference', '1', 'const old = look(); await wait(); place(look() + n - old);', undefined],
+  ['a plain overwrite', '0', 'String(look()); await wait(); place(n);', undefined],
+  ['a restored value', '0', 'const old = look(); await wait(); place(n === 1 ? 5 : old);', undefined],
+  [
+    'merges of different fields',
+    '{ a: 1, b: 1 }',
+    'const old = look(); await wait(); const patch = n === 1 ? { a: old.a + 1 } : { b: old.b + 1 }; place({ ...look(), ...patch });',
+    undefined,
+  ],
+];
+const written = examples.map(([title, first, body]) => ({
+  title,
+  files: {
+    'cell.mjs': cell,
+    'job.cjs': `const { look, place, wait } = require('./cell.mjs');\nmodule.exports = async function job(n) { ${body} };`,
+    'main.mjs': `import { place } from './cell.mjs'; place(${first});
+      const { default: job } = await import('./job.cjs'); await Promise.allSettled([job(1), job(2)]);`,
+  },
+}));
+
+const run = lazily(async () => {
+  const cwd = makeFolder();
+  const programs = [...written, ...generated];
+  for (const { title, files } of programs) {
+    mkdirSync(join(cwd, title));
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, title, name), text);
+  }
+  const lines = programs.map(({ title }) => `if ((await import('./${title}/main.mjs')).isRight === false) console.log('${title}');`);
+  writeFileSync(join(cwd, 'all.mjs'), lines.join('\n'));
+  const { stdout, stderr, trace } = await record(['--variables', 'all.mjs'], { node: process.execPath, cwd });
+  expect(stderr).toBe('');
+  const races = findingsWithoutInputs(loadTrace(trace).trace).filter(({ rule }) => rule === 'read-await-write');
+  return { wrong: stdout.trim().split('\n'), told: Map.groupBy(races, ({ location }) => basename(dirname(location.file))) };
+});
+
+it('tells exactly the generated programs whose result is wrong, each once', async () => {
+  const { wrong, told } = await run();
+  expect(wrong).toHaveLength(generated.length / 2);
+  expect(generated.flatMap(({ title }) => told.get(title)?.map(() => title) ?? [])).toEqual(wrong);
+});
+
+it.each(examples)('judges %s', async (title, _first, _body, expected) => {
+  const findings = (await run()).told.get(title) ?? [];
+  const texts = findings.map(({ severity, message }) => `${severity}: ${message.values[0].english ?? message.english}`);
+  expect(texts).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
+});
