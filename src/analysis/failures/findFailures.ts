@@ -4,6 +4,7 @@
 // rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
 // rejected in the same turn and that no task has waited for since.
 
+import { withWorkInProgress } from './inProgress.ts';
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -46,7 +47,8 @@ interface Occurrence extends ErrorOrigin {
 const failuresOf = oncePerTrace((trace) => {
   const idOf = ({ kind, location, name, event }: Occurrence): string =>
     findingId(kind, location, `${name}: ${trace.strings[trace.events.name[event]]}`);
-  return Array.from(Map.groupBy(findOccurrences(trace), idOf), ([id, alike]) => describeFailure(trace, id, alike));
+  const failures = Array.from(Map.groupBy(findOccurrences(trace), idOf), ([id, alike]) => describeFailure(trace, id, alike));
+  return withWorkInProgress(trace, failures);
 });
 
 /** In the order of their first mark, by thread. O(events + waits) for the first kind. */

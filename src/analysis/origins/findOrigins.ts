@@ -1,5 +1,6 @@
 // Explains values in three steps: their backward slice, the anomalies in it, and the wording of what an answer shows.
 
+import { isUserRow } from '../values/packages.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { findAnomalies } from './anomalies/findAnomalies.ts';
@@ -33,17 +34,25 @@ export function findOrigins(
   const ofValues = backwardSlice(log, subjects, withoutTest);
   // Almost every statement follows some test, which therefore counts only if the values tell nothing.
   const slice = ofValues.steps.some(({ kind }) => kind !== 'constant') ? ofValues : backwardSlice(log, subjects, reasons);
-  const anomalies = findAnomalies(log, slice).slice(0, Math.min(maxSteps, maxAnomalies));
+  const isUsersQuestion = subjects.length > 0 && subjects.every((row) => isUserRow(log, row));
+  const anomalies = findAnomalies(log, slice, isUsersQuestion).slice(0, Math.min(maxSteps, maxAnomalies));
   const steps = slice.steps.filter((step) => !isIdleConstant(step) && !anomalies.some(({ other }) => other.row === step.from));
   const ranked = rankSteps(log, steps, anomalies.at(0)?.node);
-  const chain = ranked.splice(0, Math.min(maxSteps, chainSteps) - anomalies.length).sort((a, b) => a.node.distance - b.node.distance);
-  const shown = [...chain, ...ranked].slice(0, maxSteps - anomalies.length);
-  const limit = anomalies[0]?.rank === 0 && anomalies[0].isRecorded ? undefined : wordLimit(log, slice.steps, anomalies.at(0));
+  // With `--deep`, the user's lines still come first.
+  const eligible = isUsersQuestion ? ranked.filter(({ from }) => isUserRow(log, from)) : ranked;
+  const chain = eligible.slice(0, Math.min(maxSteps, chainSteps) - anomalies.length).sort((a, b) => a.node.distance - b.node.distance);
+  const shown = [...new Set([...chain, ...ranked])].slice(0, maxSteps - anomalies.length);
+  const ends = isUsersQuestion && anomalies.length > 0 ? slice.steps.filter((step) => !endsInPackage(log, step)) : slice.steps;
+  const limit = anomalies[0]?.rank === 0 && anomalies[0].isRecorded ? undefined : wordLimit(log, ends, anomalies.at(0));
   return {
     origins: [...anomalies.map((anomaly) => wordAnomaly(log, anomaly)), ...shown.map((step) => wordStep(log, step))],
-    hasMore: slice.isCut || chain.length + ranked.length > shown.length,
+    hasMore: slice.isCut || ranked.length > shown.length,
     ...(limit && { limit }),
   };
+}
+
+function endsInPackage(log: ValueLog, step: SliceStep): boolean {
+  return !isUserRow(log, 'doubt' in step && step.doubt >= 0 ? step.doubt : step.from);
 }
 
 /** A constant matters only if it is the value in question, or an operand of it. */

@@ -1,9 +1,27 @@
-// Finds the installed package from which a called function or an object has come.
+// Tells the rows of packages from those of the user, and finds the package from which a called function or an object has come.
 
+import { isInPackage } from '../../model/userCode.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { stackOf } from './callTree.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { ValueLog } from './valueLog.ts';
 
 const maxHops = 32;
+
+/** By spot: whether it is in the user's code. Only `--deep` records others. */
+export const userSpotsOf: (log: ValueLog) => readonly boolean[] = oncePerTrace(({ files, recorded, trace }: ValueLog) => {
+  const own = new Set(files.filter((file) => !isInPackage(file, trace.header.includedPaths)));
+  return recorded.spots.map(({ file }) => own.has(file));
+});
+
+export function isUserRow(log: ValueLog, row: ValueIndex): boolean {
+  return userSpotsOf(log)[log.rows.spot[row]];
+}
+
+/** For a row of a package: the row of the user's code that has called it and is still running. Otherwise the row itself. */
+export function userRowOf(log: ValueLog, row: ValueIndex): ValueIndex {
+  return stackOf(log, row).find((each) => isUserRow(log, each) && log.rows.slice[each] === log.rows.slice[row]) ?? row;
+}
 
 /**
  * The name of the package from which the callee of a call, or the object of any other row, has come. Empty if that is unknown or is

@@ -1,5 +1,8 @@
-// The one command with which a report ends. A plain run leads to `run --deep`, and a run with values to `why`.
+// The one command with which a report ends. A plain run leads to the recording that its evidence calls for, and a run with values to `why`.
 
+import { objectsSeemToExchange } from '../../analysis/nodes/exchangeSigns.ts';
+import { packageAt } from '../../analysis/beneath/workBeneath.ts';
+import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { resolve } from 'node:path';
 import { askWhy } from '../../analysis/origins/askWhy.ts';
 import { isOutput } from '../../analysis/origins/findRows.ts';
@@ -56,7 +59,20 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, gi
   if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
     return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
-  return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
+  if (endsInPackage(trace, report)) return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
+  const hasInstances = given.some((word) => word.startsWith('--instances'));
+  if (!hasInstances && objectsSeemToExchange(trace)) return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
+  return { label: 'Values', command: commandOf(['run', '--variables', ...given]) };
+}
+
+/** Whether the first problem is in a package, or at a call of one. Only `--deep` says what has allocated a growing heap. */
+function endsInPackage(trace: Trace, { findings, left, memoryGrowth }: CheckReport): boolean {
+  if (memoryGrowth !== undefined) return true;
+  const [finding] = findings;
+  // A race is between the user's own calls, whichever package keeps their data.
+  if (finding !== undefined && ruleOf(finding).isAboutOrder) return false;
+  const first = finding ?? left.find(({ isUnusual }) => isUnusual);
+  return first !== undefined && (packageAt(trace, first.place) !== '' || first.related.some(({ place }) => isInPackageFolder(place.file)));
 }
 
 /** The last test of a package that has had a new result is often where it has left its usual path. */

@@ -491,6 +491,8 @@ const rows = {
   userCodeInReaction: {},
   /** The last file of `importsRead` is TypeScript. Its loading lasts from `startNs` until the first event after `readNs`. */
   lastImportTyped: { name: 'text', startNs: 'time', readNs: 'time' },
+  /** A file of the user with the extension of a module is being read, mostly by the loader. It gets no `fileOpened`. */
+  moduleRead: { path: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -128,6 +128,8 @@ export const spotFields = {
   canThrow: 'flag',
   /** Of a statement within a `catch` block. */
   isInCatch: 'flag',
+  /** Of a call with several arguments: the last one is a text of the source, which has no spot. */
+  endsWithText: 'flag',
 } as const;
 
 export type SpotFacts = Values<typeof spotFields>;

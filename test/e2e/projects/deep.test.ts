@@ -46,11 +46,29 @@ describe('a bug in a package', () => {
   });
 
   it('leads from a plain run to --deep, and from there to why', async () => {
-    const plain = (await runCli(writeProject({ 'my app.cjs': '' }), 'run', 'my app.cjs')).stderr;
+    const files = { 'node_modules/shop/index.js': 'exports.close = () => null.till;', 'my app.cjs': "require('shop').close();" };
+    const plain = (await runCli(writeProject(files), 'run', 'my app.cjs')).stderr;
     expect(lastLine(plain)).toMatch(/^trace-concurrency run --deep ['"]my app.cjs['"]$/);
     expect(lastLine(deep)).toMatch(/^trace-concurrency why "?@the\/till\/index.js:2"?$/);
     expect(lastLine((await runCliHere(cwd, 'check')).stdout)).toBe(lastLine(deep));
     expect(await why('@the/till/index.js:2')).toContain('lost update');
+  });
+
+  it.each([
+    ['--variables', 'const clock = { tick(n) { if (n < 3) setTimeout(() => clock.tick(n + 1)); } }; clock.tick(0);'],
+    [
+      '--instances auto',
+      `const peers = [0, 1].map(() => ({ take(n) { if (n < 2) for (const peer of peers) setTimeout(() => peer.take(n + 1)); } }));
+       peers[0].take(0);`,
+    ],
+    [
+      '--instances auto',
+      `class Player { async play(other) { for (let n = 0; n < 3; n++) { await new Promise((go) => { this.go = go; }); other.go(); } } }
+       const a = new Player(), b = new Player(); a.play(b); b.play(a); a.go();`,
+    ],
+  ])('recommends %s if no trail ends in a package (%#)', async (option, source) => {
+    const { cwd, trace } = await recordSource('app.cjs', source);
+    expect(lastLine((await runCliHere(cwd, 'check', trace)).stdout)).toBe(`trace-concurrency run ${option} app.cjs`);
   });
 
   it("reports the package's pattern as information, at the user's line", () =>
@@ -128,4 +146,41 @@ it('why names a default value, an old value, and the last of a chain of callback
   expect(await why('fee')).toContain('It comes from the code at steps.mjs:2');
   expect(await why('bill')).toContain('from its old value and fee = 7');
   expect(await why('last')).toMatch(/step\(3, [^)]*\) ran last = 3/);
+});
+
+describe('why after --deep', () => {
+  let cwd = '';
+  const why = async (...args) => JSON.parse((await runCliHere(cwd, 'why', '--json', ...args)).stdout).origins;
+  beforeAll(async () => {
+    cwd = writeFiles(realpathSync(makeFolder()), {
+      'node_modules/kit/native.js': "try { require('missing'); } catch (error) { throw error; }",
+      'node_modules/kit/index.js': `try { require('./native.js'); } catch {}
+        exports.mix = (into, from) => { for (const key in from) into[key] = from[key]; return into; };
+        exports.Line = class Line { async use(id) { this.user = id; await new Promise((wake) => setImmediate(wake)); } };`,
+      'app.mjs': `import kit from 'kit'; import fs from 'node:fs/promises';
+        const plan = { rate: 1 }, line = new kit.Line();
+        async function bill(id, own) {
+          const terms = kit.mix(plan, own);
+          await line.use(id);
+          console.log('rate', id, terms.rate);
+          console.log('line', id, line);
+        }
+        await Promise.all([bill(1, {}), bill(2, { rate: 5 })]);
+        const list = 'list-of-items.txt', other = 'another-file.txt', gate = Promise.withResolvers(), read = Promise.withResolvers();
+        await fs.writeFile(list, 'a');
+        async function extend() { const old = await fs.readFile(list, 'utf8'); read.resolve(); await gate.promise;
+          await fs.writeFile(list, old + 'b'); }
+        extend(); await read.promise; await fs.writeFile(other, 'c'); gate.resolve();`,
+    });
+    await runCliHere(cwd, 'run', '--quiet', '--deep', 'app.mjs');
+  });
+
+  it("starts at the user's call of the package that has written", async () =>
+    expect((await why('--output', 'rate 1'))[0].place).toMatchObject({ file: expect.stringMatching(/app.mjs$/), line: 4 }));
+
+  it("takes a package's bookkeeping for no race, and its failed import for no reason", async () =>
+    expect(JSON.stringify(await why('--output', 'line 1'))).not.toMatch(/can be intended|missing/));
+
+  it('does not take the write of another file for a lost update', async () =>
+    expect(JSON.stringify(await why('app.mjs:13'))).not.toContain('lost update'));
 });

@@ -1,6 +1,7 @@
 // Finds the anomalies in a slice, and ranks them by what the trace proves.
 
-import { isInPackage } from '../../../model/userCode.ts';
+import { isInstance } from '../slice/operands.ts';
+import { isUserRow } from '../../values/packages.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import type { Slice } from '../slice/backwardSlice.ts';
 import type { Anomaly } from './anomaly.ts';
@@ -20,13 +21,13 @@ const maxIntendedDistance = 8;
 /** The reads at one spot are alike, so only the first ones are checked for more than a lost update. */
 const maxChecksPerSpot = 200;
 
-/** The best first, and one for each line that has written. */
-export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): readonly Anomaly[] {
+/** The best first, and one for each line that has written. `isUsersQuestion`: whether the slice starts in the user's code. */
+export function findAnomalies(log: ValueLog, { reads, handovers }: Slice, isUsersQuestion: boolean): readonly Anomaly[] {
   const anomalies: Anomaly[] = [];
   const checks = new Map<number, number>();
   const mayCheck = (row: number): boolean =>
     checks.set(log.rows.spot[row], (checks.get(log.rows.spot[row]) ?? 0) + 1).get(log.rows.spot[row])! <= maxChecksPerSpot;
-  const isOfPackage = (row: number): boolean => isInPackage(log.spotOf(row).file, log.trace.header.includedPaths);
+  const isOfPackage = (row: number): boolean => !isUserRow(log, row);
   const add = (found: Found, { node, read, isRecorded }: Pick<Anomaly, 'node' | 'read' | 'isRecorded'>): void => {
     // The callbacks of a package share its state by design, and it is often unknown which call they work for.
     if (found !== undefined && found.rank > 0 && isOfPackage(found.other.row) && !pairOf(log, read.row, found.other.row)?.areAsync) return;
@@ -48,12 +49,22 @@ export function findAnomalies(log: ValueLog, { reads, handovers }: Slice): reado
         read: { row: handover.use, of: 'package' },
         isRecorded: log.objectOf(handover.origin) !== 0,
       });
-  const byLine = Map.groupBy(anomalies.sort(byProof), ({ other }) => `${log.spotOf(other.row).line} ${log.spotOf(other.row).file}`);
+  const telling = isUsersQuestion ? anomalies.filter((each) => !isBookkeeping(log, each)) : anomalies;
+  const byLine = Map.groupBy(telling.sort(byProof), ({ other }) => `${log.spotOf(other.row).line} ${log.spotOf(other.row).file}`);
   const best = Array.from(byLine.values(), ([first]) => first);
   // Beside a proven anomaly, an order that can be intended would only distract. So would the bookkeeping of a package.
   return best.filter(
     ({ rank, other }, at) => at === 0 || (rank <= best[0].rank + 1 && !(best[0].type === 'lostUpdate' && isOfPackage(other.row))),
   );
+}
+
+/** Whether a package has both written and read the state, and no record proves that the value in question has suffered from that. */
+function isBookkeeping(log: ValueLog, { read, other, rank, node, isRecorded }: Anomaly): boolean {
+  if (isUserRow(log, other.row)) return false;
+  // To hand an instance of a package around, such as a pool, is not to read its fields.
+  if (read.of === 'object' && isInstance(log, read.row)) return true;
+  const isProven = isRecorded && rank === 0 && node.indirections === 0;
+  return !isUserRow(log, read.row) && !isProven;
 }
 
 /** An anomaly in the value itself proves more than one in what has only chosen a place or a branch. */

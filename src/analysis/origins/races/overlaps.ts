@@ -2,8 +2,7 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
-import { isInPackage } from '../../../model/userCode.ts';
-import { oncePerTrace } from '../../oncePerTrace.ts';
+import { userSpotsOf } from '../../values/packages.ts';
 import { type Branch, branchesOf } from '../../values/callTree.ts';
 import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -25,13 +24,7 @@ export interface Overlap {
 /** Of spreads within spreads. */
 const maxDepth = 3;
 
-/** By spot. What a package writes is its own bookkeeping. */
-const userSpotsOf = oncePerTrace(({ files, recorded, trace }: ValueLog): readonly boolean[] => {
-  const own = new Set(files.filter((file) => !isInPackage(file, trace.header.includedPaths)));
-  return recorded.spots.map(({ file }) => own.has(file));
-});
-
-/** O(writes × depth of calls). */
+/** What a package writes is its own bookkeeping, and is left out. O(writes × depth of calls). */
 export function* findOverlaps(log: ValueLog): Generator<Overlap, void> {
   const isUsers = userSpotsOf(log);
   const { spot, slice } = log.rows;

@@ -1,5 +1,6 @@
 // Follows what a parameter, a loop or a pattern has given a variable, and a member of an object that it was taken from.
 
+import { isUserRow } from '../../values/packages.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { startedAt } from '../../values/callTree.ts';
@@ -19,8 +20,11 @@ export function followMember(log: ValueLog, criterion: Criterion, holder: ValueI
   const owner = log.objectOf(holder);
   if (holder < 0) return followCall(log, criterion, slicer);
   if (key === '.length' || key === '.size') return slicer.depend(holder, 'same', { asOf: row, sought: null });
-  if (owner !== 0 && key !== undefined && followPlace(log, criterion, { owner, key }, slicer))
-    return slicer.depend(holder, 'address', { asOf: -1, rank: 4 });
+  if (owner !== 0 && key !== undefined && followPlace(log, criterion, { owner, key }, slicer)) {
+    // Of an object that a package has filled, its origin tells as much with `--deep` as without.
+    const isFromPackage = isUserRow(log, row) && !isUserRow(log, writersOf(log).lastChange({ owner, key }, row)?.row ?? row);
+    return slicer.depend(holder, isFromPackage ? 'same' : 'address', { asOf: -1, rank: 4 });
+  }
   const isMoved = owner !== 0 && key !== undefined && writersOf(log).writerOf({ owner, key }, row).kind !== 'none';
   // Of an object that only a package has filled, its origin tells more.
   const isMixed =

@@ -69,7 +69,7 @@ function isOwnCall(log: ValueLog, call: ValueIndex): boolean {
 /** A call as a change of state outside the user's code. With a primitive and a further argument, the first is presumed to be its key. */
 export function changeByCall(log: ValueLog, call: ValueIndex): Change {
   const last = log.operandsOf(call).findLast((each) => log.spotOf(each).use === 'argument') ?? -1;
-  const hasKey = last >= 0 && log.spotOf(last).position > 1;
+  const hasKey = last >= 0 && (log.spotOf(last).position > 1 || log.spotOf(call).endsWithText);
   return { row: call, kind: 'other', key: hasKey ? keyOf(log, log.operandAt(call, log.spotOf(call).keySpot)) : '', value: last };
 }
 

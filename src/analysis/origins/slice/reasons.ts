@@ -24,6 +24,8 @@ export function reasonsOf(log: ValueLog, start: ValueIndex): readonly Reason[] {
   for (let row = start, depth = 0; row >= 0 && depth < maxCallers; depth++) {
     add('caught', errorAround(log, row));
     add('tested', conditionOf(log, row));
+    // A file that has failed to load has no end, so it would seem to be the caller of those after it.
+    if (log.functionOf(log.rows.frame[row]).name === topLevelName) break;
     row = log.frames.calledAt[log.rows.frame[row]];
     if (row >= 0) add('calledThrough', calleeAt(log, row));
   }

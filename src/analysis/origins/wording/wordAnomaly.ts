@@ -1,5 +1,6 @@
 // Words an anomaly: as one sentence, and as the story of two calls.
 
+import { isUserRow, userRowOf } from '../../values/packages.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
@@ -35,7 +36,8 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   const lines = linesOf(log, anomaly);
   const message = translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls));
   // The place of the step is that of the write that has done the harm.
-  const from = type === 'overtaken' || type === 'lostUpdate' || type === 'staleCheck' ? own!.row : other.row;
+  const harmful = type === 'overtaken' || type === 'lostUpdate' || type === 'staleCheck' ? own!.row : other.row;
+  const from = isUserRow(log, read.row) ? userRowOf(log, harmful) : harmful;
   const others = lines.filter(({ row }) => row !== from);
   return {
     kind,
@@ -83,7 +85,9 @@ function sentenceOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly,
 
 /** `PUT /orders/13 ran rate = 0.5 at pricing.ts:4` */
 function deedOf(log: ValueLog, call: TextValue, change: Change): TranslatableText {
-  return translatableText('{0} ran {1} at {2}', call, changeText(log, change), at(log, change.row));
+  const deed = translatableText('{0} ran {1} at {2}', call, changeText(log, change), at(log, change.row));
+  const caller = userRowOf(log, change.row);
+  return caller === change.row ? deed : translatableText('{0}, through the call at {1}', deed, at(log, caller));
 }
 
 function linesOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly): Story['lines'] {

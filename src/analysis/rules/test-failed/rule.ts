@@ -1,5 +1,6 @@
 // The rule `test-failed`: tests, hooks and runners that failed, and tests that never finished.
 
+import { withWorkInProgress } from '../../failures/inProgress.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
@@ -45,7 +46,7 @@ export const testFailed: Rule = {
     });
     const isProvoked = ({ evidence }: Found): boolean =>
       evidence.every((row) => isStartedByPassingTest(trace, threadOfEvidence(trace, row)));
-    const judged = [...ofTests, ...suites].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
+    const judged = [...withWorkInProgress(trace, ofTests), ...suites].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
     const causes = [...suites, ...found].filter((each) => !isProvoked(each));
     return [...judged, ...findFailedRunners(trace, causes)];
   },

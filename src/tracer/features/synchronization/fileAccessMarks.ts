@@ -44,6 +44,7 @@ class FileAccessMarks {
   readonly #share = new Share();
   #marks = 0;
   #opens = 0;
+  #modules = 0;
 
   constructor({ recorder, stacks, contract }: Tracer) {
     this.#stacks = stacks;
@@ -54,14 +55,20 @@ class FileAccessMarks {
 
   /** @returns false for files that are ignored, such as modules */
   begin(file: string, mode: FileMode): boolean {
-    if ((mode === 'read' && isLoaderFile(file)) || isInPackage(file)) return false;
+    if (isInPackage(file)) return false;
     for (let index = 0; index < this.#foreignFolders.length; index++) if (file.startsWith(this.#foreignFolders[index]!)) return false;
+    if (mode === 'read' && isLoaderFile(file)) return this.#noteModule(file);
     if (this.#marks >= maxMarks || this.#opens >= 2 * maxMarks) return refuse('files') ?? false;
     if (!this.#recorder.hasFullDetail) return true;
     this.#opens++;
     const site = this.#stacks.currentSite(this.#share);
     this.#recorder.observe('fileOpened', site, { path: maskUrls(file), mode, packageSource: this.#stacks.packageSite() });
     return true;
+  }
+
+  #noteModule(file: string): false {
+    if (this.#recorder.hasFullDetail && this.#modules++ < maxMarks) this.#recorder.observe('moduleRead', 0, { path: maskUrls(file) });
+    return false;
   }
 
   mark(kind: number, file: string): void {
