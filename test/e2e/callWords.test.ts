@@ -30,7 +30,7 @@ async function main() {
   console.log(last, Object.keys(Object.getOwnPropertyDescriptor(module, 'exports')).join());
   fs.readFile(__filename, () => {
     process.stdout.write('read\\n');
-    setTimeout(() => front.open());
+    setTimeout(() => front.open(), 3);
   });
 }
 main();`;
@@ -61,6 +61,10 @@ describe.each(nodes)('on Node.js $version', ({ path: node }) => {
     const captions = Array.from({ length: 3 }, (_, wait) => awaitedText(trace, wait));
     expect(captions).toEqual(["pay('annika', 70)", "pay('bo', 60)", 'front.wait()']);
     expect(trace.strings[trace.tasks.name[trace.waits.awaited[2]]]).toBe('Gate.wait');
+  });
+
+  it('a timer has its delay', async () => {
+    expect(observationsOf(await traceOf(), 'timerDelay')).toMatchObject([{ ms: 3 }]);
   });
 
   it('a step has the line that prints', async () => {

@@ -8,7 +8,7 @@ import { createRandom } from '../../src/model/schedule/random.ts';
 import { nodes } from '../support/nodes.ts';
 import { generateQueueProgram } from '../support/queuePrograms.ts';
 import { byEffort } from '../support/thorough.ts';
-import { record } from './support/record.ts';
+import { record, recordSource } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder } from './support/runs.ts';
 
@@ -53,4 +53,24 @@ describe.each(nodes)('on Node.js $version, the steps have the output in order, w
   );
 
   it.each(Object.entries(examples))('for %s', (_title, files) => expectLaw(node, files));
+
+  it('for writes that end no line, each of which is a linePart', async () => {
+    const source = `const { Worker, isMainThread } = require('node:worker_threads');
+      const write = (text) => process.stdout.write(text);
+      if (isMainThread) {
+        write('a');
+        Promise.resolve('b').then(write);
+        setImmediate(() => { write('c\\nd\\ne'); console.log('f'); new Worker(__filename); });
+        process.on('exit', () => write('h'));
+      } else write('g');`;
+    const { cwd, trace } = await recordSource('main.cjs', source, ['--level', 'full'], { node });
+    const { steps } = JSON.parse((await runCliHere(cwd, 'steps', '--json', trace)).stdout);
+    expect(steps.filter(({ output }) => output.length > 0).map(({ queue, output }) => `${queue}: ${output}`)).toEqual([
+      'script: a',
+      'microtasks: b',
+      'immediates: c,d,e,f',
+      'script: g',
+      'unknown: h',
+    ]);
+  });
 });

@@ -130,8 +130,8 @@ it('a deadlock is drawn as its cycle, whose lines the finding does not list agai
   const card = opened.page.locator('.current-finding');
   await card.locator('.cycle').waitFor();
   expect((await card.locator('.cycle li').allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ' '))).toEqual([
-    'order holds lock 1 example.ts:8 stock.acquire() wants lock 2 example.ts:9 prices.acquire()',
-    'reprice holds lock 2 example.ts:15 prices.acquire() wants lock 1 example.ts:16 stock.acquire()',
+    'order holds stock example.ts:8 stock.acquire() wants prices example.ts:9 prices.acquire()',
+    'reprice holds prices example.ts:15 prices.acquire() wants stock example.ts:16 stock.acquire()',
   ]);
   expect(await card.innerText()).not.toContain('holds what it got');
   await opened.page.close();

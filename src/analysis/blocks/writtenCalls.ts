@@ -6,6 +6,7 @@ import type { SliceIndex, SourceIndex, TaskIndex } from '../../model/trace/index
 import { baseName, factsAt } from '../../model/trace/sourceLocation.ts';
 import { countEventsBefore, eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -14,6 +15,7 @@ import { pointOfTask } from './blocks.ts';
 interface WrittenCall {
   readonly source: SourceIndex;
   readonly words: string;
+  readonly timeNs?: Nanoseconds;
 }
 
 /** Empty if they are unknown, or say no more than the name of the task. */
@@ -25,6 +27,11 @@ export function wordsOfCall(trace: Trace, task: TaskIndex): string {
 /** 0 if unknown. */
 export function sourceOfCall(trace: Trace, task: TaskIndex): SourceIndex {
   return writtenCallsOf(trace).get(task)?.source ?? 0;
+}
+
+/** When the user's code has asked for it. For the last operation of `readFile`, that is long before its creation. */
+export function timeOfCall(trace: Trace, task: TaskIndex): Nanoseconds {
+  return writtenCallsOf(trace).get(task)?.timeNs ?? trace.tasks.createdNs.at(task);
 }
 
 /** The blocks in which Node's loader has started a module, each with the first known line of that module. */

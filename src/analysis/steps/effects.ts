@@ -1,16 +1,17 @@
 // The effects of code: what it has printed, read, written, locked or thrown.
 
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
-import type { EventIndex, SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
-import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
-import { forwardedOutputOf } from './forwardedOutput.ts';
+import { lockNameOf } from './lockNames.ts';
+import { printedOutputOf } from './printedOutput.ts';
 import { sharedAccessesOf } from './sharedAccesses.ts';
 
 /** A `note` has its own words, as a performance mark or a line of an answer of `why` has. */
@@ -30,9 +31,6 @@ export interface Effect {
 }
 
 const kindOfMark: Readonly<Record<number, EffectKind>> = {
-  [markCode.console]: 'print',
-  [markCode.stdout]: 'print',
-  [markCode.stderr]: 'print',
   [markCode['fs.read']]: 'read',
   [markCode['fs.write']]: 'write',
   [markCode['performance.mark']]: 'note',
@@ -41,28 +39,25 @@ const kindOfMark: Readonly<Record<number, EffectKind>> = {
 /** In order of time. O(events + observations). */
 export const effectsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trace) => {
   const accesses = sharedAccessesOf(trace).map(({ isWrite, ...access }): Effect => ({ ...access, kind: isWrite ? 'write' : 'read' }));
-  const all = [...accesses, ...lockEffects(trace), ...eventEffects(trace)];
+  const all = [...accesses, ...lockEffects(trace), ...printEffects(trace), ...eventEffects(trace)];
   return all.filter(({ task }) => task >= 0).sort((a, b) => a.atNs - b.atNs);
 });
 
+function printEffects(trace: Trace): readonly Effect[] {
+  return printedOutputOf(trace).map(({ text, task, thread, source, atNs }) => {
+    const effect: Effect = { kind: 'print', text, task, atNs, location: sourceLocation(trace, source) };
+    return task >= 0 ? effect : { ...effect, task: trace.events.task[eventAt(trace.threads[thread], 1)], isOutsideTasks: true };
+  });
+}
+
 function* eventEffects(trace: Trace): Generator<Effect> {
   const { events, strings } = trace;
-  const forwarded = forwardedOutputOf(trace);
   for (let event = 0; event < events.count; event++) {
     const kind = kindOfEvent(trace, event);
-    if (kind === undefined || forwarded.has(event)) continue;
+    if (kind === undefined) continue;
     // The source of a rejection is that of its function.
     const location = kind === 'reject' ? null : sourceLocation(trace, events.source[event]);
-    const isOutsideTasks = kind === 'print' && events.task[event] < 0;
-    const task = events.task[isOutsideTasks ? eventAt(trace.threads[threadOfEvent(trace, event)], 1) : event];
-    yield {
-      kind,
-      text: strings[events.name[event]],
-      task,
-      ...(isOutsideTasks && { isOutsideTasks }),
-      atNs: events.timeNs.at(event),
-      location,
-    };
+    yield { kind, text: strings[events.name[event]], task: events.task[event], atNs: events.timeNs.at(event), location };
   }
 }
 
@@ -77,15 +72,10 @@ function kindOfEvent(trace: Trace, event: EventIndex): EffectKind | undefined {
 function* lockEffects(trace: Trace): Generator<Effect> {
   for (const { uses } of locksOf(trace)) {
     for (const { source, requester, holder, requestedNs, grantedNs, releasedNs } of uses) {
-      const text = lockNameAt(trace, source);
+      const text = lockNameOf(nameOfSource(trace, source));
       yield { kind: 'request', text, task: requester, atNs: requestedNs, location: sourceLocation(trace, source) };
       if (grantedNs !== never) yield { kind: 'acquire', text, task: holder, atNs: grantedNs, location: null };
       if (releasedNs !== never) yield { kind: 'release', text, task: holder, atNs: releasedNs, location: null };
     }
   }
-}
-
-/** `mutex` for the site `mutex.acquire()`. */
-function lockNameAt(trace: Trace, source: SourceIndex): string {
-  return nameOfSource(trace, source).replace(/(\.\w+)?\(\)$/, '');
 }

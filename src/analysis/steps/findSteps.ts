@@ -26,6 +26,7 @@ import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../block
 import { sourceOfCall } from '../blocks/writtenCalls.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { Effect } from './effects.ts';
+import { type Ending, endingBefore, endingOfSlice } from './endings.ts';
 import { holdsThread, type Queue, queueOf } from './queues.ts';
 
 export interface Step extends TimeRange {
@@ -37,6 +38,7 @@ export interface Step extends TimeRange {
   /** That of its first effect with a line, or else where it starts; null if unknown. */
   readonly location: SourceLocation | null;
   readonly effects: readonly Effect[];
+  readonly ending: Ending;
 }
 
 export interface StepRequest {
@@ -56,6 +58,7 @@ interface Stretch extends TimeRange {
   readonly slice: SliceIndex;
   readonly isFirst: boolean;
   readonly effects: Effect[];
+  readonly ending: Ending;
 }
 
 /** In the order of their starts. O((slices of the calls + effects) × log slices). */
@@ -95,6 +98,7 @@ function stepOutsideTasks({ tasks }: Trace, effect: Effect): Step {
     queue: 'unknown',
     location,
     effects: [effect],
+    ending: { kind: 'other' },
   };
 }
 
@@ -104,21 +108,21 @@ function stretchesOf(trace: Trace, block: SliceIndex, calls: ReadonlySet<TaskInd
   const stretches: Stretch[] = [];
   const stack = [block];
   let isFirst = true;
-  const runUntil = (toNs: Nanoseconds): void => {
+  const runUntil = (toNs: Nanoseconds, ending: Ending): void => {
     const fromNs = stretches.at(-1)?.toNs ?? startNs.at(block);
-    stretches.push({ slice: stack.at(-1)!, isFirst, fromNs, toNs: Math.max(fromNs, toNs), effects: [] });
+    stretches.push({ slice: stack.at(-1)!, isFirst, fromNs, toNs: Math.max(fromNs, toNs), effects: [], ending });
     isFirst = false;
   };
   const returnTo = (level: number): void => {
     while (stack.length > 0 && depth[stack.at(-1)!] >= level) {
-      runUntil(endNs.at(stack.at(-1)!));
+      runUntil(endNs.at(stack.at(-1)!), endingOfSlice(trace, stack.at(-1)!));
       stack.pop();
     }
   };
   for (let slice = nextInBlock(trace, block); slice >= 0; slice = nextInBlock(trace, slice)) {
     returnTo(depth[slice]);
     if (!calls.has(task[slice]) && !isUserTask(trace, task[slice])) continue;
-    runUntil(startNs.at(slice));
+    runUntil(startNs.at(slice), endingBefore(trace, slice));
     stack.push(slice);
     isFirst = true;
   }
@@ -141,10 +145,17 @@ function isStep(trace: Trace, stretch: Stretch, { calls, arrowStarts, startedNs 
   // After a stop of the thread, all calls on its stack get new slices, but only the innermost one runs.
   const isBelowResumedCall = fromNs === toNs && holdsThread(trace, waitBefore(trace, slice));
   if (isFirst) return !isBelowResumedCall;
+  if (explainsOrder(trace, stretch.ending)) return true;
   const isStoppedHere =
     fromNs < toNs && holdsThread(trace, openWaitOf(trace, task)) && toNs === trace.slices.endNs.at(trace.tasks.lastSlice[task]);
   const computes = toNs - fromNs >= defaultThresholds.stallNs;
   return isStoppedHere || computes || findEvent(trace, stretch, (event) => arrowStarts.has(event)) >= 0;
+}
+
+/** Without a step for these, the lanes would not show why the next call runs. */
+function explainsOrder({ tasks }: Trace, ending: Ending): boolean {
+  if (ending.kind === 'resume') return tasks.kind[ending.task] === taskCode['async generator'];
+  return ending.kind === 'yield' || ending.kind === 'race' || ending.kind === 'any';
 }
 
 /** The first such event that the task of the stretch performs in it; −1 if there is none. */
@@ -160,12 +171,12 @@ function findEvent(trace: Trace, { slice, fromNs, toNs }: Stretch, isWanted: (ev
 }
 
 function stepOf(trace: Trace, stretch: Stretch, { startedNs }: StepRequest): Step {
-  const { slice, toNs, effects } = stretch;
+  const { slice, toNs, effects, ending } = stretch;
   const task = trace.slices.task[slice];
   const thread = trace.tasks.thread[task];
   const fromNs = Math.max(stretch.fromNs, Math.min(startedNs[thread], effects[0]?.atNs ?? toNs, toNs));
   const location = effects.find((effect) => effect.location !== null)?.location ?? startOf(trace, stretch);
-  return { task, thread, slices: [slice], fromNs, toNs, queue: queueOf(trace, slice), location, effects };
+  return { task, thread, slices: [slice], fromNs, toNs, queue: queueOf(trace, slice), location, effects, ending };
 }
 
 /** Its `await` or the head of its function. For a later stretch of a slice, the first line that has a record. */
@@ -208,6 +219,7 @@ function joinAcrossStops(trace: Trace, steps: readonly Step[]): Step[] {
       joined[at] = {
         ...earlier,
         toNs: step.toNs,
+        ending: step.ending,
         slices: [...earlier.slices, ...step.slices],
         effects: [...earlier.effects, ...step.effects],
       };
@@ -216,7 +228,7 @@ function joinAcrossStops(trace: Trace, steps: readonly Step[]): Step[] {
   return joined;
 }
 
-/** The lines that it has printed. */
+/** The lines that it has printed, or its parts of them. */
 export function outputOf({ effects }: Step): readonly string[] {
   return effects.filter(({ kind }) => kind === 'print').flatMap(({ text }) => text.split('\n'));
 }

@@ -18,7 +18,7 @@ export function reportWhyInRun(
   maxRecords: number,
   load: (part: RecordedRun) => Trace,
   onLoaded: (trace: Trace) => void,
-): WhyReport {
+): { readonly report: WhyReport; readonly trace: Trace } {
   const parts = countRecords(run) <= maxRecords ? divideRun(run, maxRecords) : divideRun(run, maxRecords / 2);
   const [, target = request.target, named] = /^(@\d+)\.(\d+)$/.exec(request.target ?? '') ?? [];
   const part = named ? Number(named) - 1 : choosePart(parts.length, request, (at) => load(excerptOf(run, parts[at]!)));
@@ -28,7 +28,8 @@ export function reportWhyInRun(
   const trace = load(isLast ? endOfRun(run, maxRecords) : excerptOf(run, range));
   onLoaded(trace);
   const report = reportWhy(trace, { ...request, target });
-  return isLast ? report : JSON.parse(JSON.stringify(report), (key, value) => (key === 'id' ? `${value}.${part + 1}` : value));
+  if (isLast) return { report, trace };
+  return { trace, report: JSON.parse(JSON.stringify(report), (key, value) => (key === 'id' ? `${value}.${part + 1}` : value)) };
 }
 
 /** A text is searched from the start of the run, and a line from its end. */

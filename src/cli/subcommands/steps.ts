@@ -13,7 +13,7 @@ import { countRecords } from '../../model/stored/recordedRun.ts';
 import { endOfRun, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { formatCount } from '../../text/format.ts';
+import { formatCount, formatQuantity } from '../../text/format.ts';
 import { involvedRows } from '../../viewmodel/own/involvedRows.ts';
 import { involvedTasksOf } from '../../viewmodel/run/numberFindings.ts';
 import { wholeScope } from '../../viewmodel/statistics/scope.ts';
@@ -35,7 +35,7 @@ const help = `Usage: trace-concurrency steps [TRACE] [options]
 
 Shows in which order your code has run, with a column for each call and a row
 for each step. A step has its queue, its line, and what it has printed, sent,
-read, written or locked.
+read, written or locked, or else how it ends.
 
   --from 1.5s, --to 2s
                 Show only the steps in this time
@@ -47,8 +47,8 @@ read, written or locked.
   --variables   Keep the values of "run --variables" in the SVG
 `;
 
-/** More columns would leave no room for their cells. */
-const maxColumns = 40;
+/** As many as a small run can have. */
+const maxColumns = 32;
 
 export const stepsSubcommand: Subcommand = {
   help,
@@ -85,8 +85,10 @@ function load(path: string, range: TimeRange): Trace {
 function tasksOfFinding(trace: Trace, number: number): readonly number[] {
   const findings = collectFindings(trace);
   const finding = findings[number - 1];
-  if (finding === undefined)
-    throw new UsageError(`--finding: expected one of the trace's ${formatCount(findings.length)} findings, found ${number}`);
+  if (finding === undefined) {
+    const count = findings.length === 0 ? 'no findings' : `only ${formatQuantity(findings.length, 'finding')}`;
+    throw new UsageError(`--finding ${number}: the trace has ${count}; leave out --finding to see all steps`);
+  }
   return involvedTasksOf(trace, finding);
 }
 
@@ -106,6 +108,6 @@ function printPicture(index: TraceIndex, chosen: ChosenRows, { flags }: ParsedOp
   if (isWhole) return;
   const next = `--from ${(steps.at(-1)!.toNs / 1e9).toFixed(6)}s`;
   printNotice(
-    `this run is large, and these are only ${formatCount(steps.length)} of its steps; go on with ${next}, choose the calls of a finding with --finding N, or use --json`,
+    `this run is large, and these are only ${formatCount(steps.length)} of its steps; go on with ${next}, choose a time with --from and --to or the calls of a finding with --finding N, or use --json`,
   );
 }

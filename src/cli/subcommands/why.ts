@@ -6,15 +6,14 @@ import { readRunUntilNow } from '../../host/runFolder/present.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { mask } from '../../model/texts/secrets.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
-import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceAndTarget } from '../arguments/traceArgument.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
 import { limitText, type WhyReport } from '../check/whyReport.ts';
+import { storyTable } from '../output/storyTable.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { interleavingLines } from '../terminal/interleaving.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { formatLocation, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
@@ -47,8 +46,8 @@ export const whySubcommand: Subcommand = {
     const run = readRunUntilNow(path);
     warnOfDamage(path, run.damage);
     const request = { target, value: values.get('match'), output: values.get('output'), nth, steps };
-    const report = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
-    process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(report, styleFor(process.stdout))}\n`);
+    const { report, trace } = reportWhyInRun(run, request, maxLoadedRecords, (part) => replayRun(path, part), warnOfMissingValues);
+    process.stdout.write(`${flags.has('json') ? printableJson(report) : whyText(trace, report, styleFor(process.stdout))}\n`);
   },
 };
 
@@ -63,16 +62,17 @@ function readCount(option: string, text: string | undefined): number | undefined
   throw new UsageError(`--${option}: expected a whole number from 1, found ${JSON.stringify(text)}`);
 }
 
-export function whyText({ title, limit, story, values, origins, hasMore }: WhyReport, style: TextStyle): string {
+function whyText(trace: Trace, { title, limit, story, values, origins, hasMore }: WhyReport, style: TextStyle): string {
   const { colors, width } = style;
   const storyStep = story === undefined ? -1 : origins.findIndex(({ kind }) => kind !== 'appeared');
+  const table = story && storyTable(trace, story, { ...style, width: width - 4 });
   const steps = origins.map(({ id, message, place, related }, at) => [
     `${String(at + 1).padStart(2)}. ${wrap(printable(message), width - 4).join('\n    ')}`,
     colors.dim(`    ${formatLocation(place, style)} ${id}`),
-    ...(at === storyStep ? ['', ...storyLines(story!, style), ''] : []),
-    ...(at === storyStep ? [] : related).map((each) =>
+    ...(at === storyStep && table ? [] : related).map((each) =>
       colors.dim(`      ${formatLocation(each.place, style)}${each.id ? ` ${each.id}` : ''}: ${printable(each.message)}`),
     ),
+    ...(at === storyStep ? storyLines(table ?? [], story!.finding, width) : []),
   ]);
   const choices = values.map(({ id, name, value }) => `${id} for ${printable(name || value)}`).join(', ');
   return [
@@ -86,11 +86,7 @@ export function whyText({ title, limit, story, values, origins, hasMore }: WhyRe
   ].join('\n');
 }
 
-/** Two columns, with one row for each thing that either call has done. */
-function storyLines({ calls, lines, finding }: NonNullable<WhyReport['story']>, { colors, width }: TextStyle): readonly string[] {
-  const rows = lines.map(({ call, message, place }) => ({ lead: '    ', column: call, text: `${message} at ${shortLocation(place)}` }));
-  return [
-    ...interleavingLines(calls, rows, { colors, width }),
-    ...(finding === undefined ? [] : wrap(printable(`Also a finding: ${finding}`), width - 4).map((part) => `    ${part}`)),
-  ];
+function storyLines(table: readonly string[], finding: string | undefined, width: number): readonly string[] {
+  const lines = [...table, ...(finding === undefined ? [] : wrap(printable(`Also a finding: ${finding}`), width - 4))];
+  return lines.length === 0 ? [] : ['', ...lines.map((line) => `    ${line}`), ''];
 }

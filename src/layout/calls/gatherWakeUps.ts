@@ -38,8 +38,9 @@ export function findWakeUps(trace: Trace, calls: ReadonlySet<TaskIndex>): readon
       if (aggregateOfWait(trace, wait) >= 0 && tasks.settleEvent[from] === event) continue;
       // At a bare `yield`, the lanes show whose turn it was.
       if (tasks.kind[to] === taskCode.generator && waits.reason[wait] === reasonCode.yield) continue;
-      const fromNs = events.timeNs.at(event);
       const hasResumed = !Number.isNaN(waits.endNs.at(wait));
+      // A call of `next` has no event, so the waker of a `yield` is an earlier event of the caller.
+      const fromNs = hasResumed && waits.reason[wait] === reasonCode.yield ? waits.endNs.at(wait) : events.timeNs.at(event);
       const toNs = hasResumed ? waits.endNs.at(wait) : fromNs;
       const isHandOver = fromNs > waits.startNs.at(wait) && tasks.thread[from] === tasks.thread[to];
       if (isHandOver) found.push({ event, from, to, fromNs, toNs });

@@ -4,7 +4,7 @@ import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Box, Ink, Shape } from '../diagram/shapes.ts';
-import { queueLabel, queuePath, repetitionAt, type StepPicture, stepLabel } from './stepPicture.ts';
+import { queuePath, repetitionAt, type StepPicture, stepLabel } from './stepPicture.ts';
 
 /** The range from `fromX` to `toX` is drawn from 0 to `width`. */
 export interface StepFrame extends Extent {
@@ -116,7 +116,7 @@ function underlineHead(head: Part<'heads'>, frame: StepFrame): Shape {
 function labelHead(head: Part<'heads'>, next: Part<'heads'> | undefined, frame: StepFrame): readonly Shape[] {
   const x = Math.max(0, pixelOf(head.fromX, frame)) + padding + 1;
   const end = next?.threadRow === head.threadRow ? pixelOf(next.fromX, frame) : frame.width;
-  return textAt(x, middleOf(head.threadRow, frame) - 1, fitText([queuePath(head), queueLabel(head.queue)], end - x, frame), 'foreground');
+  return textAt(x, middleOf(head.threadRow, frame) - 1, fitText([queuePath(head)], end - x, frame), 'foreground');
 }
 
 function drawStep(step: Part<'steps'>, frame: StepFrame): readonly Shape[] {
@@ -174,7 +174,7 @@ function clearBehind({ x, y, text }: Text, frame: StepFrame): Shape {
 function drawRepetition(repetition: Part<'repetitions'>, frame: StepFrame): readonly Shape[] {
   const column = columnOf(repetition, frame);
   const count = formatCount(repetition.end - repetition.first);
-  const text = fitText([t('{0} repeat', count), `+${count}`, ''], column.width, frame);
+  const text = fitText([t('+{0} similar', count), `+${count}`, ''], column.width, frame);
   const bottom = Math.min(frame.height, middleOf(frame.bars.length - 1, frame) + stubLength);
   return [
     { kind: 'box', ...column, ink: 'background', style: 'filled' },

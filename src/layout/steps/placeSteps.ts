@@ -7,7 +7,7 @@ import { textWidth } from '../diagram/shapes.ts';
 import { findRepetitions } from './findRepetitions.ts';
 import { createLogicalAxis, type Need } from './logicalAxis.ts';
 import {
-  queueLabel,
+  queuePath,
   type Repetition,
   repetitionAt,
   type ShownArrow,
@@ -39,9 +39,10 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean): Ste
   const needs = [
     ...shownSteps.map((step) => needOf(step, Math.max(widths.minStep, textWidth(stepLabel(step)) + widths.padding))),
     ...repetitions.map((repetition) => needOf(repetition, widths.repetition)),
-    ...heads.map((head) => needOf(head, textWidth(queueLabel(head.queue)) + widths.padding)),
+    ...heads.map((head) => needOf(head, textWidth(queuePath(head)) + widths.padding)),
     ...arrows.map((arrow) => needOf(arrow, widths.arrow + textWidth(arrow.caption))),
     ...waits.flatMap(needsOfWait),
+    ...shownSteps.flatMap(needsOfAnchors),
   ];
   const { xOf, width, folds } = createLogicalAxis(withMargins(needs));
   const place = <Item extends TimeRange>(item: Item): Item & Extent => ({ ...item, fromX: xOf(item.fromNs), toX: xOf(item.toNs) });
@@ -72,15 +73,15 @@ function rangeOf(steps: readonly ShownStep[], { first, end }: Repetition): TimeR
   return { fromNs: steps[first].fromNs, toNs: Math.min(steps[end - 1].toNs, steps[end].fromNs) };
 }
 
-type Head = Pick<ShownStep, 'threadRow' | 'queue' | 'after' | 'fromNs'> & { toNs: Nanoseconds };
+type Head = Pick<ShownStep, 'threadRow' | 'queue' | 'after' | 'macrotask' | 'fromNs'> & { toNs: Nanoseconds };
 
 function findHeads(steps: readonly ShownStep[]): readonly Head[] {
   const heads: Head[] = [];
   for (const own of Map.groupBy(steps, ({ threadRow }) => threadRow).values())
-    for (const { threadRow, queue, after, fromNs, toNs } of own) {
+    for (const { threadRow, queue, after, macrotask, fromNs, toNs } of own) {
       const last = heads.at(-1);
-      if (last?.threadRow === threadRow && last.queue === queue && last.after === after) last.toNs = toNs;
-      else heads.push({ threadRow, queue, after, fromNs, toNs });
+      if (last?.threadRow === threadRow && last.queue === queue && last.macrotask === macrotask) last.toNs = toNs;
+      else heads.push({ threadRow, queue, after, macrotask, fromNs, toNs });
     }
   return heads;
 }
@@ -95,6 +96,11 @@ function needsOfWait({ fromNs, readyNs, isOpen, target, duration, isEndedByLane 
   return text === '' || isEndedByLane
     ? []
     : [needOf({ fromNs, toNs: readyNs }, Math.min(widths.openWait, textWidth(text) + widths.padding))];
+}
+
+function needsOfAnchors(step: ShownStep): readonly Need[] {
+  const inside = step.anchors.filter(({ atNs }) => atNs > step.fromNs && atNs < step.toNs);
+  return inside.map(({ atNs, share }) => ({ fromNs: step.fromNs, toNs: atNs, width: share * textWidth(stepLabel(step)) }));
 }
 
 function withMargins(needs: readonly Need[]): readonly Need[] {

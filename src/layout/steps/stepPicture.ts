@@ -37,9 +37,13 @@ export interface ShownStep extends TimeRange {
   readonly queue: Queue;
   /** Of a tick or a microtask: the queue of the callback that it follows, if that callback is no step, as the timer of a sleep is none. */
   readonly after: Queue | null;
+  /** The callback of the event loop that it belongs to or follows; −1 if unknown. */
+  readonly macrotask: SliceIndex;
   readonly location: SourceLocation | null;
   /** What it has printed, sent, received, read, written or locked, in words. */
   readonly effects: readonly string[];
+  /** At these times, at least this share of its bar has passed. */
+  readonly anchors: readonly { readonly atNs: Nanoseconds; readonly share: number }[];
   readonly output: readonly string[];
   /** Whether it is a part of a race or of an answer. */
   readonly isMarked: boolean;
@@ -75,7 +79,7 @@ export interface ShownArrow extends TimeRange {
   readonly caption: string;
 }
 
-/** Consecutive steps of a thread that one queue has run. */
+/** Consecutive steps of a thread that one queue has run, within one callback of the event loop and its jobs. */
 interface QueueHead extends Extent, Pick<ShownStep, 'threadRow' | 'queue' | 'after'> {}
 
 /** The steps from `first` to before `end` only repeat those before them, and share one column. */

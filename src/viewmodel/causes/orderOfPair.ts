@@ -34,9 +34,12 @@ const explanations: Readonly<Record<Connection['kind'], string>> = {
 
 const queueRules: Readonly<Record<QueueRule, string>> = {
   sameQueue: translatable('The same code has led to both, and {0} was queued first. That queue keeps its order.'),
-  jobsInTurn: translatable(
-    'No other callback of the event loop ran between them. Node.js empties one queue of ticks or microtasks before it turns to the other.',
+  ticksFirst: translatable('Node.js runs all queued ticks before it turns to the microtasks, so the tick {0} comes before {1}.'),
+  microtasksFirst: translatable(
+    'Once Node.js runs microtasks, it runs all of them before the next tick, so the microtask {0} comes before {1}.',
   ),
+  callbackFirst: translatable('{0} runs to its end before the ticks and microtasks that follow it, such as {1}.'),
+  sameDelay: translatable('Timers with the same delay run in the order in which they were set, and the timer of {0} was set first.'),
   jobsFirst: translatable('Node.js runs all ticks and microtasks before the next callback of the event loop, so {0} comes before {1}.'),
   immediateAfterIo: translatable('After an I/O callback, the event loop runs the immediates before the timers.'),
 };

@@ -19,6 +19,7 @@ import { taskCode, transportCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage } from '../../model/trace/messageLabels.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall, isUserSource } from '../../model/userCode.ts';
 import { taskCodesOf, unmatchedReasons } from '../../model/vocabulary.ts';
 import { transportLabel } from '../labels.ts';
@@ -118,7 +119,7 @@ const membersBySettlerOf = oncePerTrace(({ aggregates, waits, events, tasks }) =
 });
 
 /** A peer that was not traced has no band, so the caption names it. */
-function withPeer({ messages: { peer, reason, send }, strings }: Trace, message: MessageIndex, name: string): string {
+export function withPeer({ messages: { peer, reason, send }, strings }: Trace, message: MessageIndex, name: string): string {
   if (unmatchedReasons[reason[message]] !== 'peerNotTraced' || peer[message] === 0) return name;
   return `${name} ${send[message] < 0 ? '←' : '→'} ${strings[peer[message]]}`;
 }
@@ -135,13 +136,20 @@ const earlyWritesOf = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 
 
 /** An HTTP client writes and reads in the callbacks of a connection, which any earlier call may have opened. */
 const clientsOf = oncePerTrace((trace) => {
-  const clients = new Map<MessageIndex, { readonly end: 'from' | 'to'; readonly task: TaskIndex }>();
+  const clients = new Map<MessageIndex, { readonly end: 'from' | 'to'; readonly task: TaskIndex; readonly startNs: Nanoseconds }>();
   for (const [span, { task }] of startsOf(trace)) {
     const exchange = exchangeOf(trace, span);
-    if (exchange !== null) clients.set(exchange.request, { end: 'from', task }).set(exchange.response, { end: 'to', task });
+    const client = { task, startNs: trace.spans.startNs.at(span) };
+    if (exchange !== null) clients.set(exchange.request, { ...client, end: 'from' }).set(exchange.response, { ...client, end: 'to' });
   }
   return clients;
 });
+
+/** When an HTTP client has made this request, whose bytes leave only once it has a connection. Undefined for other messages. */
+export function timeOfRequest(trace: Trace, message: MessageIndex): Nanoseconds | undefined {
+  const client = clientsOf(trace).get(message);
+  return client?.end === 'from' ? client.startNs : undefined;
+}
 
 /** The call itself, or the one that has queued this job of Node.js or a package. */
 function callBehind(trace: Trace, task: TaskIndex, calls: ReadonlySet<TaskIndex>): TaskIndex {

@@ -1,8 +1,7 @@
-// Puts steps into words and onto the rows of the swim-lanes, with the waits and arrows between them.
+// Puts steps onto the rows of the swim-lanes, with the waits and arrows between them.
 
 import { blockOf } from '../../analysis/blocks/blocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
-import type { Effect, EffectKind } from '../../analysis/steps/effects.ts';
 import { outputOf, type Step } from '../../analysis/steps/findSteps.ts';
 import { isJobQueue, macrotaskOf, queueOf } from '../../analysis/steps/queues.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
@@ -12,30 +11,21 @@ import type { ShownArrow, ShownStep } from '../../layout/steps/stepPicture.ts';
 import { captionsOf } from '../../layout/threads/gatherMessages.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import { nameOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { Nanoseconds } from '../../model/units.ts';
+import type { MessageIndex } from '../../model/trace/indexes.ts';
+import { labelOfMessage } from '../../model/trace/messageLabels.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { t } from '../../text/translate.ts';
 import { taskName } from '../labels.ts';
+import { arrowNamesOf, timeOfRequest, withPeer } from './callArrows.ts';
 import { describeWaits } from './describeWaits.ts';
+import { type Words, wordsOfStep } from './stepWords.ts';
 
 /** A view gets the whole picture at once, and again with each update of a live run. */
 const maxSteps = 3000;
-
-interface Words {
-  readonly atNs: Nanoseconds;
-  readonly text: string;
-}
-
-const effectTexts: Readonly<Record<EffectKind, (text: string) => string>> = {
-  print: (text) => `“${text.replaceAll(/\s+/g, ' ')}”`,
-  read: (place) => t('reads {0}', place),
-  write: (place) => t('writes {0}', place),
-  request: (lock) => t('wants {0}', lock),
-  acquire: (lock) => t('gets {0}', lock),
-  release: (lock) => t('releases {0}', lock),
-  reject: () => t('throws'),
-  note: (text) => text,
-};
+/** The label of a bar has no room for more words. */
+const maxAnchors = 8;
 
 /** `layout`: swim-lanes with a row for the task of each step. */
 export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonly Step[]): StepContent {
@@ -48,20 +38,23 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
   const hasAllCallbacks = traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
   const describe = (step: Step): ShownStep => {
     const { task, thread, slices, queue, location, fromNs, toNs, effects } = step;
-    const macrotask = hasAllCallbacks && isJobQueue(queue) ? macrotaskOf(trace, slices[0]) : -1;
-    const words = [...(wordsByStep.get(step) ?? []), ...wordsOf(effects)].sort((a, b) => a.atNs - b.atNs);
+    const macrotask = hasAllCallbacks ? macrotaskOf(trace, slices[0]) : -1;
+    const followsHiddenCallback = macrotask >= 0 && isJobQueue(queue) && !shownBlocks.has(macrotask);
+    const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? []);
     return {
       row: rowOfTask.get(task)!,
       threadRow: layout.rowOfLane[trace.threads[thread].lane],
       name: taskName(index, task),
-      after: macrotask < 0 || shownBlocks.has(macrotask) ? null : queueOf(trace, macrotask),
-      effects: withCounts(words),
+      after: followsHiddenCallback ? queueOf(trace, macrotask) : null,
+      macrotask,
+      effects: words.map(({ text }) => text),
+      anchors: anchorsOf(words),
       output: outputOf(step),
       isMarked: effects.some(({ isMarked }) => isMarked),
-      signature: `${trace.tasks.lane[task]} ${location?.line} ${effects.map(({ kind }) => kind)}`,
+      signature: `${trace.tasks.lane[task]} ${location?.line} ${queue}`,
       slices,
       queue,
-      location,
+      location: (effects.length === 0 && words.find((each) => each.location)?.location) || location,
       fromNs,
       toNs,
     };
@@ -85,20 +78,19 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
   };
 }
 
-/** `sends map ×4` for four in a row. */
-function withCounts(words: readonly Words[]): readonly string[] {
-  const runs: { text: string; count: number }[] = [];
-  for (const { text } of words) {
-    if (runs.at(-1)?.text === text) runs.at(-1)!.count++;
-    else runs.push({ text, count: 1 });
-  }
-  return runs.map(({ text, count }) => (count === 1 ? text : `${text} ×${count}`));
+/** The middle of each of the words, so that an arrow leaves a bar where the bar says that it sends. */
+function anchorsOf(words: readonly Words[]): ShownStep['anchors'] {
+  const total = words.reduce((length, { text }) => length + text.length, 0);
+  let before = 0;
+  return words.slice(0, maxAnchors).map(({ atNs, text }) => {
+    before += text.length;
+    return { atNs, share: (before - text.length / 2) / total };
+  });
 }
 
-/** One access can have several records, as the second of its own pair and as the write between those of another. */
-function wordsOf(effects: readonly Effect[]): readonly Words[] {
-  const words = effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text).trim() }));
-  return words.filter(({ text }, at) => effects[at].kind === 'print' || text !== words[at - 1]?.text);
+/** Without a name of its own, a message is called after its transport or the code that sends it. A step does not send either of them. */
+function isNameless({ trace }: TraceIndex, message: MessageIndex): boolean {
+  return nameOrigins[trace.messages.origin[message]] === 'sender' || !arrowNamesOf(trace).get(message);
 }
 
 /** An arrow ends at the step that has got its message. It has a caption unless the step of its sender or of its receiver names it. */
@@ -108,9 +100,12 @@ function attachMessages(
   steps: readonly Step[],
 ): { arrows: readonly ShownArrow[]; wordsByStep: ReadonlyMap<Step, readonly Words[]> } {
   const { messages, rowOfTask } = layout.own!;
+  const { trace } = index;
+  const plainName = (message: MessageIndex): string => withPeer(trace, message, labelOfMessage(trace, message, t('a message')));
+  const named = messages.map((each) => (isNameless(index, each.message) ? { ...each, name: plainName(each.message) } : each));
   const captions = captionsOf(
     index,
-    layout,
+    { ...layout, own: { ...layout.own!, messages: named } },
     messages.map(({ message }) => message),
   );
   const stepsByRow = Map.groupBy(steps, ({ task }) => rowOfTask.get(task));
@@ -118,11 +113,17 @@ function attachMessages(
   const arrows = messages.map(({ message, fromRow, toRow }, at): ShownArrow => {
     const fromNs = index.messages.startOf(message);
     const receivedNs = index.messages.endOf(message);
-    const sender = stepsByRow.get(fromRow)?.find((step) => step.fromNs <= fromNs && fromNs <= step.toNs);
+    const requestedNs = timeOfRequest(trace, message);
+    const latest = stepsByRow.get(fromRow)?.findLast((step) => step.fromNs <= (requestedNs ?? fromNs));
+    const sender = latest !== undefined && (requestedNs !== undefined || fromNs <= latest.toNs) ? latest : undefined;
     const receiver = stepsByRow.get(toRow)?.find((step) => step.toNs >= receivedNs);
+    const location = sourceLocation(trace, trace.events.source[trace.messages.send[message]] ?? 0);
     const { send, receive } = captions[at];
-    if (sender !== undefined) entryOf(wordsByStep, sender, () => []).push({ atNs: fromNs, text: t('sends {0}', send) });
-    const received = sender === undefined ? `${send} ${receive}`.trim() : receive;
+    if (sender !== undefined)
+      entryOf(wordsByStep, sender, () => []).push({ atNs: requestedNs ?? fromNs, text: t('sends {0}', send), location });
+    // The arrow of a nameless message says all that its receiver could.
+    const name = sender !== undefined && isNameless(index, message) ? '' : send.replace(/ \[[\d, ]+\]$/, '');
+    const received = `${name} ${receive}`.trim();
     if (receiver !== undefined && received !== '')
       entryOf(wordsByStep, receiver, () => []).push({ atNs: receivedNs, text: t('receives {0}', received) });
     const caption = sender === undefined && receiver === undefined ? send : '';

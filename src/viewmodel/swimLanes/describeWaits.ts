@@ -1,15 +1,17 @@
 // The waits between steps: for what each call waits, and from when it is ready in which queue.
 
+import { sourceOfCall, timeOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { isJobQueue, queueAfter } from '../../analysis/steps/queues.ts';
 import { awaitedText } from '../../layout/calls/labelWaits.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { ShownWait } from '../../layout/steps/stepPicture.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { reasonCode } from '../../model/codes.ts';
+import { reasonCode, taskCode } from '../../model/codes.ts';
 import { taskTraits } from '../../model/kinds/taskKinds.ts';
 import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { stoodStillNs } from '../../model/trace/standstills.ts';
 import { keywordOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -32,7 +34,9 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
   };
   const describe = (wait: WaitIndex): ShownWait => {
     const task = waits.task[wait];
-    const fromNs = Math.max(firstNs, waits.startNs.at(wait));
+    const isOfOperation = trace.tasks.kind[task] === taskCode.io && waits.reason[wait] === reasonCode.start;
+    const startNs = isOfOperation ? timeOfCall(trace, task) : waits.startNs.at(wait);
+    const fromNs = Math.max(firstNs, startNs);
     const toNs = Math.min(nextStartNs(wait), Math.max(fromNs, trace.header.durationNs) + 1);
     const readyNs = Math.min(toNs, Math.max(fromNs, queuedFrom(trace, wait)));
     const isEndedByLane = rowOfTask.has(events.task[waits.wokenBy[wait]]);
@@ -45,14 +49,20 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
       isOpen: isOpen && readyNs === toNs,
       row: rowOfTask.get(task)!,
       name: taskName(index, task),
-      location: sourceLocation(trace, waits.source[wait]),
+      location: sourceLocation(trace, waits.source[wait] || (isOfOperation ? sourceOfCall(trace, task) : 0)),
       queue: queueAfter(trace, wait),
       target: targetOf(trace, wait),
-      duration: isOpen || readyNs === fromNs ? '' : formatDuration(readyNs - waits.startNs.at(wait)),
+      duration: isOpen || readyNs === fromNs ? '' : durationOf(trace, startNs, readyNs),
       isEndedByLane,
     };
   };
   return [...rowOfTask.keys()].flatMap((task) => Array.from(waitsOf(trace, task)).filter(isShown).map(describe));
+}
+
+/** Timers and I/O go on while a debugger holds the program, but the time of the trace does not. */
+function durationOf({ header }: Trace, fromNs: Nanoseconds, toNs: Nanoseconds): string {
+  const duration = formatDuration(toNs - fromNs);
+  return stoodStillNs(header.standstills ?? [], fromNs, toNs) > 0 ? t('{0} + pause', duration) : duration;
 }
 
 /** Infinite if unknown. A sleeping call counts as ready once its timer is due, but it is a microtask only once that timer has run. */

@@ -6,7 +6,7 @@
 //       serve 2    ██████████████
 
 import { findAncestor } from '../../analysis/ancestors.ts';
-import { wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
+import { sourceOfCall, wordsOfCall } from '../../analysis/blocks/writtenCalls.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
@@ -51,6 +51,9 @@ export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly C
 function separatingWords(trace: Trace, calls: readonly TaskIndex[]): ReadonlyMap<TaskIndex, string> {
   const separating = new Map<TaskIndex, string>();
   for (const ofFunction of Map.groupBy(calls, (call) => trace.tasks.lane[call]).values()) {
+    // Only the first calls of a thread have words. The later ones must not move to another lane for that.
+    const last = ofFunction.at(-1)!;
+    if (functionCodes.has(trace.tasks.kind[last]) && sourceOfCall(trace, last) === 0) continue;
     const wordings = new Set(ofFunction.map((call) => wordsOfCall(trace, call)));
     if (wordings.size <= maxWordings) for (const call of ofFunction) separating.set(call, wordsOfCall(trace, call));
   }

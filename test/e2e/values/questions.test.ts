@@ -110,7 +110,7 @@ it('loads the part of a long run that has the symptom, and keeps that part for i
   const { trace: long } = await record(['--variables', 'main.mjs'], { cwd: folder, node: process.execPath });
   const run = readRecordedRun(long);
   const load = (part) => replayRun(long, part);
-  const ask = (request) => reportWhyInRun(run, request, countRecords(run) * 0.8, load, () => {});
+  const ask = (request) => reportWhyInRun(run, request, countRecords(run) * 0.8, load, () => {}).report;
   const [{ id, value }] = ask({ output: 'failed' }).values;
   expect([id, value]).toEqual([expect.stringMatching(/^@\d+\.\d$/), '1']);
   expect(ask({ target: id }).values[0].value).toBe('1');

@@ -29,7 +29,23 @@ it.each([
   ['bc'.repeat(5), 'bcbcbcbcbc'],
   [`${'b'.repeat(20)}B${'b'.repeat(20)}`, 'bb…bBb…b'],
 ])('the steps %s, of which capitals are marked, are shown as %s', (letters, shown) => {
-  const steps = [...letters].map((letter) => ({ signature: letter.toLowerCase(), isMarked: letter < 'a' }));
+  const steps = [...letters].map((letter) => ({ signature: letter.toLowerCase(), effects: [], isMarked: letter < 'a' }));
   const folded = findRepetitions(steps).reduceRight((text, { first, end }) => `${text.slice(0, first)}…${text.slice(end)}`, letters);
   expect(folded).toBe(shown);
+});
+
+it.each([
+  ['other words', (round) => `tick ${round}`, 'disk full'],
+  ['another number', () => 'status 200', 'status 500'],
+  ['a number that does not count on', (round) => `total ${5 * round}`, 'total 145'],
+])('a fold leaves out the round that has %s', (_title, usual, unusual) => {
+  const steps = Array.from({ length: 60 }, (_, round) => ({
+    signature: '',
+    isMarked: false,
+    effects: [round === 30 ? unusual : usual(round)],
+  }));
+  expect(findRepetitions(steps)).toEqual([
+    { first: 2, end: 29 },
+    { first: 33, end: 59 },
+  ]);
 });

@@ -36,9 +36,11 @@ it('puts a lost update before twenty later writes and a counter, and names its f
   expect(answer.limit).toBeUndefined();
 });
 
-it('prints the two calls side by side', async () => {
+it('prints the two calls side by side, in the table of their steps', async () => {
   const { stdout } = await runCliHere(flowsFolder, 'why', trace, '--output', 'balance ');
-  expect(stdout).toMatch(/^ {4}deposit\(20\) +deposit\(10\)\n {20,}reads account\.balance → 0 .*\n {4}reads account\.balance → 0/m);
+  expect(stdout).toMatch(
+    /^ +deposit\(10\) +deposit\(20\)\n +1 +script +races\.mjs:\d+ {2,4}reads account\.balance → 0.*\n +2 +script +races\.mjs:\d+ {20,}reads/m,
+  );
 });
 
 it('sees no race in a counter that is read and written without a wait', async () => {

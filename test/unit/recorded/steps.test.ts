@@ -96,12 +96,17 @@ describe('the picture', () => {
 
   it('has the values of the variables that calls share', async () => {
     const { steps } = await open(pathOf('main.mjs', counter, '--variables'));
-    expect(steps.flatMap(({ effects }) => effects)).toEqual(['reads total: 0', 'reads total: 0', 'writes total: 200', 'writes total: 400']);
+    expect(steps.flatMap(({ effects }) => effects.filter((text) => text.includes('total')))).toEqual([
+      'reads total: 0',
+      'reads total: 0',
+      'writes total: 200',
+      'writes total: 400',
+    ]);
   });
 
   it('has the locks of a deadlock, and its waits stay open', async () => {
     const { steps, waits } = await stepsOfFirstFinding(storedPathOf('deadlock/example.ts'));
-    const verbs = steps.flatMap(({ effects }) => effects.map((text) => text.split(' ')[0]));
+    const verbs = steps.flatMap(({ effects }) => effects.flatMap((text) => text.match(/^(?:wants|gets|releases)/) ?? []));
     expect([verbs, waits.filter(({ isOpen }) => isOpen).length]).toEqual([['wants', 'wants', 'gets', 'wants', 'gets', 'wants'], 2]);
   });
 
@@ -120,7 +125,7 @@ describe('the picture', () => {
 describe('the order of two steps', () => {
   it.each([
     ['then', 'bye ann', 'That queue keeps its order'],
-    ['tick', 'then', 'empties one queue'],
+    ['tick', 'then', 'the tick B comes before A'],
     ['bye ann', 'timer', 'before the next callback'],
     ['immediate', 'timer', 'immediates before the timers'],
   ])('"%s" and "%s" is fixed by a queue', async (first, second, reason) => {
@@ -185,7 +190,7 @@ describe('the command', () => {
   });
 
   it.each([
-    [['--finding', '9'], '--finding: expected one of'],
+    [['--finding', '9'], '--finding 9: the trace has only 2 findings'],
     [['--from', '99s'], 'expected steps of your code'],
     [['--json', '--svg'], 'expected one format'],
   ])('refuses %j', async (options, error) => {

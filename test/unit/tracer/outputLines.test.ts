@@ -25,3 +25,11 @@ it('has the visible text, wherever the escape codes of a terminal are', () => {
     }),
   );
 });
+
+it('the parts of a line have no more text than the line', () => {
+  const parts: string[] = [];
+  const recorder = { isFollowing: true, mark() {}, observe: (_kind, _site, { text }) => parts.push(text) };
+  const lines = new OutputLines(recorder as never, 'stdout', () => 0);
+  for (const chunk of [...'.'.repeat(2 * textLimit), 'end\nnext']) lines.add(chunk, undefined);
+  expect(parts.join('')).toBe(`${'.'.repeat(textLimit)}next`);
+});

@@ -1,6 +1,7 @@
 // Draws the cycle of a deadlock: a box for each party, an arrow to the next one, and one from the last back to the first.
 
 import type { LockCall, Party } from '../../../src/analysis/findings/finding.ts';
+import { areLocksNamed, lockNameOf } from '../../../src/analysis/steps/lockNames.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { type SourceLocation, shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import { formatCount } from '../../../src/text/format.ts';
@@ -15,8 +16,10 @@ export const maxParties = 8;
 export function cycleDiagram(cycle: readonly Party[], { reveal }: StoryActions): Child {
   if (cycle.length === 0) return null;
   const link = (location: SourceLocation | null): Child => location && sourceLink(location, reveal, shortLocation(location));
+  const hasNames = areLocksNamed(cycle.slice(0, maxParties));
   const lockLine = (verb: string, { lock, call, location }: LockCall): HTMLElement => {
-    const chip = element('span', { class: `lock ${lock % 2 === 0 ? 'even' : 'odd'}` }, t('lock {0}', formatCount(lock)));
+    const name = hasNames ? lockNameOf(call) : t('lock {0}', formatCount(lock));
+    const chip = element('span', { class: `lock ${lock % 2 === 0 ? 'even' : 'odd'}` }, name);
     return element('p', {}, verb, ' ', chip, ' ', link(location), ' ', element('code', {}, call));
   };
   const items = cycle

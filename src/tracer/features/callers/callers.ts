@@ -10,6 +10,7 @@ import { refuse } from '../../base/refusals.ts';
 import { failedCalls } from '../../base/stackOverflow.ts';
 import type { RunningCode } from '../../loading/errorPlaces.ts';
 import type { Frame } from '../../loading/stackCorrector.ts';
+import type { Timer } from '../../resources/handleState.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { createRealm } from '../values/realm.ts';
@@ -18,6 +19,7 @@ import { CallWords, type WrittenCall } from './callWords.ts';
 const part = 'the lines of calls';
 const maxCalls = 128;
 const maxOperations = 64;
+const maxTimers = 128;
 /** Finding a line takes longer in a bundle, whose words are not the user's anyway. */
 const maxLine = 5000;
 /** The resources that end with one callback of the program. */
@@ -30,6 +32,7 @@ export const callers: Feature = {
     const own = callersOf(tracer);
     own.start();
     tracer.resources.onInit(part, operations, () => own.recordOperation());
+    tracer.resources.onInit(part, ['Timeout'], (_asyncId, _type, timer) => own.recordDelay(timer as Timer));
     return { sitesAdded: (first, sites) => own.addSites(first, sites) };
   },
 };
@@ -39,6 +42,7 @@ export const callersOf: (tracer: Tracer) => Callers = shared((tracer) => new Cal
 class Callers {
   callsLeft = 0;
   #operationsLeft = maxOperations;
+  #timersLeft = maxTimers;
   #words: CallWords | undefined;
   readonly #tracer: Tracer;
   readonly #outputShare = new Share();
@@ -90,6 +94,13 @@ class Callers {
     // The arguments of Node's functions are contents, such as the data of a file or the password of a hash.
     const words = (frame && this.#callAt(frame)?.callee) ?? '';
     this.#tracer.recorder.observe('operationStarted', this.#siteOf(frame), { words }, true);
+  }
+
+  recordDelay(timer: Timer): void {
+    const { recorder } = this.#tracer;
+    if (this.#timersLeft === 0 || !recorder.isFollowing) return;
+    this.#timersLeft--;
+    recorder.observe('timerDelay', 0, { ms: timer._idleTimeout >>> 0 }, true);
   }
 
   /** The line that is printing; 0 if unknown. */

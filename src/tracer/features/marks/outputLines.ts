@@ -1,4 +1,6 @@
 // Splits the output of the program (stdout, stderr) into lines, and records each line as a mark.
+//
+// Several steps can write one line. At level `full`, each such part also has an observation.
 
 import { textLimit } from '../../../model/contract/launch.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
@@ -7,6 +9,8 @@ import type { Recorder } from '../../recording/recorder.ts';
 
 /** Maximum number of lines recorded per write, in case a program writes a whole file to stdout. */
 const maxLinesPerWrite = 50;
+/** A reader keeps an object for each part. Beyond this number, a line belongs to the step that ends it. */
+const maxParts = 10_000;
 const maxBytesPerWrite = 65_536;
 /** Enough for a line in which each letter has its own color. */
 const maxColoredLength = 32 * textLimit;
@@ -20,6 +24,12 @@ export class OutputLines {
   readonly #kind: number;
   readonly #findSite: () => number;
   #incompleteLine = '';
+  /** Whether a part of the incomplete line has a record. */
+  #hasParts = false;
+  /** The end of the incomplete line, since the console has last printed, and how many of its visible characters have records. */
+  #openText = '';
+  #recordedLength = 0;
+  #partsLeft = maxParts;
 
   constructor(recorder: Recorder, kind: OutputStream, findSite: () => number) {
     this.#findSite = findSite;
@@ -32,15 +42,45 @@ export class OutputLines {
     const lines = text.split('\n', maxLinesPerWrite);
     if (!text.includes('\n')) {
       this.#incompleteLine = (this.#incompleteLine + text).slice(0, maxColoredLength);
+      this.#addPart(text);
       return;
     }
     const rest = text.slice(text.lastIndexOf('\n') + 1);
+    const lastPart = this.#hasParts ? this.#unrecordedOf(this.#openText + lines[0]) : undefined;
     lines[0] = this.#incompleteLine + lines[0];
     this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
     else refuse('details');
     const site = this.#findSite();
-    for (let index = 0; index < lines.length; index++) this.#recorder.mark(this.#kind, visibleStart(lines[index]!), site);
+    for (let index = 0; index < lines.length; index++) {
+      this.#recorder.mark(this.#kind, visibleStart(lines[index]!), site);
+      if (index === 0 && lastPart !== undefined) this.#recorder.observe('linePart', site, { text: lastPart, isLast: true }, true);
+    }
+    this.#hasParts = false;
+    this.startLine();
+    this.#addPart(rest);
+  }
+
+  /** The parts that follow have the room of a new line. */
+  startLine(): void {
+    this.#openText = '';
+    this.#recordedLength = 0;
+  }
+
+  #addPart(written: string): void {
+    if (written === '' || this.#recordedLength >= textLimit || this.#openText.length >= maxColoredLength) return;
+    this.#openText += written.slice(0, maxColoredLength);
+    if (this.#partsLeft === 0 || !this.#recorder.isFollowing) return;
+    const text = this.#unrecordedOf(this.#openText);
+    if (text === '') return;
+    if (--this.#partsLeft === 0) refuse('details');
+    this.#hasParts = true;
+    this.#recordedLength += text.length;
+    this.#recorder.observe('linePart', this.#findSite(), { text, isLast: false });
+  }
+
+  #unrecordedOf(line: string): string {
+    return visibleStart(line).slice(this.#recordedLength);
   }
 }
 

@@ -13,7 +13,11 @@ export const output: Feature = {
     const findSite = (): number => callersOf(tracer).siteOfOutput();
     const lines = { stdout: new OutputLines(recorder, 'stdout', findSite), stderr: new OutputLines(recorder, 'stderr', findSite) };
     return {
-      consoleWriting: (text) => recorder.mark(codeOf(markKinds, 'console'), visibleStart(String(text)), findSite()),
+      consoleWriting(text) {
+        recorder.mark(codeOf(markKinds, 'console'), visibleStart(String(text)), findSite());
+        lines.stdout.startLine();
+        lines.stderr.startLine();
+      },
       outputWritten: (stream, chunk, encoding) => lines[stream].add(chunk, encoding),
     };
   },

@@ -1,0 +1,80 @@
+// Says in words what a step has done.
+
+import type { EffectKind } from '../../analysis/steps/effects.ts';
+import type { Ending } from '../../analysis/steps/endings.ts';
+import type { Step } from '../../analysis/steps/findSteps.ts';
+import { assertUnreachable } from '../../model/assertUnreachable.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { displayName } from '../../text/displayName.ts';
+import { t } from '../../text/translate.ts';
+
+export interface Words {
+  readonly atNs: Nanoseconds;
+  readonly text: string;
+  readonly location?: SourceLocation | null;
+}
+
+const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => string>> = {
+  print: (text) => `“${text.replaceAll(/\s+/g, ' ')}”`,
+  read: (place) => t('reads {0}', place),
+  write: (place) => t('writes {0}', place),
+  request: (lock) => t('wants {0}', lock),
+  acquire: (lock) => t('gets {0}', lock),
+  release: (lock) => t('releases {0}', lock),
+  // The line that throws has no record, and the line of the step must not be taken for it.
+  reject: (_, { location }) => (location === null ? t('throws') : t('throws after line {0}', String(location.line))),
+  note: (text) => text,
+};
+
+/** In order of time. An ending that the lanes show anyway is only named if there is nothing else to say. */
+export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words[]): readonly Words[] {
+  const { ending, fromNs, toNs } = step;
+  const pause = trace.header.standstills?.find(({ atNs }) => atNs >= fromNs && atNs <= toNs);
+  const ofPause = pause === undefined ? [] : [{ atNs: pause.atNs, text: t('pauses') }];
+  const words = withCounts([...ofMessages, ...wordsOfEffects(step), ...ofPause].sort((a, b) => a.atNs - b.atNs));
+  const namesEnding = words.length === 0 || ending.kind === 'yield' || ending.kind === 'race' || ending.kind === 'any';
+  const text = namesEnding ? endingText(trace, ending) : '';
+  return text === ''
+    ? words
+    : [...words, { atNs: toNs, text, location: words.length === 0 ? sourceLocation(trace, ending.source ?? 0) : null }];
+}
+
+function endingText({ strings, tasks }: Trace, ending: Ending): string {
+  switch (ending.kind) {
+    case 'call':
+      return t('calls {0}', displayName(strings[tasks.name[ending.task]]));
+    case 'resume':
+      return t('resumes {0}', displayName(strings[tasks.name[ending.task]]));
+    case 'race':
+    case 'any':
+      return t('awaits {0}', `Promise.${ending.kind}`);
+    case 'await':
+      return t('awaits');
+    case 'yield':
+      return t('yields');
+    case 'return':
+      return t('returns');
+    case 'other':
+      return '';
+    default:
+      return assertUnreachable(ending);
+  }
+}
+
+/** `sends map ×4` for four in a row. */
+function withCounts(words: readonly Words[]): readonly Words[] {
+  const runs: (Words & { count: number })[] = [];
+  for (const each of words) {
+    if (runs.at(-1)?.text === each.text) runs.at(-1)!.count++;
+    else runs.push({ ...each, count: 1 });
+  }
+  return runs.map(({ text, count, ...rest }) => ({ ...rest, text: count === 1 ? text : `${text} ×${count}` }));
+}
+
+/** One access can have several records, as the second of its own pair and as the write between those of another. */
+function wordsOfEffects(step: Step): readonly Words[] {
+  const words = step.effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text, step).trim() }));
+  return words.filter(({ text }, at) => step.effects[at].kind === 'print' || text !== words[at - 1]?.text);
+}
