@@ -35,10 +35,10 @@ export interface Step extends TimeRange {
   /** It has several only if a debugger has interrupted it. */
   readonly slices: readonly SliceIndex[];
   readonly queue: Queue;
+  readonly ending: Ending;
   /** That of its first effect with a line, or else where it starts; null if unknown. */
   readonly location: SourceLocation | null;
   readonly effects: readonly Effect[];
-  readonly ending: Ending;
 }
 
 export interface StepRequest {
