@@ -23,6 +23,7 @@ const bundles = {
   tracer: 'src/tracer/startTracing.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
+  globs: 'src/resolve/globs.ts',
   compile: 'src/compile/compile.ts',
   enter: 'src/host/auto/enter.ts',
   startOwnRun: 'src/host/auto/startOwnRun.ts',
@@ -88,6 +89,8 @@ async function buildForNode(name, input) {
     ...(name === 'commandLine' && { supported: { 'dynamic-import': false } }),
     ...(name === 'tracer' && { define: { packageVersion: JSON.stringify(version) } }),
     ...(name === 'compile' && compilerOptions),
+    // The library salts its markers, and must not take a replay's seeded numbers for that.
+    ...(name === 'globs' && { define: { 'Math.random': 'Number' } }),
     // Only of ES modules can the unused parts of the S3 client be left out.
     ...(name === 'store' && { mainFields: ['module', 'main'] }),
   });

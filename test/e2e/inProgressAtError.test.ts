@@ -11,7 +11,11 @@ const members = `async function slow() {
 const ofAll = ['2: slow was still in progress when its Promise.all was rejected'];
 
 it.each([
-  ['an import', `${write}function name() { return 'a.mjs'; } await import('./a.mjs');`, ['2: a.mjs was read before this write of it had ended']],
+  [
+    'an import',
+    `${write}function name() { return 'a.mjs'; } await import('./a.mjs');`,
+    ['2: a.mjs was read before this write of it had ended'],
+  ],
   [
     'a read',
     `${write}function name() { return 'a.txt'; } JSON.parse(await fs.promises.readFile(name()));`,

@@ -35,7 +35,8 @@ const jobs = {
     async function carryOut({ id, sum }) { await ${w}(id, sum); }
     async function job(id, amount) { await carryOut(await plan(id, amount)); }`,
   check: (r, w) => `async function job(id) { if ((await ${r}(id)) > 0) { await ${w}(id, 0); return true; } return false; }`,
-  checkWithReturn: (r, w) => `async function job(id) { const left = await ${r}(id); if (!left) return false; await ${w}(id, 0); return true; }`,
+  checkWithReturn: (r, w) =>
+    `async function job(id) { const left = await ${r}(id); if (!left) return false; await ${w}(id, 0); return true; }`,
   checkInPredicate: (r, w) => `
     async function isGone(id) { const isZero = (await ${r}(id)) === 0; return isZero; }
     async function job(id) { if (await isGone(id)) return false; await ${w}(id, 0); return true; }`,

@@ -4,7 +4,6 @@
 // rejected. The mark doesn't identify the promise. The analysis therefore assigns each mark to the first function that was
 // rejected in the same turn and that no task has waited for since.
 
-import { withWorkInProgress } from './inProgress.ts';
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -22,6 +21,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { causalChain } from './causalChain.ts';
 import { type ErrorOrigin, findOrigin } from './errorOrigin.ts';
 import { isExpectedError } from './expectedErrors.ts';
+import { withWorkInProgress } from './inProgress.ts';
 
 /** Kinds of tasks that start a turn of the event loop. */
 const turnKinds = taskCodesOf('callback');

@@ -37,7 +37,10 @@ const maxErrors = 20;
 const maxMembers = 3;
 
 /** For findings whose evidence starts with a failed test, or with a failed task and its error. */
-export function withWorkInProgress<Each extends Pick<Found, 'evidence' | 'related'>>(trace: Trace, errors: readonly Each[]): readonly Each[] {
+export function withWorkInProgress<Each extends Pick<Found, 'evidence' | 'related'>>(
+  trace: Trace,
+  errors: readonly Each[],
+): readonly Each[] {
   return errors.map((error, position) => {
     if (position >= maxErrors) return error;
     const [row, next = row] = error.evidence;
@@ -50,7 +53,9 @@ export function withWorkInProgress<Each extends Pick<Found, 'evidence' | 'relate
 
 /** Of the last file that was read while it was open to be replaced. */
 function unfinishedWrite(trace: Trace, { thread, fromNs, toNs }: Failed): Finding['related'] {
-  const written = filesOf(trace).filter((file) => machineOf(trace, file.thread) === machineOf(trace, thread) && file.steps.some(isReplacing));
+  const written = filesOf(trace).filter(
+    (file) => machineOf(trace, file.thread) === machineOf(trace, thread) && file.steps.some(isReplacing),
+  );
   if (written.length === 0) return [];
   const modules = Map.groupBy(observationsOf(trace, 'moduleRead'), ({ path }) => path);
   const overlaps = written.flatMap((file) => {
@@ -84,7 +89,8 @@ function restOfAll(trace: Trace, { row, thread, fromNs, toNs }: Failed): Finding
     const first = aggregates.firstMember[aggregate];
     const members = Array.from({ length: aggregates.firstMember[aggregate + 1] - first }, (_, at) => aggregates.memberTask[first + at]);
     const hasFailed = (task: TaskIndex): boolean => tasks.outcome[task] === outcomeCode.rejected && descendsFrom(trace, row.index, task);
-    const isOfTest = row.kind === 'span' && waits.endNs.at(wait) <= toNs && ownerAt(trace, waiter, waits.startNs.at(wait))?.span === row.index;
+    const isOfTest =
+      row.kind === 'span' && waits.endNs.at(wait) <= toNs && ownerAt(trace, waiter, waits.startNs.at(wait))?.span === row.index;
     const isOfCall = row.kind === 'task' && (row.index === waiter || members.some(hasFailed));
     if (!isOfTest && !isOfCall) continue;
     const atNs = isOfTest ? waits.endNs.at(wait) : toNs;

@@ -1,7 +1,7 @@
 // Explains values in three steps: their backward slice, the anomalies in it, and the wording of what an answer shows.
 
-import { isUserRow } from '../values/packages.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
+import { isUserRow } from '../values/packages.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { findAnomalies } from './anomalies/findAnomalies.ts';
 import type { Answer } from './origin.ts';

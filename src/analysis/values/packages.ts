@@ -1,9 +1,9 @@
 // Tells the rows of packages from those of the user, and finds the package from which a called function or an object has come.
 
+import type { ValueIndex } from '../../model/trace/values.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { stackOf } from './callTree.ts';
-import type { ValueIndex } from '../../model/trace/values.ts';
 import type { ValueLog } from './valueLog.ts';
 
 const maxHops = 32;

@@ -1,11 +1,11 @@
 // The one command with which a report ends. A plain run leads to the recording that its evidence calls for, and a run with values to `why`.
 
-import { objectsSeemToExchange } from '../../analysis/nodes/exchangeSigns.ts';
-import { packageAt } from '../../analysis/beneath/workBeneath.ts';
-import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { resolve } from 'node:path';
+import { packageAt } from '../../analysis/beneath/workBeneath.ts';
+import { objectsSeemToExchange } from '../../analysis/nodes/exchangeSigns.ts';
 import { askWhy } from '../../analysis/origins/askWhy.ts';
 import { isOutput } from '../../analysis/origins/findRows.ts';
+import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { rowBehind } from '../../analysis/values/flows.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
@@ -61,7 +61,8 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, gi
     return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
   if (endsInPackage(trace, report)) return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
   const hasInstances = given.some((word) => word.startsWith('--instances'));
-  if (!hasInstances && objectsSeemToExchange(trace)) return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
+  if (!hasInstances && objectsSeemToExchange(trace))
+    return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
   return { label: 'Values', command: commandOf(['run', '--variables', ...given]) };
 }
 
@@ -71,6 +72,8 @@ function endsInPackage(trace: Trace, { findings, left, memoryGrowth }: CheckRepo
   const [finding] = findings;
   // A race is between the user's own calls, whichever package keeps their data.
   if (finding !== undefined && ruleOf(finding).isAboutOrder) return false;
+  // The error of a failed assertion is created in the test runner.
+  if (finding?.rule === 'test-failed') return false;
   const first = finding ?? left.find(({ isUnusual }) => isUnusual);
   return first !== undefined && (packageAt(trace, first.place) !== '' || first.related.some(({ place }) => isInPackageFolder(place.file)));
 }

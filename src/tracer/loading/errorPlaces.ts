@@ -20,6 +20,8 @@ export interface ErrorPlace {
   readonly column: number;
   /** The function that created the error, without its class; empty if it is anonymous. */
   readonly name: string;
+  /** The file of a package in which the error was created, if this line has called that. */
+  readonly callee?: string;
 }
 
 /** Frames of the user's code on the current stack. */
@@ -59,7 +61,8 @@ export class ErrorPlaces {
     for (let index = 0; index < frames.length && places.length < count; index++) {
       if (places.length > 0 && isInPackage(frames[index]!.script)) continue;
       const place = this.#placeOf(frames[index]!, isText, isText && places.length === 0);
-      if (place !== undefined && !isInPackage(place.file)) places.push(place);
+      if (place !== undefined && !isInPackage(place.file))
+        places.push(places.length === 0 && inPackage ? { ...place, callee: inPackage.file } : place);
       else inPackage ??= place;
     }
     return places.length > 0 || inPackage === undefined ? places : [inPackage];

@@ -3,15 +3,14 @@
 // With `"skipFiles": ["${workspaceFolder}/lib/**"]` in /shop/.vscode/launch.json, /shop/lib/bus.ts is skipped, and /shop/main.ts is not.
 // The nearest launch.json above a file decides, so the answer is the same however the program was started.
 
-import { dirname, isAbsolute, join, matchesGlob, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { parseJsonWithComments } from '../../model/texts/jsonFile.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { existsSync } from '../base/originalFs.ts';
-import { whileReplaced } from '../base/patch.ts';
+import { matchesGlob } from './globs.ts';
 import { readRegularFile } from './sourceMap.ts';
-import { withoutWarnings } from './withoutWarnings.ts';
 
 interface Pattern {
   /** Absolute, or relative to the folder of the project. */
@@ -42,7 +41,7 @@ export class SkipFiles {
     if (!this.isInUse) return false;
     return entryOf(this.#isSkipped, file, () => {
       const project = this.#projectOf(file);
-      return project !== null && withoutWarnings(() => isSkippedIn(project, file));
+      return project !== null && isSkippedIn(project, file);
     });
   }
 
@@ -87,12 +86,6 @@ function readPattern(text: string): Pattern {
 /** The last pattern of a list that matches decides. */
 function isSkippedIn({ folder, lists }: Project, file: string): boolean {
   const inProject = relative(folder, file);
-  const matches = ({ glob }: Pattern): boolean => matchesUnnoticed(isAbsolute(glob) ? file : inProject, glob);
+  const matches = ({ glob }: Pattern): boolean => attempt(() => matchesGlob(isAbsolute(glob) ? file : inProject, glob)) === true;
   return lists.some((list) => list.findLast(matches)?.isNegated === false);
-}
-
-/** Node's matcher draws random numbers while it loads. In a replay, they must not come from the seeded sequence of the program. */
-function matchesUnnoticed(path: string, glob: string): boolean {
-  const constant = (): number => 0.5;
-  return attempt(() => whileReplaced(Math, 'random', constant, () => matchesGlob(path, glob))) === true;
 }

@@ -6,6 +6,7 @@ import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { util } from '../base/nodeUtil.ts';
 import { addDeepPackages, getsProbes } from './deepPackages.ts';
+import { locateGlobs } from './globs.ts';
 import {
   acceptHandover,
   type Handover,
@@ -75,6 +76,7 @@ export class SourcePipeline implements PrepareDependencies {
 
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, findObstacle: FindObstacle) {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
+    locateGlobs(bundles, dependencies.cache);
     const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) =>
       transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages }));

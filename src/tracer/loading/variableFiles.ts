@@ -1,7 +1,7 @@
 // The files whose values `--variables` records, and the spots of their functions, which are read only when a function runs.
 
 import { isBuiltin } from 'node:module';
-import { dirname, join, matchesGlob, sep } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
@@ -9,9 +9,9 @@ import type { PlannedSpot } from '../../model/facts/spots.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { matchesGlob } from './globs.ts';
 import { keyOfFile } from './sourceFiles.ts';
 import type { SourceMapLookup } from './sourceMap.ts';
-import { withoutWarnings } from './withoutWarnings.ts';
 
 interface SourceFile {
   readonly path: string;
@@ -55,7 +55,7 @@ export class VariableFiles {
   /** A compiled file is also chosen by its sources. */
   isChosen(path: string, map: () => SourceMapLookup | undefined): boolean {
     const matches = (file: string): boolean => this.#globs.some((glob) => isChosenBy(glob, this.#recorder.recordedPath(file)));
-    return this.#globs.length === 0 || withoutWarnings(() => matches(path) || (map()?.files?.() ?? []).some(matches));
+    return this.#globs.length === 0 || matches(path) || (map()?.files?.() ?? []).some(matches);
   }
 
   add(path: string, firstSite: number, sites: readonly Site[], map: SourceMapLookup | undefined): void {

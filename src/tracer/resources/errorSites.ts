@@ -20,7 +20,8 @@ export class ErrorSites {
     this.#recorder = recorder;
   }
 
-  siteOf({ file, line, column, name }: ErrorPlace, call = '', callee = ''): number {
+  siteOf(place: ErrorPlace, call = '', callee: string = place.callee ?? ''): number {
+    const { file, line, column, name } = place;
     const calledPackage = packageNameOf(callee) ?? '';
     const key = `${file}:${line}:${column}${call}${calledPackage}`;
     const known = this.#sites.get(key);

@@ -48,7 +48,10 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
   planMemoryCall(callee.node, key, args.at(-1)?.node, context, anchor);
   if (!isLookup) region.effects++;
   const endsWithText = args.length > 1 && is(args.at(-1)!.node, 'StringLiteral');
-  return { role: 'call', facts: { ...facts, endsWithText, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) } };
+  return {
+    role: 'call',
+    facts: { ...facts, endsWithText, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) },
+  };
 }
 
 function isOfSecrets({ key, holder = 0 }: Facts, { region }: Context): boolean {

@@ -1,9 +1,9 @@
 // Finds the anomalies in a slice, and ranks them by what the trace proves.
 
-import { isInstance } from '../slice/operands.ts';
 import { isUserRow } from '../../values/packages.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import type { Slice } from '../slice/backwardSlice.ts';
+import { isInstance } from '../slice/operands.ts';
 import type { Anomaly } from './anomaly.ts';
 import {
   type Found,

@@ -121,9 +121,7 @@ function proveUndeclared(log: ValueLog, { place, own, other }: Overlap): Proof |
   const { frame, spot } = log.rows;
   const changes = writersOf(log).changesAt(place);
   const position = countBefore(changes.length, (each) => changes[each].row <= other.row);
-  const starts = changes
-    .slice(Math.max(0, position - maxNeighbors), position)
-    .filter(({ row }) => spot[row] === spot[changes[0].row]);
+  const starts = changes.slice(Math.max(0, position - maxNeighbors), position).filter(({ row }) => spot[row] === spot[changes[0].row]);
   const haveBothStarted = [own, other].every((write) => starts.some(({ row }) => frame[row] === frame[write.row]));
   return haveBothStarted ? { type: 'overwritten', read: own.row } : undefined;
 }

@@ -2,8 +2,8 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
-import { userSpotsOf } from '../../values/packages.ts';
 import { type Branch, branchesOf } from '../../values/callTree.ts';
+import { userSpotsOf } from '../../values/packages.ts';
 import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';

@@ -1,9 +1,9 @@
 // Follows what a parameter, a loop or a pattern has given a variable, and a member of an object that it was taken from.
 
-import { isUserRow } from '../../values/packages.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { startedAt } from '../../values/callTree.ts';
+import { isUserRow } from '../../values/packages.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { followCallback } from './arrivals.ts';

@@ -1,6 +1,5 @@
 // Words an anomaly: as one sentence, and as the story of two calls.
 
-import { isUserRow, userRowOf } from '../../values/packages.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
@@ -9,6 +8,7 @@ import { exactNameOf } from '../../activities/exactName.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callLabel } from '../../values/callLabels.ts';
 import { activityOf, branchesOf, startedAt, startOf } from '../../values/callTree.ts';
+import { isUserRow, userRowOf } from '../../values/packages.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import type { Anomaly, AnomalyType } from '../anomalies/anomaly.ts';

@@ -1,6 +1,5 @@
 // The rule `test-failed`: tests, hooks and runners that failed, and tests that never finished.
 
-import { withWorkInProgress } from '../../failures/inProgress.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex, ThreadIndex } from '../../../model/trace/indexes.ts';
@@ -11,6 +10,7 @@ import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { isPartOf } from '../../activities/runningTests.ts';
 import { testsByRun, testsOf } from '../../activities/tests.ts';
 import { type OpenWait, waitsAtEndOf } from '../../attribution/waitsAtEnd.ts';
+import { withWorkInProgress } from '../../failures/inProgress.ts';
 import { threadOfEvidence } from '../../findings/evidenceTime.ts';
 import { findingId } from '../../findings/finding.ts';
 import { isStartedByPassingTest } from '../../findings/provoked.ts';
@@ -46,7 +46,9 @@ export const testFailed: Rule = {
     });
     const isProvoked = ({ evidence }: Found): boolean =>
       evidence.every((row) => isStartedByPassingTest(trace, threadOfEvidence(trace, row)));
-    const judged = [...withWorkInProgress(trace, ofTests), ...suites].map((each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each));
+    const judged = [...withWorkInProgress(trace, ofTests), ...suites].map(
+      (each): Found => (isProvoked(each) ? { ...each, severity: 'information' } : each),
+    );
     const causes = [...suites, ...found].filter((each) => !isProvoked(each));
     return [...judged, ...findFailedRunners(trace, causes)];
   },
