@@ -19,6 +19,7 @@ import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
 import { Evidence, guardsOf, isInBranches } from './evidence.ts';
 import { findOverlaps, membersOf, type Overlap } from './overlaps.ts';
+import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
 
 interface Proof {
@@ -31,9 +32,11 @@ export type ValueRace = Overlap & Proof;
 /** Linear in the number of writes. */
 export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
   const evidence = new Evidence(log);
+  const readers = new Readers(log);
   for (const overlap of findOverlaps(log)) {
-    if (!evidence.hasBudgetFor(overlap)) continue;
-    const proof = proveLostUpdate(evidence, overlap) ?? proveUndeclared(log, overlap) ?? proveStaleCheck(evidence, overlap);
+    let proof = proveUndeclared(log, overlap);
+    if (proof === undefined && readers.hasRead(overlap) && evidence.hasBudgetFor(overlap))
+      proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
     if (proof !== undefined) yield { ...overlap, ...proof };
   }
 }
@@ -76,23 +79,14 @@ function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): Va
 function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {
   const { log } = evidence;
   const { other, end, branch } = overlap;
-  const guards = guardsOf(log, end, branch).map((test) => ({ test, ...evidence.readsBehind(test, overlap) }));
-  for (const { test, stale } of guards) {
+  const guards = guardsOf(log, end, branch).toSorted((a, b) => b - a);
+  if (guards.length === 0 || isOutcome(log, overlap, guards)) return undefined;
+  for (const test of guards) {
+    const { stale, fresh } = evidence.readsBehind(test, overlap);
+    const hasCheckedAgain = fresh.length > 0;
+    if (hasCheckedAgain) return undefined;
     const read = stale.find((each) => wouldDecideOtherwise(log, each, other));
-    if (read === undefined) continue;
-    const later = guards.filter((each) => each.test >= test);
-    const hasCheckedAgain = later.some(({ fresh }) => fresh.length > 0);
-    if (
-      hasCheckedAgain ||
-      !hasOtherPassed(log, overlap, test) ||
-      isOutcome(
-        log,
-        overlap,
-        guards.map((each) => each.test),
-      )
-    )
-      continue;
-    return { type: 'staleCheck', read: read.row };
+    if (read !== undefined && hasOtherPassed(log, overlap, test)) return { type: 'staleCheck', read: read.row };
   }
   return undefined;
 }

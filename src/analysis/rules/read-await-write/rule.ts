@@ -37,8 +37,9 @@ export const readAwaitWrite: Rule = {
   help: [
     'Other code runs at every `await`, so what a function has read before it can be out of date after it. This causes lost updates (`total += await price()`), checks that several calls pass (double spending, double initialization, a cache stampede), and calls that continue with the data of another call (a module-level `currentUser`). The rule covers variables, fields, entries of maps and sets, pairs of calls such as `get` and `set`, and files, also between processes.',
     'Read and write without an `await` in between, or hold a lock around both. In a cache, store the promise instead of its result.',
-    'The rule reports only calls that overlapped in this run. It is silent if the function checks shared state again after the `await`. It needs both accesses in one function, its callbacks, or a short helper or middleware of the same file. Of SQL, it sees only a `SELECT` by one key, followed by an `UPDATE` or `INSERT`. It does not see objects behind getters and proxies.',
-    'Names matter in two cases. The methods of a store are recognized by their verbs, such as `find`, `save` and `insert`. And a call may continue with the value of another call if a name such as `lastError`, `nextId` or `update` says that the newest one counts.',
+    'The rule reports only calls that overlapped in this run. It is silent if the function checks shared state again after the `await`. In a plain run, it needs both accesses in one function, its callbacks, or a short helper or middleware of the same file. Of SQL, it sees only a `SELECT` by one key, followed by an `UPDATE` or `INSERT`. It does not see objects behind getters and proxies.',
+    'With `--variables`, the rule also follows the values themselves, through any helpers and files.',
+    'In a plain run, names matter in two cases. The methods of a store are recognized by their verbs, such as `find`, `save` and `insert`. And a call may continue with the value of another call if a name such as `lastError`, `nextId` or `update` says that the newest one counts.',
   ].join('\n\n'),
   severity: 'warning',
   headlines: { result: (finding, trace) => translatableText('Ran for {0}, with a race condition', runLengthOfFinding(trace, finding)) },

@@ -1,0 +1,67 @@
+// Says which calls may have read a place. Most overlapping writes follow no read of their call, and this spares them the slice.
+
+import { entryOf } from '../../../model/entryOf.ts';
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { startedAt } from '../../values/callTree.ts';
+import { anyKey, placeAt } from '../../values/places.ts';
+import { RowGroups } from '../../values/rowGroups.ts';
+import type { ValueLog } from '../../values/valueLog.ts';
+import { isInstance } from '../slice/operands.ts';
+import type { Overlap } from './overlaps.ts';
+
+/** By call: the first read by it, or by a call that belongs to it. */
+type FirstReads = Map<FrameIndex, ValueIndex>;
+
+export class Readers {
+  readonly #log: ValueLog;
+  /** By owner and key. {@link anyKey} has the uses of a whole object. */
+  readonly #rows = new Map<number, ReadonlyMap<string | undefined, readonly ValueIndex[]>>();
+  readonly #firstReads = new Map<readonly ValueIndex[], FirstReads>();
+  #variables: RowGroups | undefined;
+
+  constructor(log: ValueLog) {
+    this.#log = log;
+  }
+
+  /** Whether the call may have read the place before the other one wrote it. O(uses of the owner) once for each owner. */
+  hasRead({ place, other, branch }: Overlap): boolean {
+    const byKey = entryOf(this.#rows, place.owner, () => Map.groupBy(this.#usesOf(place.owner), (row) => this.#keyOf(row, place.owner)));
+    return [place.key, anyKey].some((key) => {
+      const rows = byKey.get(key);
+      const first = rows && entryOf(this.#firstReads, rows, () => this.#byCall(rows)).get(branch.frames.at(-1)!);
+      return first !== undefined && first < other.row;
+    });
+  }
+
+  #usesOf(owner: number): Int32Array {
+    const log = this.#log;
+    if (log.rowsOfObject(owner).length > 0) return log.rowsOfObject(owner);
+    const { rows, ownerCount } = log.recorded;
+    this.#variables ??= new RowGroups(rows.count, ownerCount, (row) => (log.spotOf(row).role === 'variable' ? rows.scope[row] : -1));
+    return this.#variables.of(owner);
+  }
+
+  /** Undefined if the row reads nothing of the owner, or only to update it at once, as `count++` does. */
+  #keyOf(row: ValueIndex, owner: number): string | undefined {
+    const log = this.#log;
+    const { use, index } = log.spotOf(row);
+    const rest = log.rowsOfStatement(row);
+    const read = log.objectOf(row) === owner ? rest.find((each) => log.spotOf(each).holder === index) : row;
+    if (read === undefined) return use === 'holder' || isInstance(log, row) ? undefined : anyKey;
+    const { role, name } = log.spotOf(read);
+    if (role === 'declaration' || role === 'setVariable') return anyKey;
+    const last = rest.at(-1) ?? read;
+    const isUpdate =
+      log.spotOf(last).role.startsWith('set') && log.spotOf(last).name === name && log.rows.slice[last] === log.rows.slice[read];
+    return isUpdate ? undefined : placeAt(log, read)?.key;
+  }
+
+  #byCall(rows: readonly ValueIndex[]): FirstReads {
+    const { frame } = this.#log.rows;
+    const first: FirstReads = new Map();
+    for (const row of rows)
+      for (let at = row; at >= 0 && frame[at] >= 0 && !first.has(frame[at]); at = startedAt(this.#log, frame[at]))
+        first.set(frame[at], row);
+    return first;
+  }
+}
