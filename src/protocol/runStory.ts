@@ -1,5 +1,6 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
+import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
@@ -75,6 +76,7 @@ export interface NumberedFinding extends Finding {
   readonly number: number;
   /** The tasks whose order explains it, for a race or a deadlock. */
   readonly involved?: readonly number[];
+  readonly notes?: RowSubject['notes'];
   /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
   readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
   /** Where the rest of its evidence is, if that has flags too. */

@@ -90,7 +90,7 @@ describe('documentation', () => {
     for (const [name, version] of Object.entries(devDependencies)) {
       const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as Package;
       expect(version, name).toMatch(/^(?:npm:[\w-]+@)?\d+\.\d+\.\d+$/);
-      if (name !== 'axe-core') expect(license, name).toMatch(/\b(MIT|ISC|Apache-2\.0|BSD-[23]-Clause)\b/);
+      if (name !== 'axe-core') expect(license, name).toMatch(/\b(MIT|ISC|BlueOak-1\.0\.0|Apache-2\.0|BSD-[23]-Clause)\b/);
       expect(records, 'docs/decisions').toContain(`\`${name}\``);
     }
   });

@@ -11,6 +11,7 @@ import { generateRacePrograms } from '../support/racePrograms.ts';
 import { byEffort } from '../support/thorough.ts';
 import { lazily } from './support/inTurn.ts';
 import { record } from './support/record.ts';
+import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder } from './support/runs.ts';
 
 const random = createRandom(String(fc.readConfigureGlobal().seed));
@@ -77,7 +78,7 @@ const run = lazily(async () => {
   const { stdout, stderr, trace } = await record(['--variables', 'all.mjs'], { node: process.execPath, cwd });
   expect(stderr).toBe('');
   const races = findingsWithoutInputs(loadTrace(trace).trace).filter(({ rule }) => rule === 'read-await-write');
-  return { wrong: stdout.trim().split('\n'), told: Map.groupBy(races, ({ location }) => basename(dirname(location.file))) };
+  return { cwd, trace, wrong: stdout.trim().split('\n'), told: Map.groupBy(races, ({ location }) => basename(dirname(location.file))) };
 });
 
 it('tells exactly the generated programs whose result is wrong, each once', async () => {
@@ -90,4 +91,12 @@ it.each(examples)('judges %s', async (title, _first, _body, expected) => {
   const findings = (await run()).told.get(title) ?? [];
   const texts = findings.map(({ severity, message }) => `${severity}: ${message.values[0].english ?? message.english}`);
   expect(texts).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
+});
+
+it('draws both reads of a race before both writes', async () => {
+  const { cwd, trace } = await run();
+  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const number = findings.findIndex(({ place }) => place?.file.includes('a copied list')) + 1;
+  const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
+  expect(stdout.match(/(?:reads|writes) cell.value(?!:)/g).map((text) => text[0]).join('')).toBe('rrww');
 });

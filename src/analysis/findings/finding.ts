@@ -49,7 +49,7 @@ export interface Access {
   readonly atNs: number;
   readonly location: SourceLocation | null;
   /** What the call has done, such as `reads balance`. It has no value. */
-  readonly deed: TextValue;
+  readonly deed: TranslatableText | string;
 }
 
 /** A call, with those that it awaits, or a thread in the cycle of a deadlock. */

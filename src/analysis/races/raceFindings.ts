@@ -1,5 +1,6 @@
 // Turns races into findings, whatever their calls share: a variable, a row or a key.
 
+import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -13,6 +14,8 @@ export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' 
   readonly read: Access;
   readonly write: Access;
   readonly otherWrite: Access;
+  /** The calls that race, if helpers have made their writes. */
+  readonly calls?: readonly TaskIndex[];
   /** What else the picture needs, such as the read of the other call. */
   readonly context: readonly Access[];
 }
@@ -27,9 +30,9 @@ export function raceFindings(races: Iterable<Race>): readonly Found[] {
   return [...byId.values()];
 }
 
-function describe(id: string, { subject: _, read, write, otherWrite, context, ...finding }: Race): Found & { count: number } {
+function describe(id: string, { subject: _, read, write, otherWrite, context, calls, ...finding }: Race): Found & { count: number } {
   const accesses = [write, otherWrite, read, ...context];
-  const tasks = new Set(accesses.map(({ task }) => task));
+  const tasks = new Set(calls ?? [write.task, otherWrite.task]);
   const relate = ({ location }: Access, message: TranslatableText): Finding['related'] =>
     location === null || isSameLine(location, finding.location) ? [] : [{ location, message }];
   return {

@@ -1,5 +1,7 @@
 // `trace-concurrency steps`: says in which order the calls of a program have run, and from which queues.
 
+import { notesOfFinding } from '../../viewmodel/own/notesOfFinding.ts';
+import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
@@ -61,10 +63,10 @@ export const stepsSubcommand: Subcommand = {
     const range = parseTimeRange(parsed);
     const finding = readCount(parsed, 'finding');
     const trace = load(traceArgument(parsed.positionals), range);
-    const tasks = finding === null ? null : tasksOfFinding(trace, finding);
+    const subject = finding === null ? null : subjectOfFinding(trace, finding);
     const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, true) : trace);
     const scope = { ...wholeScope(trace), ...range };
-    const ofFinding = tasks && involvedRows(index, { calls: [{ name: '', tasks }] });
+    const ofFinding = subject && involvedRows(index, subject);
     if (!flags.has('json')) return printPicture(index, ofFinding ?? swimLaneRows(index, scope), parsed);
     const { steps = [] } = ofFinding ?? laneContentOf(index, scope, Infinity);
     process.stdout.write(`${printableJson({ version: 1, steps: steps.map((step) => exportedStep(index, step)) })}\n`);
@@ -82,14 +84,14 @@ function load(path: string, range: TimeRange): Trace {
   return trace;
 }
 
-function tasksOfFinding(trace: Trace, number: number): readonly number[] {
+function subjectOfFinding(trace: Trace, number: number): Pick<RowSubject, 'calls' | 'notes'> {
   const findings = collectFindings(trace);
   const finding = findings[number - 1];
   if (finding === undefined) {
     const count = findings.length === 0 ? 'no findings' : `only ${formatQuantity(findings.length, 'finding')}`;
     throw new UsageError(`--finding ${number}: the trace has ${count}; leave out --finding to see all steps`);
   }
-  return involvedTasksOf(trace, finding);
+  return { calls: [{ name: '', tasks: involvedTasksOf(trace, finding) }], notes: notesOfFinding(finding) };
 }
 
 function printPicture(index: TraceIndex, chosen: ChosenRows, { flags }: ParsedOptions): void {

@@ -1,5 +1,6 @@
 // Numbers the findings of a run and places their flags.
 
+import { notesOfFinding } from '../own/notesOfFinding.ts';
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
@@ -34,15 +35,15 @@ export function numberFindings(
     const flagged = ruleOf(all[at]).timedRow?.(evidence) ?? evidence[0];
     const flagOf = (row: Evidence, timed = row) => ({ ...flaggedTime(trace, timed), rowKeys: rowKeysOf(trace, row) });
     const others = ruleOf(all[at]).flagsAllEvidence && { otherFlags: evidence.slice(1).map((row) => flagOf(row)) };
-    const involved = ruleOf(all[at]).isAboutOrder && { involved: involvedTasksOf(trace, all[at]) };
+    const involved = (ruleOf(all[at]).isAboutOrder || all[at].accesses) && { involved: involvedTasksOf(trace, all[at]), notes: notesOfFinding(all[at]) };
     return { ...all[at], ...involved, evidence, number: at + 1, flag: flagOf(evidence[0], flagged), ...others };
   });
   return { findings, findingCount: inRange.length };
 }
 
-export function involvedTasksOf(trace: Trace, { evidence }: Finding): readonly TaskIndex[] {
+export function involvedTasksOf(trace: Trace, { evidence, accesses = [] }: Finding): readonly TaskIndex[] {
   const tasks = evidence.slice(0, maxInvolved).map((row) => taskOf(trace, row));
-  return [...new Set(tasks)].filter((task) => task >= 0);
+  return [...new Set([...tasks, ...accesses.map(({ task }) => task)])].filter((task) => task >= 0);
 }
 
 function taskOf(trace: Trace, row: Evidence): TaskIndex {

@@ -32,11 +32,11 @@ export function createStoryActions({ store, links, source, host, rowControl, onE
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),
-    showFinding({ id, evidence, involved = [] }, position = 0) {
+    showFinding({ id, evidence, involved = [], notes }, position = 0) {
       store.update({ visitedFinding: id });
       const select = (): void => links.select(evidence[position]);
       if (involved.length < 2) return select();
-      rowControl.setSubject({ kind: 'task', index: involved[0], calls: [{ name: '', tasks: involved }] }).then(select, onError);
+      rowControl.setSubject({ kind: 'task', index: involved[0], calls: [{ name: '', tasks: involved }], notes }).then(select, onError);
     },
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };

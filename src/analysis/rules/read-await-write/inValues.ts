@@ -46,6 +46,7 @@ function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
   const writes = translatableText('writes {0}', nameOfWrite(log, other.row));
   const pair = pairOf(log, other.row, read);
   const otherRead = pair === null ? -1 : counterpartOf(log, read, other.row, pair.isOwn);
+  const rival = stackOf(log, other.row).find((row) => log.spotOf(row).siblings === log.spotOf(guilty).siblings) ?? other.row;
   return {
     ...textsOf(race, subject),
     // An error can be just how a program refuses the second call.
@@ -53,6 +54,7 @@ function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
     subject,
     location: log.locationOf(guilty),
     name: log.functionOf(log.rows.frame[guilty]).name,
+    calls: [guilty, rival].map((row) => log.rows.task[row]),
     read: accessAt(read, reads),
     write: accessAt(end, own === null ? translatableText('throws') : writes),
     otherWrite: accessAt(other.row, writes),
