@@ -4,10 +4,11 @@ import { cutToWidth, type Shape, textWidth } from '../layout/diagram/shapes.ts';
 import type { Row } from '../layout/geometry.ts';
 import { drawStepNumbers, drawSteps } from '../layout/steps/drawSteps.ts';
 import type { StepPicture } from '../layout/steps/stepPicture.ts';
+import { twoLineLane } from '../layout/steps/twoLines.ts';
 import { t } from '../text/translate.ts';
 import { shapesSvg } from './shapesSvg.ts';
 
-const sizes = { axis: 20, row: 28, bar: 20, indent: 10, maxLabel: 280 };
+const sizes = { axis: 20, row: twoLineLane.height, bar: twoLineLane.barHeight, indent: 10, maxLabel: 280 };
 
 export function stepsSvg(title: string, rows: readonly Row[], picture: StepPicture): string {
   const labels = rows.map(({ label, level, kind }, at) => {

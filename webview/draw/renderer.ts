@@ -1,5 +1,6 @@
 // Renders the timeline on two layered 2D canvases, behind an interface that allows other back ends.
 
+import type { Box } from '../../src/layout/diagram/shapes.ts';
 import type { Tile } from '../../src/layout/geometry.ts';
 import type { Theme } from '../theme/theme.ts';
 import { drawCharts } from './drawCharts.ts';
@@ -41,7 +42,8 @@ interface Scene {
 export interface Renderer {
   /** @param width - in CSS pixels, as `height` */
   resize(width: number, height: number): void;
-  drawScene(scene: Scene, scale: Scale, theme: Theme): void;
+  /** Returns the room that flags must leave free. */
+  drawScene(scene: Scene, scale: Scale, theme: Theme): readonly Box[];
   /** Draws the top layer, which changes with every pointer move, unlike the scene. */
   drawFocus(focus: Focus, scale: Scale, theme: Theme): void;
 }
@@ -60,11 +62,13 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       const { background, tile, selectedMessages, selectedStep = -1 } = scene;
       drawRows(sceneContext, background, scale, theme, scene.hasChain);
       tags = [];
-      if (scale.picture) paintSteps(sceneContext, scale.picture, { step: selectedStep, messages: selectedMessages }, scale, theme);
-      if (tile === null) return;
+      const selected = { step: selectedStep, messages: selectedMessages };
+      const taken = scale.picture ? paintSteps(sceneContext, scale.picture, selected, scale, theme) : [];
+      if (tile === null) return taken;
       const labels = scale.picture ? [] : drawTile(sceneContext, tile, scene, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
       tags = labels;
+      return taken;
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme, tags),
   };

@@ -121,7 +121,6 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     ],
   });
   root.replaceChildren(frame.element);
-  new ResizeObserver(painter.paintResized).observe(area.lanes.timeline);
   painter.paintAll();
   const parts: ViewParts = { context, area, panels, trace, live, painter, frame, timings, theme, excerptLoads: createSerialQueue() };
   showValues(parts);

@@ -7,10 +7,10 @@ import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { CssPixels, Nanoseconds } from '../../src/model/units.ts';
 import { pictureOf, type Store, type ViewState } from './viewState.ts';
 
-/** Down to this scale, the whole picture is shown. The words of a step then stand behind its bar. */
-const minScale = 0.55;
-/** A longer picture is shown in parts. Most fonts are narrower than its estimate. */
-const partScale = 0.9;
+/** A picture that does not fit at this scale is shown in parts. Most fonts are narrower than its estimate. */
+const legibleScale = 0.9;
+/** Down to this scale, it matters more to see all of a target than all of its words. */
+const minScale = 0.7;
 /** A view that is still hidden has no width. */
 const minLaneWidth = 300;
 
@@ -22,10 +22,9 @@ export function extentOf({ folds }: StepPicture, { fromNs, toNs }: TimeWindow): 
 /** A range in which the steps can be read, around `target`. */
 export function legibleWindow(picture: StepPicture, laneWidth: CssPixels, target: Extent): TimeWindow {
   const room = Math.max(minLaneWidth, laneWidth);
-  const fits = (width: number): boolean => width * minScale <= room;
-  if (fits(picture.width)) return windowAround(picture, target, picture.width);
   const wanted = (target.toX - target.fromX) * 1.05;
-  return windowAround(picture, target, Math.max(room / partScale, fits(wanted) ? wanted : 0));
+  const span = Math.max(room / legibleScale, wanted * minScale <= room ? wanted : 0);
+  return windowAround(picture, target, Math.min(picture.width, span));
 }
 
 /** Moves `window` without a zoom, so that `interval` is in view. Returns the same object if it already is. */

@@ -42,12 +42,13 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
   table.onToggle((isOpen) => {
     opener.ariaExpanded = String(isOpen);
   });
-  const commandButton = (id: CommandId, label: string): HTMLButtonElement => {
+  const commandButton = (id: CommandId, ...content: readonly Element[]): HTMLButtonElement => {
     const tooltip = withKey(t(commands.find((command) => command.id === id)!.title), id);
-    return button({ class: 'outlined', title: tooltip, hidden: true }, () => runCommand(id), label);
+    return button({ class: `outlined switch-${id}`, title: tooltip, hidden: true }, () => runCommand(id), ...content);
   };
-  const [lanes, clocks] = [commandButton('swimLanes', ''), commandButton('clocks', t('Clocks'))];
-  const axis = commandButton('axis', t('Steps'));
+  const lanes = commandButton('swimLanes');
+  const clocks = commandButton('clocks', icon('clock'), element('span', {}, t('Clocks')));
+  const axis = commandButton('axis', icon('steps'), element('span', {}, t('Steps')));
   store.subscribe(({ rowOptions, rows, swimLanes }, before) => {
     if (rowOptions === before.rowOptions && rows === before.rows) return;
     back.hidden = rowOptions.subject === undefined;

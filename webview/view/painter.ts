@@ -14,10 +14,8 @@ export interface Painter {
   paintScene(): void;
   paintPointerLayer(): void;
   paintMinimap(): void;
-  /** Call it after a change of size or theme. */
+  /** Call it at the start, and after a change of trace or theme. From then on, the painter follows the size of the lanes. */
   paintAll(): void;
-  /** For a resize observer. It runs after the callbacks of its frame, which would show the cleared canvases. */
-  paintResized(): void;
 }
 
 interface PainterDependencies {
@@ -44,11 +42,11 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     const tile = tiles.tileFor(viewport.generation);
     // Before the labels change: drawing text on a canvas waits for the styles of the page.
     lanes.paintFocus(theme.colors);
-    lanes.paintScene(tile, theme.colors);
+    const taken = lanes.paintScene(tile, theme.colors);
     hasPainted ||= tile !== null;
     if (tile !== null && viewport.rowCount > 0) timings.painted(isSharp(tile.request, viewport), trace.overview.durationNs);
     const { window, rowOptions, selection, range } = store.get();
-    area.flags.show(store.get(), lanes.scale());
+    area.flags.show(store.get(), lanes.scale(), taken);
     minimap.show(window);
     toolbar.show({
       hideIdle: rowOptions.hideIdle,
@@ -58,22 +56,28 @@ export function createPainter({ context, area, panels, trace, live, theme, timin
     });
   };
   const paintMinimap = (): void => minimap.paint({ ...store.get(), map: trace.minimap }, theme.colors);
-  const paintAll = (): void => {
+  const measureAndPaint = (): void => {
     lanes.measure();
     paintMinimap();
     frames.request(paintScene);
   };
+  // It paints at once, because it runs after the callbacks of its frame, which would show the cleared canvases.
+  const sizes = new ResizeObserver(() => {
+    const { width, height } = lanes.scale();
+    measureAndPaint();
+    if (!hasPainted || (width === lanes.scale().width && height === lanes.scale().height)) return;
+    lanes.paintFocus(theme.colors);
+    lanes.paintScene(tiles.tileFor(store.get().generation), theme.colors);
+  });
   return {
     paintScene,
     paintPointerLayer: () => lanes.paintFocus(theme.colors),
     paintMinimap,
-    paintAll,
-    paintResized() {
-      const { width, height } = lanes.scale();
-      paintAll();
-      if (!hasPainted || (width === lanes.scale().width && height === lanes.scale().height)) return;
-      lanes.paintFocus(theme.colors);
-      lanes.paintScene(tiles.tileFor(store.get().generation), theme.colors);
+    paintAll() {
+      measureAndPaint();
+      // The lanes can return to their earlier size within this frame, which only a new observation reports.
+      sizes.disconnect();
+      sizes.observe(lanes.timeline);
     },
   };
 }

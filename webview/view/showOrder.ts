@@ -1,6 +1,7 @@
 // Shows the steps around the two events whose order decides a search, and below them those of the passing run.
 
 import { foldWindow } from '../../src/layout/folds.ts';
+import { twoLineLane } from '../../src/layout/steps/twoLines.ts';
 import { spanOf } from '../../src/layout/timeWindow.ts';
 import type { PassingOrder } from '../../src/protocol/passingOrder.ts';
 import { t } from '../../src/text/translate.ts';
@@ -10,7 +11,7 @@ import { paintSteps } from '../draw/swimLanes/paintSteps.ts';
 import { legibleWindow, markedExtentOf } from '../state/stepWindows.ts';
 import type { ViewParts } from './showTrace.ts';
 
-const rowSize = { height: 20, barTop: 3, barHeight: 14 };
+const oneLineLane = { height: 20, barTop: 3, barHeight: 14 };
 const indent = 10;
 
 /** Resolves to the number of events that it has found. */
@@ -30,6 +31,7 @@ export async function showOrder(parts: ViewParts, passing: PassingOrder | null):
 
 function createPassingSection({ theme }: ViewParts, { rows, picture }: PassingOrder): HTMLElement {
   const title = t('The order that passes');
+  const rowSize = picture.hasTwoLines ? twoLineLane : oneLineLane;
   const deciding = picture.steps.filter(({ isMarked }) => isMarked).flatMap(({ effects }) => effects);
   const canvas = element('canvas', { role: 'img', 'aria-label': deciding.join(' → ') });
   const labels = rows.map(({ label, level, kind }, at) => {

@@ -37,6 +37,8 @@ export interface Step extends TimeRange {
   /** That of its first effect with a line, or else where it starts; null if unknown. */
   readonly location: SourceLocation | null;
   readonly effects: readonly Effect[];
+  /** Set if it decides a deadlock. */
+  readonly isMarked?: boolean;
 }
 
 export interface StepRequest {

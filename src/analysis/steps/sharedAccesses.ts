@@ -8,6 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { pointOfTask } from '../blocks/blocks.ts';
 import { findDataRaces } from '../memory/dataRaces.ts';
 import { isWrite } from '../memory/findConflicts.ts';
 import { observationsOf } from '../observations.ts';
@@ -48,7 +49,17 @@ const pairs: Readonly<Record<AccessKind, { readonly first: 'read' | 'write' | nu
 export function sharedAccessesOf(trace: Trace): readonly SharedAccess[] {
   const log = (trace.values?.rows.count ?? 0) <= maxValues ? valueLogOf(trace) : null;
   const withValues = log === null ? [] : valueAccesses(log);
-  return [...(withValues.length > 0 ? withValues : probedAccesses(trace)), ...memoryAccesses(trace)];
+  const probed = [...probedAccesses(trace)];
+  return [...(withValues.length > 0 ? withMarksOf(trace, probed, withValues) : probed), ...memoryAccesses(trace)];
+}
+
+/** Only the probes know of a race. A value has a time of its own, so it is found by its block and its line. */
+function withMarksOf(trace: Trace, probed: readonly SharedAccess[], withValues: readonly SharedAccess[]): readonly SharedAccess[] {
+  const racing = probed.filter(({ isMarked, task }) => isMarked && task >= 0);
+  const tasks = new Set(racing.map(({ task }) => task));
+  const keyOf = ({ task, atNs, location }: SharedAccess): string => `${task} ${pointOfTask(trace, task, atNs)?.block} ${location?.line}`;
+  const keys = new Set(racing.map(keyOf));
+  return withValues.map((access) => (tasks.has(access.task) && keys.has(keyOf(access)) ? { ...access, isMarked: true } : access));
 }
 
 function accessAt(trace: Trace, source: SourceIndex): Pick<SharedAccess, 'text' | 'location'> {

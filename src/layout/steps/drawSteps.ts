@@ -5,6 +5,7 @@ import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Box, Ink, Shape } from '../diagram/shapes.ts';
 import { queueLabel, queuePath, repetitionAt, type StepPicture, stepLabel } from './stepPicture.ts';
+import { breakInTwo, lineHeight } from './twoLines.ts';
 
 /** The range from `fromX` to `toX` is drawn from 0 to `width`. */
 export interface StepFrame extends Extent {
@@ -134,13 +135,19 @@ function labelStep(step: Part<'steps'>, next: Part<'steps'> | undefined, frame: 
   const y = middleOf(step.row, frame);
   const label = stepLabel(step);
   const roomInside = width - padding;
+  const { hue, height } = frame.bars[step.row];
+  const inside = (text: string, middle: number): Text[] =>
+    textAt(x + (width - frame.measure(text)) / 2, middle, text, { hue, strength: 'text' });
+  const lines = frame.measure(label) > roomInside && height >= 2 * lineHeight ? breakInTwo(label) : [];
+  const fittedLines = lines.map((line) => fitText([line], roomInside, frame)).filter((line) => line !== '');
+  if (fittedLines.length === 2) return fittedLines.flatMap((line, at) => inside(line, y + (at - 0.5) * lineHeight));
   const roomBehind = (next === undefined ? frame.width : pixelOf(next.fromX, frame)) - x - width - 2 * padding;
   const goesBehind =
     step.effects.length > 0 && frame.measure(label) > roomInside && roomBehind >= Math.min(frame.measure(label), 2 * roomInside);
   if (goesBehind) return textAt(x + width + padding, y, fitText([label], roomBehind, frame), 'foreground');
   // A part of a line's number would be another number.
   const text = fitText(step.effects.length > 0 ? [label] : [label, ''], roomInside, frame);
-  return textAt(x + (width - frame.measure(text)) / 2, y, text, { hue: frame.bars[step.row].hue, strength: 'text' });
+  return inside(text, y);
 }
 
 function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame): readonly Shape[] {

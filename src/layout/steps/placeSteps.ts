@@ -16,6 +16,7 @@ import {
   type StepPicture,
   stepLabel,
 } from './stepPicture.ts';
+import { breakInTwo } from './twoLines.ts';
 
 export interface StepContent {
   readonly steps: readonly ShownStep[];
@@ -28,7 +29,7 @@ const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6,
 /** Steps can have the same time, but each needs an interval of its own. */
 const minStepNs = 1;
 
-export function placeSteps(content: StepContent, foldsRepetitions: boolean): StepPicture {
+export function placeSteps(content: StepContent, foldsRepetitions: boolean, hasTwoLines = false): StepPicture {
   const steps = withOwnIntervals(content.steps);
   const repetitions = (foldsRepetitions ? findRepetitions(steps) : []).map((each) => ({ ...each, ...rangeOf(steps, each) }));
   const isShown = (item: TimeRange): boolean => !repetitions.some(({ fromNs, toNs }) => item.fromNs >= fromNs && item.toNs <= toNs);
@@ -37,7 +38,7 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean): Ste
   const arrows = content.arrows.filter(isShown);
   const heads = findHeads(shownSteps);
   const needs = [
-    ...shownSteps.map((step) => needOf(step, Math.max(widths.minStep, textWidth(stepLabel(step)) + widths.padding))),
+    ...shownSteps.map((step) => needOf(step, widthOfStep(step, hasTwoLines))),
     ...repetitions.map((repetition) => needOf(repetition, widths.repetition)),
     ...heads.map((head) => needOf(head, textWidth(queueLabel(head.queue)) + widths.padding)),
     ...arrows.map((arrow) => needOf(arrow, widths.arrow + textWidth(arrow.caption))),
@@ -52,9 +53,15 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean): Ste
     heads: heads.map(place),
     repetitions: repetitions.map(place),
     omitted: content.omitted,
+    hasTwoLines,
     width,
     folds,
   };
+}
+
+function widthOfStep(step: ShownStep, hasTwoLines: boolean): number {
+  const lines = hasTwoLines ? breakInTwo(stepLabel(step)) : [stepLabel(step)];
+  return Math.max(widths.minStep, ...lines.map((line) => textWidth(line) + widths.padding));
 }
 
 function withOwnIntervals(steps: readonly ShownStep[]): readonly ShownStep[] {

@@ -19,6 +19,8 @@ export interface StepPicture {
   readonly repetitions: readonly (Repetition & Extent)[];
   /** The number of later steps, for which the picture has no room. */
   readonly omitted: number;
+  /** Whether the words of a step fit its column only on two lines. */
+  readonly hasTwoLines: boolean;
   readonly width: number;
   /** Bends real time into this axis, so that whatever has a time has a position. See {@link foldedNsPerX}. */
   readonly folds: readonly Fold[];

@@ -15,6 +15,7 @@ import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
 import { byStart, startOfCall } from '../swimLanes/shownCalls.ts';
 import { bandsOf, messagesIn, stepsOfCalls } from '../swimLanes/swimLaneRows.ts';
+import { markDeadlock } from './markDeadlock.ts';
 
 type Involved = Pick<RowSubject, 'calls' | 'notes'>;
 
@@ -25,8 +26,14 @@ const leadingSteps = 20;
 /** Finding the arrows reads all messages. */
 const maxMessages = 20_000;
 
+/** For a finding, an answer or a failing order. */
+export function involvedRows(index: TraceIndex, subject: Involved): ChosenRows {
+  const chosen = rowsOfCalls(index, subject, []);
+  return { ...chosen, steps: markDeadlock(index.trace, chosen.steps ?? []) };
+}
+
 /** `threads`: those that get a band even without such a call. */
-export function involvedRows(index: TraceIndex, subject: Involved, threads: readonly ThreadIndex[] = []): ChosenRows {
+export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: readonly ThreadIndex[]): ChosenRows {
   const { trace } = index;
   const hasRun = (task: TaskIndex): boolean => task < trace.tasks.count && trace.tasks.lastSlice[task] >= 0;
   const involved = new Set(subject.calls?.flatMap(({ tasks }) => tasks).filter(hasRun));

@@ -6,6 +6,7 @@ import { type ChosenRows, layoutChosenRows } from '../../layout/rows/ownRows.ts'
 import type { SwimLanes } from '../../layout/rows/rowLayout.ts';
 import type { RowLayout, RowOptions } from '../../layout/rows.ts';
 import { placeSteps } from '../../layout/steps/placeSteps.ts';
+import { wantsTwoLines, withHighBars } from '../../layout/steps/twoLines.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { describeSteps } from './describeSteps.ts';
 import { stoppedCallsOf } from './stoppedCalls.ts';
@@ -25,9 +26,12 @@ export function layoutOnAxis(index: TraceIndex, chosen: ChosenRows, options: Row
   // The axis of a running program must not change from one update to the next.
   const mayOpenInIt = options.swimLanes === 'ifSmall' && index.trace.header.ended !== null;
   if (!isWanted && !(mayOpenInIt && areCrowded(steps, swimLanes))) return layout;
-  const picture = placeSteps(describeSteps(index, layout, steps), !showsRepetitions);
-  if (!isWanted && picture.width > maxOpeningWidth) return layout;
-  return { ...layout, own: { ...layout.own!, swimLanes: { ...swimLanes, folds: [], picture } } };
+  const content = describeSteps(index, layout, steps);
+  const onOneLine = placeSteps(content, !showsRepetitions);
+  if (!isWanted && !showsRepetitions && onOneLine.width > maxOpeningWidth) return layout;
+  const picture = wantsTwoLines(layout.rows, onOneLine.width) ? placeSteps(content, !showsRepetitions, true) : onOneLine;
+  const rows = picture.hasTwoLines ? withHighBars(layout.rows) : layout.rows;
+  return { ...layout, rows, own: { ...layout.own!, swimLanes: { ...swimLanes, folds: [], picture } } };
 }
 
 /** Whether a third of the steps can't be told from the step before them on their thread. */

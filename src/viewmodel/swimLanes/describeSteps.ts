@@ -57,7 +57,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       after: macrotask < 0 || shownBlocks.has(macrotask) ? null : queueOf(trace, macrotask),
       effects: withCounts(words),
       output: outputOf(step),
-      isMarked: effects.some(({ isMarked }) => isMarked),
+      isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
       signature: `${trace.tasks.lane[task]} ${location?.line} ${effects.map(({ kind }) => kind)}`,
       slices,
       queue,

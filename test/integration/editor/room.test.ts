@@ -19,6 +19,7 @@ const keepFile = join(workspace, 'keep');
 /** The diagram draws the names of its nodes itself, in about this many pixels. */
 const namesWidth = 100;
 const functions = ['book', 'charge', 'confirm', 'render', 'send', 'close'];
+const firstStop = `.debug-bar li:first-child:has-text("book('Ann')")`;
 let workbench: Workbench;
 let timeline: Frame;
 let viewport: { readonly width: number; readonly height: number };
@@ -63,6 +64,13 @@ async function runAgain(shown = '.status .counts'): Promise<void> {
   timeline = await workbench.timeline(shown);
 }
 
+async function debugFile(name: string): Promise<void> {
+  await workbench.evaluate(
+    ({ commands, Uri }, path) => void commands.executeCommand('traceConcurrency.debugCurrentFile', Uri.file(path)),
+    join(workspace, name),
+  );
+}
+
 /** The position of the line "now" in the lanes, from 0 to 1; −1 if it is out of view. */
 function placeOfNow(): Promise<number> {
   return timeline.locator('.now').evaluate((line: HTMLElement) => (line.hidden ? -1 : Number.parseFloat(line.style.left) / 100));
@@ -74,6 +82,10 @@ it('shows the first finding with its line and six functions while the program ru
   await workbench.page.locator('.statusbar-item .codicon-terminal').waitFor();
   expect(await timeline.locator('.live-tools button:visible').allInnerTexts()).toEqual(['Follow', 'Freeze']);
   await expectPicture('.timeline', 700, 350);
+  const cutButtons = await timeline
+    .locator('.corner button:visible')
+    .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent));
+  expect(cutButtons).toEqual([]);
   await showOverview(timeline);
   await expectRoom();
   await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
@@ -152,20 +164,17 @@ it('keeps the zoom on the way to a tab and back, and has 500 × 220 pixels in bo
 
 it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
   await toggleBreakpoint(workbench, 16);
-  await workbench.evaluate(
-    ({ commands, Uri }, path) => void commands.executeCommand('traceConcurrency.debugCurrentFile', Uri.file(path)),
-    join(workspace, 'shop.mjs'),
-  );
-  timeline = await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
-  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  await debugFile('shop.mjs');
+  timeline = await workbench.timeline(firstStop);
+  await poll(placeOfNow).toBeGreaterThan(0.5);
   const recorded = await timeline.locator('.recording').textContent();
   await workbench.page.waitForTimeout(2000);
   expect(await timeline.locator('.recording').textContent()).toBe(recorded);
   await timeline.locator('.axis').click();
   await expect.poll(() => timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.page.keyboard.press('F5');
-  await timeline.locator('.headline:visible', { hasText: 'book #2' }).waitFor();
-  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+  await timeline.locator('.headline:visible', { hasText: "book('Bob')" }).waitFor();
+  await poll(placeOfNow).toBeGreaterThan(0.5);
   // `sleep(30)` has lasted through the first stop. With that, it would have taken over 2 s.
   await expect
     .poll(() => timeline.locator('[data-page=selection]').textContent())
@@ -173,17 +182,19 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await workbench.takeScreenshot('room-stop');
 });
 
-it('emphasizes only the paused call at a later stop', async () => {
-  await expect.poll(() => timeline.locator('.starts-block[data-kind=tasks] .row-text').allTextContents()).toEqual(['book #2 paused']);
+it('has a lane for each call in progress at a later stop, and selects that of the paused one', async () => {
+  const names = (row: string) => timeline.locator(`.labels ${row} .name`).allTextContents();
+  await poll(() => names('.row')).toEqual(expect.arrayContaining(["book('Ann')", "book('Bob')", "book('Cy')"]));
+  await poll(() => names('[aria-selected=true]')).toEqual(["book('Bob')"]);
 });
 
-it('keeps the word "paused" beside a long name', async () => {
-  const isOnFirstLine = await timeline.locator('.starts-block[data-kind=tasks] .row-text').evaluate((text) => {
-    const [name, facts] = text.children as HTMLCollectionOf<HTMLElement>;
-    name.style.setProperty('--letters', '60');
-    return facts.offsetTop < name.offsetTop + name.offsetHeight;
-  });
-  expect(isOnFirstLine).toBe(true);
+it('draws the steps of a stop at their true height, with the whole flag "now"', async () => {
+  const faults = () =>
+    timeline.locator('.timeline').evaluate((lanes) => ({
+      extraPixels: lanes.querySelector('canvas').height - Math.round(lanes.clientHeight * devicePixelRatio),
+      isFlagCut: lanes.querySelector('.now span').getBoundingClientRect().right > lanes.getBoundingClientRect().right,
+    }));
+  await poll(faults).toEqual({ extraPixels: 0, isFlagCut: false });
 });
 
 it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {
@@ -203,7 +214,33 @@ it('shows the original JavaScript at a stop, and creates a new run at a restart'
   await workbench.page.locator('.part.statusbar').press('Control+Shift+F5');
   await poll(async () => tracesIn(workspace).length).toBe(4);
   await poll(async () => timeline.isDetached()).toBe(true);
-  await workbench.timeline('.debug-bar li:first-child:has-text("book #1")');
+  await workbench.timeline(firstStop);
   await workbench.page.locator('.part.statusbar').press('Shift+F5');
   await poll(async () => tracesIn(workspace).length).toBe(5);
+});
+
+it('emphasizes only the paused call among too many for the swim-lanes, in real time', async () => {
+  const crowd = `async function visit(id) {
+    await null;
+    if (id === 1) debugger;
+  }
+  for (let id = 0; id < 200; id++) visit(id);`;
+  writeFileSync(join(workspace, 'crowd.mjs'), crowd);
+  await debugFile('crowd.mjs');
+  timeline = await workbench.timeline('.debug-bar li:first-child:has-text("visit #2")');
+  await poll(() => timeline.locator('.starts-block[data-kind=tasks] .row-text').allTextContents()).toEqual(['visit #2 paused']);
+  await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
+});
+
+it('keeps the word "paused" beside a long name', async ({ onTestFinished }) => {
+  onTestFinished(async () => {
+    await workbench.execute('workbench.action.debug.stop');
+    await poll(async () => tracesIn(workspace).length).toBe(6);
+  });
+  const isOnFirstLine = await timeline.locator('.starts-block[data-kind=tasks] .row-text').evaluate((text) => {
+    const [name, facts] = text.children as HTMLCollectionOf<HTMLElement>;
+    name.style.setProperty('--letters', '60');
+    return facts.offsetTop < name.offsetTop + name.offsetHeight;
+  });
+  expect(isOnFirstLine).toBe(true);
 });

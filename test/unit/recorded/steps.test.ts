@@ -105,6 +105,22 @@ describe('the picture', () => {
     expect([verbs, waits.filter(({ isOpen }) => isOpen).length]).toEqual([['wants', 'wants', 'gets', 'wants', 'gets', 'wants'], 2]);
   });
 
+  it('marks the reads and writes of a race also if they have values', async () => {
+    const { steps } = await stepsOfFirstFinding(await pathOf('main.mjs', counter, '--variables'));
+    expect(steps.map(({ isMarked }) => isMarked)).toEqual([true, true, true, true]);
+  });
+
+  it.each(['example', 'promises'])('marks the steps of deadlock/%s that take a lock or start to wait for ever', async (name) => {
+    const { steps } = await stepsOfFirstFinding(storedPathOf(`deadlock/${name}.ts`));
+    const isLast = (step) => step === steps.findLast(({ row }) => row === step.row);
+    expect(steps.map(({ isMarked }) => isMarked)).toEqual(steps.map((step) => isLast(step) || /gets/.test(step.effects)));
+  });
+
+  it('stays in logical time when its repetitions are unfolded, however wide it gets', async () => {
+    const path = await pathOf('main.mjs', loop);
+    expect((await open(path, { axis: 'auto', showsRepetitions: true })).width).toBeGreaterThan(3000);
+  });
+
   it('names a message in the step that sends it, and ends its arrow at the step that receives it', async () => {
     const { steps, arrows } = await open(storedPathOf('chatty-messages/corrected.ts'));
     const stepAt = (row, x) => steps.find((step) => step.row === row && step.fromX <= x && x <= step.toX);

@@ -46,10 +46,10 @@ function drawRing(ctx: CanvasRenderingContext2D, interval: TimeWindow, row: numb
   const top = barTopOf(scale, row);
   if (!isRowVisible(scale, row)) return;
   const width = Math.max(right - left, 4);
-  // The inner outline has the background color, so that the outer one contrasts with any fill.
+  // The inner outline has the background color, so that the outer one contrasts with any fill. It would hide the frame of a step.
   ctx.lineWidth = 4;
   ctx.strokeStyle = theme.background;
-  ctx.strokeRect(left - 2, top - 2, width + 4, barHeightOf(scale, row) + 4);
+  if (!scale.picture) ctx.strokeRect(left - 2, top - 2, width + 4, barHeightOf(scale, row) + 4);
   ctx.lineWidth = 2;
   ctx.strokeStyle = theme.accent;
   ctx.strokeRect(left - 3, top - 3, width + 6, barHeightOf(scale, row) + 6);

@@ -1,6 +1,6 @@
 // Paints the swim-lanes in logical time, and the numbers of their steps on the axis.
 
-import { fontSize } from '../../../src/layout/diagram/shapes.ts';
+import { type Box, fontSize } from '../../../src/layout/diagram/shapes.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
 import { drawStepNumbers, drawSteps, type StepFocus, type StepFrame } from '../../../src/layout/steps/drawSteps.ts';
 import { foldedNsPerX, type StepPicture } from '../../../src/layout/steps/stepPicture.ts';
@@ -22,12 +22,21 @@ function measuredFrame(ctx: CanvasRenderingContext2D, scale: Scale, theme: Theme
   return stepFrameOf(scale, (text) => textWidth(ctx, text));
 }
 
-export function paintSteps(ctx: CanvasRenderingContext2D, picture: StepPicture, focus: StepFocus, scale: Scale, theme: Theme): void {
+/** Returns the boxes of the texts. */
+export function paintSteps(
+  ctx: CanvasRenderingContext2D,
+  picture: StepPicture,
+  focus: StepFocus,
+  scale: Scale,
+  theme: Theme,
+): readonly Box[] {
   // The renderer paints a pinned row again, over the rows behind it.
   const shapes = drawSteps(picture, measuredFrame(ctx, { ...scale, stuck: undefined }, theme), focus);
   ctx.save();
   paintShapes(ctx, shapes, theme);
   ctx.restore();
+  const texts = shapes.filter((shape) => shape.kind === 'text');
+  return texts.map(({ x, y, text }) => ({ x, y: y - fontSize / 2, width: textWidth(ctx, text), height: fontSize }));
 }
 
 export function paintStepNumbers(ctx: CanvasRenderingContext2D, picture: StepPicture, scale: Scale, theme: Theme): void {

@@ -1,5 +1,6 @@
 // The numbered flags of findings, on top of the lanes.
 
+import type { Box } from '../../../src/layout/diagram/shapes.ts';
 import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import { element } from '../../dom/element.ts';
 import { placeFlags } from '../../draw/placeFlags.ts';
@@ -9,7 +10,7 @@ import { badgeClass, findingText } from './findingList.ts';
 
 export interface Flags {
   readonly element: HTMLElement;
-  show(state: ViewState, scale: Scale): void;
+  show(state: ViewState, scale: Scale, taken: readonly Box[]): void;
 }
 
 /** They are only for the pointer. The list of findings and its keys do the same. */
@@ -20,7 +21,7 @@ export function createFlags(showFinding: (finding: NumberedFinding, position: nu
   let flags: readonly HTMLElement[] = [];
   return {
     element: layer,
-    show({ story, rows }, scale) {
+    show({ story, rows }, scale, taken) {
       const findings = story?.findings ?? [];
       if (story !== shown) {
         shown = story;
@@ -28,7 +29,7 @@ export function createFlags(showFinding: (finding: NumberedFinding, position: nu
         layer.replaceChildren(...flags);
       }
       const wanted = findings.flatMap(flagsOf);
-      const places = placeFlags(wanted, rows, scale);
+      const places = placeFlags(wanted, rows, scale, taken);
       for (const [at, place] of places.entries()) {
         flags[at].hidden = place === null;
         if (place === null) continue;

@@ -1,5 +1,6 @@
 // The lanes: label column, timeline canvases, time axis and scrolling, painted from the view state.
 
+import type { Box } from '../../../src/layout/diagram/shapes.ts';
 import { foldWindow } from '../../../src/layout/folds.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { spanOf } from '../../../src/layout/timeWindow.ts';
@@ -32,7 +33,8 @@ export interface LanesView {
   setStandstills(standstills: readonly Standstill[]): void;
   /** Adapts the canvases to the current size of the page. */
   measure(): void;
-  paintScene(tile: Tile | null, theme: Theme): void;
+  /** Returns the room that flags must leave free. */
+  paintScene(tile: Tile | null, theme: Theme): readonly Box[];
   paintFocus(theme: Theme): void;
   scrollBy(pixels: number): void;
   /** Updates the scroll bar from the state. */
@@ -92,12 +94,13 @@ export function createLanesView(store: Store<ViewState>, labelActions: LabelActi
       const background = { rows, grid: ticksOf(window, width).map(({ at }) => at) };
       const selectedMessages = new Set(detail?.messages);
       const boxedRows = new Set(causes?.order.filter(({ concurrent }) => concurrent > 0).map((thread) => stripOf(rows, thread)));
-      renderer.drawScene(
+      const taken = renderer.drawScene(
         { background, tile, selectedMessages, selectedStep: currentStepOf(store.get()), hasChain: causes !== null, boxedRows },
         now,
         theme,
       );
       labels.show(store.get(), now, tile);
+      return taken;
     },
     paintFocus(theme) {
       if (focusedFor?.state === store.get() && focusedFor.theme === theme) return;

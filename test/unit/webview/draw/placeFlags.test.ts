@@ -23,3 +23,9 @@ it('a flag is on its first visible row, and hidden if its time is out of sight',
   const flags = [50, 300].map((fromNs) => ({ fromNs, toNs: 400, rowKeys: [15, 2, 0] }));
   expect(placeFlags(flags, rows, scale)).toEqual([{ x: 50, y: 40, top: 34, left: 50, right: 200 }, null]);
 });
+
+it('a flag takes the nearest place at which it covers no text of its row', () => {
+  const texts = [10, 70].map((x) => ({ x, y: 35, width: 50, height: 11 }));
+  const flags = [2, 4].map((key) => ({ fromNs: 50, toNs: 200, rowKeys: [key] }));
+  expect(placeFlags(flags, rows, scale, texts).map(({ x }) => x)).toEqual([134, 50]);
+});

@@ -1,9 +1,12 @@
-// A double click on an item of the timeline, from the pointer events to the source location.
+// A double click on an item of the timeline or of the Messages view, from the pointer events to the source location.
 
-import { expect, it } from 'vitest';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { expect, it, vi } from 'vitest';
+import { middleOf, pixelOf } from '../../../../src/layout/diagram/shapes.ts';
 import type { Tile } from '../../../../src/layout/geometry.ts';
 import { defaultRowOptions } from '../../../../src/layout/rows.ts';
 import type { Scale } from '../../../../webview/draw/scale.ts';
+import { DiagramCanvas } from '../../../../webview/messages/diagramCanvas.ts';
 import type { ViewContext } from '../../../../webview/panels/viewContext.ts';
 import type { SelectControl } from '../../../../webview/state/selecting.ts';
 import { createStore, type ViewState } from '../../../../webview/state/viewState.ts';
@@ -15,6 +18,11 @@ import { traceFromText } from '../../../support/traceFromText.ts';
 /** The parts of an element that pointer gestures use. */
 class Surface extends EventTarget {
   readonly classList = { toggle: (): boolean => false };
+  readonly clientWidth = 500;
+  readonly clientHeight = 200;
+  readonly scrollTop = 0;
+  append(): void {}
+  setAttribute(): void {}
   focus(): void {}
   setPointerCapture(): void {}
   getBoundingClientRect(): object {
@@ -57,4 +65,21 @@ it('a double click opens the line of the item that its clicks selected, even if 
   tile = { ...tile, slices: { ...tile.slices, slice: tile.slices.slice.map(() => other) } };
   surface.dispatchEvent(new Event('dblclick'));
   expect(await opened).toBe(1);
+});
+
+it('a double click in the Messages view opens a line only once its point is selected', async ({ onTestFinished }) => {
+  const surface = new Surface();
+  vi.stubGlobal('document', { createElement: () => surface });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const state = { diagram: { nodes: ['a'] }, range: { fromX: 0, toX: 10 }, options: {}, slice: { dots: [{ point: 7, row: 0, x: 5 }] } };
+  let selected = 1;
+  const select = async ({ point }) => {
+    selected = await nextTurn(point);
+  };
+  const canvas = new DiagramCanvas(null);
+  const opened = new Promise((resolve) => canvas.listen({ store: { get: () => state }, select }, () => resolve(selected)));
+  const frame = canvas.frameOf(state);
+  for (let click = 0; click < 2; click++) surface.click(pixelOf(frame, 5), middleOf(frame, 0));
+  surface.dispatchEvent(new Event('dblclick'));
+  expect(await opened).toBe(7);
 });
