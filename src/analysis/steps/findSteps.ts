@@ -210,6 +210,7 @@ function joinAcrossStops(trace: Trace, steps: readonly Step[]): Step[] {
       joined[at] = {
         ...earlier,
         toNs: step.toNs,
+        location: earlier.location ?? step.location,
         slices: [...earlier.slices, ...step.slices],
         effects: [...earlier.effects, ...step.effects],
       };

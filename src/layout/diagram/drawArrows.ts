@@ -13,7 +13,7 @@ export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, orde
   const { hue, isReply } = names[arrow.name];
   const ink: Ink = { hue, strength: 'fill' };
   const isSelected = order !== null && (arrow.send === order.point || arrow.receive === order.point);
-  const points = route(pathOfArrow(arrow, frame));
+  const points = route(pathOfArrow(arrow, frame), arrow);
   const [x, y] = points.slice(-2);
   const sign = isReply ? 'reply' : 'message';
   const line: SignedShape = { sign, kind: 'line', points, ink, width: isSelected ? 2.6 : 1.2, dash: isReply ? 'dashed' : 'solid' };
@@ -24,13 +24,9 @@ export function arrowShapes(arrow: Arrow, { names }: Diagram, frame: Frame, orde
 }
 
 /** An indirect arrow has an open head. */
-export function linkShapes(
-  { kind, fromX, toX, fromRow, toRow, cause, effect }: Link,
-  frame: Frame,
-  order: Order | null,
-  route: Route,
-): readonly SignedShape[] {
-  const points = route([pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)]);
+export function linkShapes(link: Link, frame: Frame, order: Order | null, route: Route): readonly SignedShape[] {
+  const { kind, fromX, toX, fromRow, toRow, cause, effect } = link;
+  const points = route([pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)], link);
   const width = cause === order?.point || effect === order?.point ? 2.4 : 1.4;
   const ink = kind === 'indirect' ? 'accent' : 'dim';
   const line: Shape = { kind: 'line', points, ink, width, dash: 'dotted' };

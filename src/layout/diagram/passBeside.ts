@@ -10,11 +10,22 @@
 // that gap is narrow. Events keep their positions, so this works on both axes and costs nothing outside of the view.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { Dot } from './diagram.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import type { Arrow, Dot, Link } from './diagram.ts';
 import { type Frame, middleOf, pixelOf } from './shapes.ts';
 
-/** From a straight path to the one that is drawn. A path has x and y of each of its points. */
-export type Route = (path: readonly number[]) => readonly number[];
+/** It has x and y of each of its points. */
+type Path = readonly number[];
+/** From the straight path of an arrow to the one that is drawn. */
+export type Route = (straight: Path, arrow: Arrow | Link) => Path;
+
+/** The bends depend on the zoom, but not on panning, scrolling or the selection. So they are kept, in the pixels of their first frame. */
+interface Routes {
+  readonly zoom: string;
+  readonly frame: Frame;
+  readonly bend: (straight: Path) => Path;
+  readonly paths: Map<Arrow | Link, Path>;
+}
 
 interface Crossing {
   readonly x: number;
@@ -28,8 +39,29 @@ const maxShift = 24;
 /** Half of the height of a crossing. */
 const rise = 8;
 
-/** `dots`: from left to right. A route takes O(rows × log dots). */
+const routesByDots = new WeakMap<readonly Dot[], Routes>();
+
+/** `dots`: from left to right. The first route of an arrow at a zoom takes O(rows × log dots). */
 export function routeBeside(dots: readonly Dot[], frame: Frame): Route {
+  // Panning rounds the last digits of the range.
+  const zoom = `${((frame.toX - frame.fromX) / (frame.width - frame.left)).toPrecision(7)} ${frame.rowHeight} ${frame.rows}`;
+  if (routesByDots.get(dots)?.zoom !== zoom) routesByDots.set(dots, { zoom, frame, bend: bendAround(dots, frame), paths: new Map() });
+  const routes = routesByDots.get(dots)!;
+  const panned = frame.left - pixelOf(routes.frame, frame.fromX);
+  return (straight, arrow) => {
+    const bent = entryOf(routes.paths, arrow, () => routes.bend(shifted(straight, -panned)));
+    return shifted(bent, panned);
+  };
+}
+
+function shifted(path: Path, byX: number): Path {
+  if (byX === 0) return path;
+  const moved = path.slice();
+  for (let at = 0; at < moved.length; at += 2) moved[at] += byX;
+  return moved;
+}
+
+function bendAround(dots: readonly Dot[], frame: Frame): Routes['bend'] {
   const pixelsByRow = Array.from({ length: frame.rows }, (): number[] => []);
   for (const { row, x } of dots) pixelsByRow[row]?.push(pixelOf(frame, x));
   const rowAt = (y: number): number => Math.round((y - middleOf(frame, 0)) / frame.rowHeight);

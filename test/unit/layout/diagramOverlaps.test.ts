@@ -1,11 +1,12 @@
 // What a diagram must not hide or suggest: overlaps of states, relays of messages, and changes of color.
 
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { arrange } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
 import { drawDiagram } from '../../../src/layout/diagram/drawDiagram.ts';
+import { routeBeside } from '../../../src/layout/diagram/passBeside.ts';
 import { columnWidth, middleOf, minRowHeight, pixelOf } from '../../../src/layout/diagram/shapes.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
@@ -50,6 +51,21 @@ it('no arrow touches an event of a third node', () => {
     expect(touched).toEqual([]);
   });
   fc.assert(property);
+});
+
+it('a bend moves along when the view is panned, and is found again only at another zoom', () => {
+  const position = vi.fn(() => 5);
+  const dots = [Object.defineProperty({ row: 1 }, 'x', { get: position })];
+  const arrow = {};
+  const xsIn = (fromX: number, toX: number) => {
+    const frame = { fromX, toX, left: 0, width: 200, rowHeight: 40, rows: 3 };
+    const straight = [0, 2].flatMap((row) => [pixelOf(frame, 5), middleOf(frame, row)]);
+    return routeBeside(dots, frame)(straight, arrow).filter((_, at) => at % 2 === 0);
+  };
+  expect(xsIn(0, 10)).toEqual([100, 111, 111, 100]);
+  expect(xsIn(1, 11)).toEqual([80, 91, 91, 80]);
+  expect(position).toHaveBeenCalledOnce();
+  expect(xsIn(0, 20)).toEqual([50, 61, 61, 50]);
 });
 
 it('a state has its own color, however long it lasts and whenever it comes', () => {

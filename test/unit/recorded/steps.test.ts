@@ -116,11 +116,6 @@ describe('the picture', () => {
     expect(steps.map(({ isMarked }) => isMarked)).toEqual(steps.map((step) => isLast(step) || /gets/.test(step.effects)));
   });
 
-  it('stays in logical time when its repetitions are unfolded, however wide it gets', async () => {
-    const path = await pathOf('main.mjs', loop);
-    expect((await open(path, { axis: 'auto', showsRepetitions: true })).width).toBeGreaterThan(3000);
-  });
-
   it('names a message in the step that sends it, and ends its arrow at the step that receives it', async () => {
     const { steps, arrows } = await open(storedPathOf('chatty-messages/corrected.ts'));
     const stepAt = (row, x) => steps.find((step) => step.row === row && step.fromX <= x && x <= step.toX);

@@ -1,0 +1,35 @@
+// What can be read of the steps in the panel of the editor, which has about 700 pixels for them.
+
+import { expect, it } from 'vitest';
+import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
+import { textWidth } from '../../../../src/layout/diagram/shapes.ts';
+import { newViewOptions } from '../../../../src/layout/rows.ts';
+import { drawSteps } from '../../../../src/layout/steps/drawSteps.ts';
+import { stepLabel } from '../../../../src/layout/steps/stepPicture.ts';
+import { extentOf, legibleWindow } from '../../../../webview/state/stepWindows.ts';
+import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
+import { storedPathOf } from '../../../support/storedRuleTraces.ts';
+import { traceFromText } from '../../../support/traceFromText.ts';
+
+it.each([700, 450])('each bar that is in view at %i pixels holds all of its words, on two lines if need be', async (width) => {
+  const source = sourceOfTrace(loadTrace(storedPathOf('deadlock/example.ts')).trace);
+  const { rows, swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical' });
+  const { picture } = swimLanes;
+  const range = extentOf(picture, legibleWindow(picture, width, { fromX: 0, toX: 0 }));
+  const bars = rows.map(({ y, barTop, barHeight, hue }) => ({ top: y + barTop, height: barHeight, hue }));
+  const frame = { ...range, width, height: 400, bars, measure: (text) => 0.9 * textWidth(text) };
+  const steps = picture.steps.filter(({ toX }) => toX <= range.toX);
+  const inBars = drawSteps({ ...picture, steps }, frame, { step: -1, messages: new Set() }).filter(({ ink }) => ink.strength === 'text');
+  const wordsOf = (texts) => texts.flatMap((text) => text.split(' ')).sort();
+  expect(wordsOf(inBars.map(({ text }) => text))).toEqual(wordsOf(steps.map(stepLabel)));
+  expect(inBars.length).toBeGreaterThan(steps.length);
+});
+
+it('a run stays in logical time when its repetitions are unfolded, however wide it gets', async () => {
+  const source = sourceOfTrace(
+    traceFromText(`A: enter(f) ${'await(f) resume(f) '.repeat(200)}exit(f) exit`, { atNs: 4e6, code: 0, signal: null }),
+  );
+  const pictureOf = async (showsRepetitions) => (await source.rows({ ...newViewOptions, showsRepetitions })).swimLanes.picture;
+  expect((await pictureOf(false))?.repetitions).toHaveLength(1);
+  expect((await pictureOf(true))?.repetitions).toEqual([]);
+});
