@@ -159,7 +159,7 @@ describe('a debug session', () => {
       .press('Enter');
     await expect.poll(() => controlsAt(18).count()).toBe(1);
     // The timeline now selects the call of the child process, which would replace an earlier selection of the next test.
-    await shown('[data-page=selection]', /^serve\s*debugged 2 ·/);
+    await shown('[data-page=selection]', /serve\('child'\)\s*debugged 2 ·/);
   });
 
   it('stops when a message like the selected one is received', async () => {

@@ -188,13 +188,17 @@ it('has a lane for each call in progress at a later stop, and selects that of th
   await poll(() => names('[aria-selected=true]')).toEqual(["book('Bob')"]);
 });
 
-it('draws the steps of a stop at their true height, with the whole flag "now"', async () => {
-  const faults = () =>
-    timeline.locator('.timeline').evaluate((lanes) => ({
-      extraPixels: lanes.querySelector('canvas').height - Math.round(lanes.clientHeight * devicePixelRatio),
-      isFlagCut: lanes.querySelector('.now span').getBoundingClientRect().right > lanes.getBoundingClientRect().right,
-    }));
-  await poll(faults).toEqual({ extraPixels: 0, isFlagCut: false });
+it('draws the steps of a stop at their true height', async () => {
+  const scene = timeline.locator('.timeline canvas').first();
+  await poll(() => scene.evaluate((canvas: HTMLCanvasElement) => canvas.height - canvas.clientHeight * devicePixelRatio)).toBe(0);
+});
+
+it('keeps the flag "now" whole at the right edge', async () => {
+  const cutPixels = await timeline.locator('.now').evaluate((line: HTMLElement) => {
+    line.style.left = '99%';
+    return line.firstElementChild.getBoundingClientRect().right - line.parentElement.getBoundingClientRect().right;
+  });
+  expect(cutPixels).toBeLessThan(1);
 });
 
 it('gives the lanes their room at a stop, where the step buttons cover no label', async () => {

@@ -7,6 +7,9 @@ import { newViewOptions } from '../../../../src/layout/rows.ts';
 import { drawSteps } from '../../../../src/layout/steps/drawSteps.ts';
 import { stepLabel } from '../../../../src/layout/steps/stepPicture.ts';
 import { extentOf, legibleWindow } from '../../../../webview/state/stepWindows.ts';
+import { unknownAwaited } from '../../../../src/model/wire/records.ts';
+import { replay } from '../../../../src/replay/replay.ts';
+import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { storedPathOf } from '../../../support/storedRuleTraces.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
@@ -32,4 +35,16 @@ it('a run stays in logical time when its repetitions are unfolded, however wide 
   const pictureOf = async (showsRepetitions) => (await source.rows({ ...newViewOptions, showsRepetitions })).swimLanes.picture;
   expect((await pictureOf(false))?.repetitions).toHaveLength(1);
   expect((await pictureOf(true))?.repetitions).toEqual([]);
+});
+
+it('top-level code has its line although a debugger has held it before its first statement', async () => {
+  const topLevelCode = 1;
+  const main = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('await', '', 14)]);
+    records.pauseStart(10);
+    records.pauseEnd(20);
+    records.suspend(30, topLevelCode, 1, unknownAwaited);
+  });
+  const { swimLanes } = await sourceOfTrace(replay(testManifest, [main])).rows(newViewOptions);
+  expect(swimLanes.picture.steps.map(stepLabel)).toEqual([':14']);
 });
