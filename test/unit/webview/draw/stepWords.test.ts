@@ -6,9 +6,9 @@ import { textWidth } from '../../../../src/layout/diagram/shapes.ts';
 import { newViewOptions } from '../../../../src/layout/rows.ts';
 import { drawSteps } from '../../../../src/layout/steps/drawSteps.ts';
 import { stepLabel } from '../../../../src/layout/steps/stepPicture.ts';
-import { extentOf, legibleWindow } from '../../../../webview/state/stepWindows.ts';
 import { unknownAwaited } from '../../../../src/model/wire/records.ts';
 import { replay } from '../../../../src/replay/replay.ts';
+import { extentOf, legibleWindow } from '../../../../webview/state/stepWindows.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { storedPathOf } from '../../../support/storedRuleTraces.ts';
@@ -41,10 +41,13 @@ it('top-level code has its line although a debugger has held it before its first
   const topLevelCode = 1;
   const main = segmentOf({}, (records) => {
     records.sourceFile('/app/app.ts', [site('await', '', 14)]);
+    records.sourceFile('/app/node_modules/loader/index.js', [site('async function', 'load', 1)]);
+    records.enter(4, 2);
+    records.exit(6, topLevelCode + 1);
     records.pauseStart(10);
     records.pauseEnd(20);
     records.suspend(30, topLevelCode, 1, unknownAwaited);
   });
   const { swimLanes } = await sourceOfTrace(replay(testManifest, [main])).rows(newViewOptions);
-  expect(swimLanes.picture.steps.map(stepLabel)).toEqual([':14']);
+  expect(swimLanes.picture.steps.map(({ location }) => location?.line)).toEqual([14]);
 });
