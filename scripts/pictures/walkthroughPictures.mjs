@@ -6,13 +6,16 @@ import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelin
 /** VS Code shrinks a picture to the room beside the steps, where the text of a wider one can't be read. */
 export const walkthroughSize = { width: 560, height: 540 };
 
+/** The three steps of the race need this width. */
+const raceSize = { ...walkthroughSize, width: 780 };
+
 /** As if the user had dragged the border of the details up. */
 function enlargeDetails(page) {
   return page.locator('.panel:visible').evaluate((panel) => panel.style.setProperty('--panel-height', '300px'));
 }
 
 async function showSteps(browser) {
-  const page = await openTimeline(browser, recordSmallSample(), { width: 760, height: 330 });
+  const page = await openTimeline(browser, recordSmallSample(), { width: 860, height: 330 });
   await pressKeys(page, 'v');
   return takeScreenshot(page);
 }
@@ -31,7 +34,7 @@ async function showDeadlock(browser) {
 }
 
 async function showRace(browser) {
-  const page = await openTimeline(browser, await recordTutorial('step-back-to-a-race', 'shop.ctrace'), walkthroughSize);
+  const page = await openTimeline(browser, await recordTutorial('step-back-to-a-race', 'shop.ctrace'), raceSize);
   await enlargeDetails(page);
   await page.locator('.symptoms button', { hasText: 'order 12' }).click();
   await page.locator('.origins').waitFor();

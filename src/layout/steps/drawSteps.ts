@@ -42,10 +42,12 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   );
   const captions = arrows.flatMap((arrow) => captionArrow(arrow, frame));
   const textsByLine = Map.groupBy([...labels, ...captions], ({ y }) => y);
+  const textsOn = (row: number): readonly Text[] =>
+    [-0.5, 0, 0.5].flatMap((line) => textsByLine.get(middleOf(row, frame) + line * lineHeight) ?? []);
   const texts = [
     ...labels,
     ...captions,
-    ...waits.flatMap((wait) => captionWait(wait, textsByLine.get(middleOf(wait.row, frame)) ?? [], frame)),
+    ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), frame)),
   ];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),

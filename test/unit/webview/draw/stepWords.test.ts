@@ -51,3 +51,12 @@ it('top-level code has its line although a debugger has held it before its first
   const { swimLanes } = await sourceOfTrace(replay(testManifest, [main])).rows(newViewOptions);
   expect(swimLanes.picture.steps.map(({ location }) => location?.line)).toEqual([14]);
 });
+
+it('the caption of a wait does not cover two lines of a step within that wait', () => {
+  const step = { row: 0, fromX: 0, toX: 80, effects: ['readFile reads a file'] };
+  const wait = { row: 0, fromX: 0, readyX: 90, toX: 90, target: 'await', duration: '5 ms' };
+  const picture = { steps: [step], waits: [wait], arrows: [], heads: [], repetitions: [] };
+  const frame = { fromX: 0, toX: 100, width: 110, height: 30, bars: [{ top: 2, height: 26, hue: 0 }], measure: textWidth };
+  const shapes = drawSteps(picture, frame, { step: -1, messages: new Set() });
+  expect(shapes.flatMap(({ text }) => text ?? [])).toEqual(['readFile', 'reads a file']);
+});
