@@ -44,11 +44,7 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   const textsByLine = Map.groupBy([...labels, ...captions], ({ y }) => y);
   const textsOn = (row: number): readonly Text[] =>
     [-0.5, 0, 0.5].flatMap((line) => textsByLine.get(middleOf(row, frame) + line * lineHeight) ?? []);
-  const texts = [
-    ...labels,
-    ...captions,
-    ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), frame)),
-  ];
+  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), frame))];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),
     ...heads.map((head) => underlineHead(head, frame)),
