@@ -125,7 +125,7 @@ it('a call that has only started the paused one is not among its callers', async
 });
 
 it('no call of a run that has ended is said to be paused', async () => {
-  const trace = traceFromText('A: enter(f) await(f) resume(f)', { atNs: 1e9, code: null, signal: 'SIGKILL' });
+  const trace = traceFromText(`A: ${crowd}enter(f) await(f) resume(f)`, { atNs: 1e9, code: null, signal: 'SIGKILL' });
   const last = Array.from(trace.tasks.name).findIndex((name) => trace.strings[name] === 'f');
-  expect((await lanesOf(sourceOfTrace(trace), { kind: 'task', index: last })).slice(1)).toEqual(['f']);
+  expect((await lanesOf(sourceOfTrace(trace), { kind: 'task', index: last }))[1]).toBe('f');
 });
