@@ -21,6 +21,9 @@ order(new (require('node:worker_threads').Worker)('./cook.cjs'));`,
 });`,
 };
 
+/** In the middle of its lane. */
+const barHeight = 20;
+
 /** `part`: of the selected arrow, whose time the ruler spans. */
 async function doubleClickAt(part: number): Promise<void> {
   const { page } = view;
@@ -29,9 +32,9 @@ async function doubleClickAt(part: number): Promise<void> {
     const ruler = await page.locator('.ruler').boundingBox();
     const from = await page.locator('.labels .row', { hasText: 'order' }).boundingBox();
     const to = await page.locator('.labels .row', { hasText: 'port.on' }).boundingBox();
-    const fromY = from.y + (from.height * 5) / 6;
+    const fromY = from.y + (from.height + barHeight) / 2;
     at.x = ruler.x + ruler.width * part;
-    at.y = fromY + (to.y + to.height / 6 - fromY) * part;
+    at.y = fromY + (to.y + (to.height - barHeight) / 2 - fromY) * part;
     await page.mouse.move(at.x, at.y);
     return page.locator('.timeline').getAttribute('class');
   };

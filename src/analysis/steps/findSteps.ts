@@ -39,6 +39,8 @@ export interface Step extends TimeRange {
   /** That of its first effect with a line, or else where it starts; null if unknown. */
   readonly location: SourceLocation | null;
   readonly effects: readonly Effect[];
+  /** Set if it decides a deadlock. */
+  readonly isMarked?: boolean;
 }
 
 export interface StepRequest {
@@ -219,6 +221,7 @@ function joinAcrossStops(trace: Trace, steps: readonly Step[]): Step[] {
       joined[at] = {
         ...earlier,
         toNs: step.toNs,
+        location: earlier.location ?? step.location,
         ending: step.ending,
         slices: [...earlier.slices, ...step.slices],
         effects: [...earlier.effects, ...step.effects],
