@@ -74,3 +74,9 @@ describe.each(nodes)('on Node.js $version, the steps have the output in order, w
     ]);
   });
 });
+
+it('does not fold the steps whose output is beyond the limit of its line', async () => {
+  const source = "for (let round = 0; round < 30; round++) { await null; process.stdout.write('x'.repeat(200)); }";
+  const { cwd, trace } = await recordSource('main.mjs', source);
+  expect((await runCliHere(cwd, 'steps', trace)).stdout.match(/“…”/g)).toHaveLength(29);
+});

@@ -25,6 +25,9 @@ interface Output {
   readonly atNs: Nanoseconds;
 }
 
+/** Stands for what a step has added to a line that is already at its limit. */
+export const unrecordedOutput = '…';
+
 const outputCodes: ReadonlySet<number> = new Set([markCode.console, markCode.stdout, markCode.stderr]);
 
 /** In order of time. O(events + output × log output). */
@@ -49,10 +52,10 @@ function* linesOf(trace: Trace): Generator<Output> {
 }
 
 function* partsOf(trace: Trace): Generator<Output> {
-  for (const { text, task, source, timeNs } of observationsOf(trace, 'linePart')) {
-    if (text === '') continue;
+  for (const { text, isLast, task, source, timeNs } of observationsOf(trace, 'linePart')) {
+    if (text === '' && isLast) continue;
     const isInTask = pointOfTask(trace, task, timeNs)?.atNs === timeNs;
-    yield { form: 'part', text, thread: trace.tasks.thread[task], task: isInTask ? task : -1, source, atNs: timeNs };
+    yield { form: 'part', text: text || unrecordedOutput, thread: trace.tasks.thread[task], task: isInTask ? task : -1, source, atNs: timeNs };
   }
 }
 

@@ -98,6 +98,9 @@ function askAboutFinding(log: ValueLog, { findings, left, memoryGrowth }: CheckR
     (each) => each && (askWhy(log, { kind: 'line', ...each })?.origins.length ?? -1) >= minSteps,
   );
   if (!place) return undefined;
+  const isRace = findings[0]?.rule === 'read-await-write';
+  if (isRace && askWhy(log, { kind: 'line', ...place })?.origins[0]?.story === undefined)
+    return { label: 'Next', command: commandOn(path, 'steps', '--finding', '1') };
   return { label: 'Next', command: commandOn(path, 'why', formatLocation(place, { showPath })) };
 }
 

@@ -35,7 +35,9 @@ export function interleavingLines(titles: readonly string[], rows: readonly Inte
   const margin = ' '.repeat(rows[0]?.lead.length ?? 0);
   const columnWidth = Math.min(maxColumnWidth, Math.floor((style.width - margin.length + gap) / titles.length) - gap);
   if (columnWidth < minColumnWidth) return titles.length > maxStairs ? namedRows(rows, style) : stairs(titles, rows, margin, style);
-  const heads = titles.map((title) => wrap(printable(title), columnWidth));
+  // A name without spaces would push the later titles off their columns.
+  const pieces = new RegExp(`.{1,${columnWidth}}`, 'gu');
+  const heads = titles.map((title) => wrap(printable(title), columnWidth).flatMap((line) => line.match(pieces) ?? []));
   const padded = (text = ''): string => text + ' '.repeat(Math.max(1, columnWidth + gap - widthOf(text)));
   const headLines = Array.from({ length: Math.max(...heads.map(({ length }) => length)) }, (_, at) =>
     (margin + heads.map((parts) => padded(parts[at])).join('')).trimEnd(),

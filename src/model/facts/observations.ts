@@ -491,7 +491,10 @@ const rows = {
   userCodeInReaction: {},
   /** The last file of `importsRead` is TypeScript. Its loading lasts from `startNs` until the first event after `readNs`. */
   lastImportTyped: { name: 'text', startNs: 'time', readNs: 'time' },
-  /** The site has written a part of a line of output. `isLast`: it ends the line, whose mark has this very time and all the parts. */
+  /**
+   * The site has written a part of a line of output, whose text is empty beyond the limit of a line. `isLast`: it ends the line, whose mark
+   * has this very time and all the parts.
+   */
   linePart: { text: 'text', isLast: 'flag' },
   /** The delay of the timer that starts at this very time. Only for the first timers of a thread. */
   timerDelay: { ms: 'number' },

@@ -1,5 +1,7 @@
 // Puts steps onto the rows of the swim-lanes, with the waits and arrows between them.
 
+import { unrecordedOutput } from '../../analysis/steps/printedOutput.ts';
+import { textLimit } from '../../model/contract/launch.ts';
 import { blockOf } from '../../analysis/blocks/blocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { outputOf, type Step } from '../../analysis/steps/findSteps.ts';
@@ -51,7 +53,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       anchors: anchorsOf(words),
       output: outputOf(step),
       isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
-      signature: `${trace.tasks.lane[task]} ${location?.line} ${queue}`,
+      signature: `${trace.tasks.lane[task]} ${location?.line} ${queue} ${outputOf(step).some(isCut) ? step.fromNs : ''}`,
       slices,
       queue,
       location: (effects.length === 0 && words.find((each) => each.location)?.location) || location,
@@ -130,4 +132,9 @@ function attachMessages(
     return { message, fromRow, toRow, fromNs, toNs: Math.max(receivedNs, receiver?.fromNs ?? 0), caption };
   });
   return { arrows, wordsByStep };
+}
+
+/** Nothing shows that such output repeats that of another step. */
+function isCut(output: string): boolean {
+  return output === unrecordedOutput || output.length >= textLimit;
 }

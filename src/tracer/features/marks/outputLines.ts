@@ -68,11 +68,12 @@ export class OutputLines {
   }
 
   #addPart(written: string): void {
-    if (written === '' || this.#recordedLength >= textLimit || this.#openText.length >= maxColoredLength) return;
-    this.#openText += written.slice(0, maxColoredLength);
+    if (written === '') return;
+    const isFull = this.#recordedLength >= textLimit || this.#openText.length >= maxColoredLength;
+    if (!isFull) this.#openText += written.slice(0, maxColoredLength);
     if (this.#partsLeft === 0 || !this.#recorder.isFollowing) return;
-    const text = this.#unrecordedOf(this.#openText);
-    if (text === '') return;
+    const text = isFull ? '' : this.#unrecordedOf(this.#openText);
+    if (text === '' && !isFull) return;
     if (--this.#partsLeft === 0) refuse('details');
     this.#hasParts = true;
     this.#recordedLength += text.length;
