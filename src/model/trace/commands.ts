@@ -3,6 +3,7 @@
 import type { CommandRole, Service } from '../kinds/serviceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { Basis } from './attribution.ts';
+import type { CommandContent } from './commandContent.ts';
 import type { EventIndex, SourceIndex, SpanIndex, StringIndex, TaskIndex, WaitIndex } from './indexes.ts';
 
 /** A command that waits this long behind a blocking one is reported. The tracer watches it until that is certain. */
@@ -48,4 +49,6 @@ export interface Command {
   readonly writtenFor: SpanIndex;
   /** The user's line that was on the stack during the write; 0 if unknown, as for most commands. */
   readonly source: SourceIndex;
+  /** Only at level `full`, and not with `--no-names`. */
+  readonly content?: CommandContent;
 }
