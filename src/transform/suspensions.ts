@@ -23,6 +23,8 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const site = walk.edits.site('await', scope.name, node, awaitedName === undefined ? {} : { awaitedName });
   const calledPackage = calledPackageOf(call, walk.bindings);
   if (calledPackage !== undefined) walk.edits.describe(site, { calledPackage });
+  const resultFacts = walk.resultFacts.get(node);
+  if (resultFacts !== undefined) walk.edits.describe(site, resultFacts);
   const api = callbackApiName(node, parent, walk.bindings);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.describe(site, role);

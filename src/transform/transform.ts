@@ -27,6 +27,7 @@ import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
 import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
 import { createMayProbe } from './probePlaces.ts';
+import { findResultFacts } from './results/resultFacts.ts';
 import { addAccessProbes } from './sharedState/accessProbes.ts';
 import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
@@ -156,6 +157,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     plainFunctions: optional('the names of timers', () => findPlainFunctions(tree, source)) ?? new Set(),
     packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
     streamStages: unlessDebugged('the stages of streams', () => findStreamStages(tree, source, bindings)) ?? new Map(),
+    resultFacts: optional('the uses of results', () => findResultFacts(tree, (offset) => settings.lines.lineAt(offset))) ?? new Map(),
     ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),
     awaitRoles: optional('the independent awaits', () => findIndependentAwaits(tree, source, bindings)) ?? new Map(),
     bindings,

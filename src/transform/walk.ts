@@ -2,7 +2,7 @@
 
 import { taskVariable } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
-import type { SiteUse } from '../model/facts/sites.ts';
+import type { SiteFacts, SiteUse } from '../model/facts/sites.ts';
 import type { FactProbe } from '../model/source/factProbes.ts';
 import type { ProbeSyntax } from '../model/source/probeSyntax.ts';
 import type { AwaitRole } from './awaits/independentAwaits.ts';
@@ -86,6 +86,7 @@ export interface Walk {
   readonly plainFunctions: ReadonlySet<string>;
   /** With their names: see packageCallbacks.ts. */
   readonly packageCallbacks: ReadonlyMap<Node, string>;
+  readonly resultFacts: ReadonlyMap<Node, SiteFacts>;
   readonly streamStages: ReadonlyMap<Node, string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;

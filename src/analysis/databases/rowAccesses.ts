@@ -100,7 +100,9 @@ function commitsOf(trace: Trace): ReadonlyMap<Command, Command> {
 export function resultOf({ content, statement, keys }: RowAccess): readonly Row[] {
   if (content.cells.length === 0 || statement.isAggregate) return [keys];
   return content.cells.map((cells) => {
-    const known = cells.flatMap((hash, at) => (hash === unknownHash ? [] : [[columnOf(statement, content.columns[at] ?? ''), hash] as const]));
+    const known = cells.flatMap((hash, at) =>
+      hash === unknownHash ? [] : [[columnOf(statement, content.columns[at] ?? ''), hash] as const],
+    );
     // Of two columns with one name, the first is that of the first table.
     return new Map([...keys, ...known.reverse()]);
   });

@@ -13,18 +13,18 @@ import { overlapsOf } from '../things/files.ts';
 import { type Step, stepOf, type Thing } from '../things/thing.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 import { type Histories, type HistoryStep, withoutMiddle } from './history.ts';
-import { historyOfTable, tablesAtLine } from './tableHistory.ts';
+import { commandHistoriesAtLine } from './tableHistory.ts';
 import { thingsAtLine } from './thingsAtLine.ts';
 
 const maxThings = 5;
 
 export function historiesAtLine(trace: Trace, isLine: (location: SourceLocation) => boolean): Histories {
   const { things, count } = thingsAtLine(trace, isLine, maxThings);
-  const tables = tablesAtLine(trace, isLine);
+  const ofCommands = commandHistoriesAtLine(trace, isLine, maxThings);
   return {
-    count: count + tables.length,
+    count: count + ofCommands.count,
     things: [
-      ...tables.slice(0, maxThings).map((table) => historyOfTable(trace, table)!),
+      ...ofCommands.things,
       ...things.map((thing) => ({ kind: thing.kind, title: titles[thing.kind](thing), steps: describeSteps(trace, thing) })),
     ].slice(0, maxThings),
   };

@@ -1,39 +1,48 @@
-// Tells which commands have used a table, in their order.
+// Tells which commands have used a table, a key or a connection, in their order.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
-import { endedAt, hasFailed, nameOf, sentAt, tableOf, threadOf } from '../attribution/commandFacts.ts';
+import { commandsOf, endedAt, hasFailed, nameOf, sentAt, tableOf, threadOf } from '../attribution/commandFacts.ts';
 import { functionName } from '../findings/rule.ts';
 import { commandsByTable, transactionNumbersOf } from '../services/tables.ts';
 import { threadName } from '../threadNames.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
-import { type History, type HistoryStep, withoutMiddle } from './history.ts';
+import { type Histories, type History, type HistoryStep, withoutMiddle } from './history.ts';
 
 /** Null if no command has used the table. */
 export function historyOfTable(trace: Trace, table: string): History | null {
   const commands = commandsByTable(trace).get(table);
-  if (commands === undefined) return null;
+  return commands === undefined ? null : historyOfCommands(trace, translatableText('The table {0}', table), commands);
+}
+
+function historyOfCommands(trace: Trace, title: TranslatableText, commands: readonly Command[]): History {
   const hasThreads = commands.some((command) => threadOf(trace, command) !== threadOf(trace, commands[0]));
   const steps = withoutMiddle(
     commands,
     (command) => sentAt(trace, command),
     (command) => describeCommand(trace, command, hasThreads),
   );
-  return { kind: 'table', title: translatableText('The table {0}', table), steps };
+  return { kind: 'table', title, steps };
 }
 
-/** The tables that the commands of a line have used. O(commands). */
-export function tablesAtLine(trace: Trace, isLine: (location: SourceLocation) => boolean): readonly string[] {
-  const isAtLine = (command: Command): boolean => {
+/** For each table that the commands of a line have used. One without a table leads to its key in Redis, or to its connection. O(commands). */
+export function commandHistoriesAtLine(trace: Trace, isLine: (location: SourceLocation) => boolean, max: number): Histories {
+  const atLine = commandsOf(trace).filter((command) => {
     const location = sourceLocation(trace, sourceOfCommand(trace, command));
-    return location !== null && isLine(location);
-  };
-  return [...commandsByTable(trace)].flatMap(([table, own]) =>
-    own.some((each) => tableOf(trace, each) === table && isAtLine(each)) ? [table] : [],
-  );
+    return command.role !== 'connect' && location !== null && isLine(location);
+  });
+  const tables = [...new Set(atLine.map((command) => tableOf(trace, command)))].filter((table) => table !== '');
+  if (tables.length > 0) return { count: tables.length, things: tables.slice(0, max).map((table) => historyOfTable(trace, table)!) };
+  const keyOf = ({ service, content }: Command): number | undefined => (service === 'Redis' ? content?.inputs[0] : undefined);
+  const subjectOf = (command: Command): unknown => keyOf(command) || `${threadOf(trace, command)} ${command.connection}`;
+  const bySubject = Map.groupBy(commandsOf(trace), subjectOf);
+  const groups = [...new Set(atLine.map(subjectOf))].map((subject) => bySubject.get(subject)!);
+  const titleOf = ([first]: readonly Command[]): TranslatableText =>
+    keyOf(first) ? translatableText('A key of Redis') : translatableText('A connection to {0}', first.service);
+  return { count: groups.length, things: groups.slice(0, max).map((commands) => historyOfCommands(trace, titleOf(commands), commands)) };
 }
 
 /** `Postgres INSERT purchase took 2 ms, on connection 1, in transaction 3, in placeOrder` */

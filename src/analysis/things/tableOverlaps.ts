@@ -13,13 +13,15 @@ export interface TableUse {
 }
 
 /**
- * The first such pair. A transaction alone does not keep them apart, and a lock would have delayed the second read. A trace has no keys, so
+ * The first such pair. A transaction alone does not keep them apart, and a lock would have delayed the second read. Without keys,
  * the two may have used different rows. O(commands).
  */
 export function findTableOverlap(trace: Trace): readonly [TableUse, TableUse] | null {
   const reads = new Map<string, Map<TaskIndex, Command>>();
   const lastUses = new Map<string, TableUse>();
   for (const command of commandsOf(trace)) {
+    // The rule `read-await-write` judges a command that has keys.
+    if (command.content?.shape) continue;
     const caller = callsOf(trace).byCommand.get(command)?.task ?? -1;
     if (tableOf(trace, command) === '' || caller < 0 || hasFailed(trace, command)) continue;
     const table = `${serverOf(trace, command)} ${tableOf(trace, command)}`;

@@ -117,6 +117,9 @@ const types = {
   isSkipped: 'flag',
   /** Of a timer without `knownAs`: the method that is all its callback calls, such as `bank.transfer`. */
   calledMethod: 'text',
+  /** Of an `await`: see resultUses.ts. It has a `position` if any of its function has uses. */
+  resultUses: 'text',
+  position: 'number',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

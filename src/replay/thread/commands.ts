@@ -172,13 +172,13 @@ export class Commands {
     return false;
   }
 
-  /** Stops at the callback of a socket, which serves any call. */
+  /** Stops at the callback of a socket, which serves any call. An `AsyncResource`, as Prisma makes one, belongs to its creator. */
   #callOf(creator: number, createdNs: number): Call | null {
     const { tasks, root } = this.#thread;
     let [task, atNs] = [creator, createdNs];
     for (let step = 0; step < maxAncestors && task >= 0; step++) {
       if (task === root || this.#thread.sourceOf(task) !== 0) return this.#callIn(task, atNs);
-      if (tasks.kind[task] === taskCode.io) break;
+      if (tasks.kind[task] === taskCode.io && this.#thread.groups.list[tasks.group[task]].resource !== 'scope') break;
       [task, atNs] = [tasks.parent[task], tasks.createdNs[task]];
     }
     return null;

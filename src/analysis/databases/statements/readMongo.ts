@@ -36,14 +36,16 @@ export function readMongo(shape: string): Reading {
 
 function readUpdate(table: string, filter: unknown, changes: unknown): Reading {
   const isPipeline = Array.isArray(changes);
-  return isPipeline ? 'not understood' : createStatement({ verb: 'update', table, ...readFilter(filter), ...readChanges(documentOf(changes)) });
+  return isPipeline
+    ? 'not understood'
+    : createStatement({ verb: 'update', table, ...readFilter(filter), ...readChanges(documentOf(changes)) });
 }
 
 function readFilter(filter: unknown): Pick<Statement, 'keys' | 'tested' | 'isConditional'> {
   const keys = new Map<string, Operand>();
   const fields = Object.entries(documentOf(filter));
   for (const [name, condition] of fields) {
-    const value = valueOf(documentOf(condition).$eq ?? condition);
+    const value = readValue(documentOf(condition).$eq ?? condition);
     if (value !== 'server') keys.set(name.toLowerCase(), value);
   }
   const tested = new Set(fields.map(([name]) => name.toLowerCase().split('.')[0]));
@@ -58,14 +60,14 @@ function readChanges(changes: Document): Pick<Statement, 'assigned' | 'relative'
     if (idempotent.has(operator)) continue;
     for (const [field, value] of Object.entries(documentOf(fields))) {
       const name = field.toLowerCase();
-      assigned.set(name, operator === '$set' ? valueOf(value) : operator === '$unset' ? 'null' : 'server');
+      assigned.set(name, operator === '$set' ? readValue(value) : operator === '$unset' ? 'null' : 'server');
       if (operator !== '$set' && operator !== '$unset') relative.add(name);
     }
   }
   return { assigned, relative };
 }
 
-function valueOf(value: unknown): Operand {
+function readValue(value: unknown): Operand {
   return value === null ? 'null' : operandOf(value);
 }
 

@@ -15,7 +15,8 @@ export function readSql(shape: string): Reading {
   const sql = toParsedDialect(shape);
   const locked = tableLock.exec(sql)?.[1];
   if (locked !== undefined) return createStatement({ verb: 'lock', table: locked.toLowerCase() });
-  if (!usesData.test(sql)) return 'no data';
+  const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(sql);
+  if (isMigration || !usesData.test(sql)) return 'no data';
   const trees = attempt(() => parseSql(sql));
   return trees?.length === 1 ? readTree(trees[0], replaces.test(shape)) : 'not understood';
 }
@@ -58,7 +59,7 @@ function readSelect({ from, columns, where, for: locking }: SelectFromStatement)
 
 function readInsert({ into, columns, insert, onConflict }: InsertStatement, isReplacing: boolean): Reading {
   const values = insert.type === 'values' ? insert.values[0] : insert.type === 'select' ? insert.columns?.map(({ expr }) => expr) : [];
-  const assigned = new Map(columns?.map((column, at) => [nameOf(column), valueOf(values?.[at])]));
+  const assigned = new Map(columns?.map((column, at) => [nameOf(column), readValue(values?.[at])]));
   const table = nameOf(into);
   const sets = typeof onConflict?.do === 'object' ? onConflict.do.sets : undefined;
   const isConditional = insert.type === 'select' && Boolean(insert.where);
@@ -76,7 +77,7 @@ function readSets(sets: readonly SetStatement[], excluded?: Statement['assigned'
   const relative = new Set<string>();
   for (const { column, value } of sets) {
     const isExcluded = value.type === 'ref' && value.table?.name === 'excluded';
-    assigned.set(nameOf(column), isExcluded ? (excluded?.get(nameOf(value)) ?? 'server') : valueOf(value));
+    assigned.set(nameOf(column), isExcluded ? (excluded?.get(nameOf(value)) ?? 'server') : readValue(value));
     if (!isExcluded && columnsIn(value).includes(nameOf(column))) relative.add(nameOf(column));
   }
   return { assigned, relative };
@@ -89,7 +90,7 @@ function readCondition(where: Expr | null | undefined, table?: string): Pick<Sta
     if (column.type === 'ref' && (table === undefined || (column.table?.name ?? table) === table)) keys.set(nameOf(column), value);
   };
   for (const term of where ? termsOf(where) : []) {
-    if (term.type === 'binary' && (term.op === '=' || term.op === 'IN')) addKey(term.left, valueOf(term.right));
+    if (term.type === 'binary' && (term.op === '=' || term.op === 'IN')) addKey(term.left, readValue(term.right));
     else if (term.type !== 'unary') addKey(term, 'server');
     else if (term.op !== 'IS NOT NULL') addKey(term.operand, term.op === 'IS NULL' ? 'null' : 'server');
   }
@@ -100,9 +101,9 @@ function termsOf(condition: Expr): readonly Expr[] {
   return condition.type === 'binary' && condition.op === 'AND' ? [...termsOf(condition.left), ...termsOf(condition.right)] : [condition];
 }
 
-function valueOf(value: Expr | undefined): Operand {
-  if (value?.type === 'cast') return valueOf(value.operand);
-  if (value?.type === 'list') return valueOf(value.expressions[0]);
+function readValue(value: Expr | undefined): Operand {
+  if (value?.type === 'cast') return readValue(value.operand);
+  if (value?.type === 'list') return readValue(value.expressions[0]);
   if (value?.type === 'null') return 'null';
   return value?.type === 'parameter' ? operandOf(value.name) : 'server';
 }

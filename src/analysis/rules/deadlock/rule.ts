@@ -5,6 +5,7 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { findServerDeadlocks } from '../../databases/locks/serverDeadlocks.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
@@ -53,7 +54,9 @@ export const deadlock: Rule = {
     const graph = waitGraphOf(trace);
     const cycles = findDeadlocks(graph);
     const listed = new NodeSet(graph, cycles.flat());
-    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace)));
+    return mergeAlike(
+      cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace), findServerDeadlocks(trace)),
+    );
   },
 };
 

@@ -15,7 +15,8 @@ import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
 import { accessFindings, type Occurrence } from '../../races/accessFindings.ts';
 import { type AccessPair, accessPairOf, type Conflict, conflictsOf } from '../../races/accessPairs.ts';
-import { raceFindings } from '../../races/raceFindings.ts';
+import { isSameLine, raceFindings } from '../../races/raceFindings.ts';
+import { racesInDatabases } from './inDatabases.ts';
 import { racesInValues } from './inValues.ts';
 import { type Texts, textsByKind } from './texts.ts';
 
@@ -46,7 +47,9 @@ export const readAwaitWrite: Rule = {
   suggestion: translatableText('Read and write without waiting in between, or hold a lock around both.'),
   find: (trace) => {
     const probed = accessFindings(trace, 'readAwaitWrite', betweenThreads(trace), withinThreads(trace));
-    return [...probed, ...raceFindings(racesInValues(trace, probed))];
+    const inDatabases = raceFindings(racesInDatabases(trace));
+    const others = probed.filter(({ location }) => location === null || !inDatabases.some((each) => isSameLine(location, each.location)));
+    return [...inDatabases, ...others, ...raceFindings(racesInValues(trace, probed))];
   },
 };
 

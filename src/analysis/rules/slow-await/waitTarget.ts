@@ -8,6 +8,7 @@ import type { Nanoseconds } from '../../../model/units.ts';
 import { describeQueue } from '../../account/queuedTime.ts';
 import { withExplanation } from '../../beneath/explainWait.ts';
 import { callOfWait, describeCallWait, describeParts } from '../../calls/callParts.ts';
+import { withLockHolder } from '../../databases/locks/rowLocks.ts';
 import type { Found } from '../../findings/rule.ts';
 import { adviceFor, adviceForConnecting, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
 import { fitParts } from '../../time/fitParts.ts';
@@ -19,7 +20,9 @@ export function withWaitTarget(trace: Trace, found: Found, wholeNs: Nanoseconds 
   if (wait === null) return kind === 'wait' ? withCall(trace, found, index, wholeNs) : found;
   const service = fitParts(wait, ['queuedNs', 'connectingNs', 'behindNs', 'serverNs', 'busyNs'], wholeNs);
   const message = withTarget(found, describeServiceWait(trace, service), service.basis);
-  return service.command.role === 'blocking' ? { ...found, message } : { ...found, message, suggestion: adviceFor(service) };
+  if (service.command.role === 'blocking') return { ...found, message };
+  const advised = { ...found, message, suggestion: adviceFor(service) };
+  return service.serverNs > service.queuedNs + service.behindNs ? withLockHolder(trace, advised, service.command) : advised;
 }
 
 function withTarget({ message }: Found, target: TranslatableText, basis: Basis): TranslatableText {

@@ -1,0 +1,68 @@
+// Describes commands for a finding: their lines, their calls, and the accesses that its picture shows.
+
+import type { TextValue } from '../../model/texts/translatableText.ts';
+import type { Command, UserCall } from '../../model/trace/commands.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { exactNameOf } from '../activities/exactName.ts';
+import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
+import { nameOf, sentAt } from '../attribution/commandFacts.ts';
+import { ownerAt } from '../attribution/owners.ts';
+import type { Access } from '../findings/finding.ts';
+import { functionName } from '../findings/rule.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { type Transaction, transactionsOf } from '../services/transactions.ts';
+import { nameOfTask } from '../waitGraph/describeWaits.ts';
+
+/** By each of its commands. */
+export const transactionsByCommand: (trace: Trace) => ReadonlyMap<Command, Transaction> = oncePerTrace(
+  (trace) => new Map(transactionsOf(trace).flatMap((each) => [each.begin, ...each.commands].map((command) => [command, each] as const))),
+);
+
+/** `UPDATE stock` */
+export function statementName(trace: Trace, command: Command): string {
+  return nameOf(trace, command).slice(command.service.length + 1);
+}
+
+export function lineOfCommand(trace: Trace, command: Command): SourceLocation | null {
+  return sourceLocation(trace, sourceOfCommand(trace, command));
+}
+
+/** −1 if unknown. */
+export function taskOfCommand(trace: Trace, command: Command): TaskIndex {
+  return callsOf(trace).byCommand.get(command)?.task ?? -1;
+}
+
+/** The name of its request or test; null if it has none. */
+export function activityOfCommand(trace: Trace, command: Command): string | null {
+  const task = taskOfCommand(trace, command);
+  const owner = task < 0 ? null : ownerAt(trace, task, sentAt(trace, command));
+  return owner && exactNameOf(trace, owner.span);
+}
+
+/** Its function, or else its statement. */
+export function senderOf(trace: Trace, command: Command): TextValue {
+  const task = taskOfCommand(trace, command);
+  return task < 0 ? statementName(trace, command) : functionName(nameOfTask(trace, task));
+}
+
+/** A library can send later, so the access belongs to the step that has begun to wait for it. */
+export function accessOfCommand(
+  trace: Trace,
+  command: Command,
+  call: UserCall | undefined = callsOf(trace).byCommand.get(command),
+): Access {
+  const sentNs = sentAt(trace, command);
+  const atNs = call === undefined || call.wait < 0 ? sentNs : Math.min(sentNs, trace.waits.startNs.at(call.wait) - 1);
+  return { task: call?.task ?? -1, atNs, location: lineOfCommand(trace, command), deed: statementName(trace, command) };
+}
+
+/** The commands that begin and end the transactions of these. */
+export function transactionLimitsOf(trace: Trace, commands: readonly Command[]): readonly Command[] {
+  const transactions = new Set(commands.flatMap((command) => transactionsByCommand(trace).get(command) ?? []));
+  const limits = [...transactions].flatMap(({ begin, commands: later, ending }) =>
+    ending === 'command' ? [begin, later.at(-1)!] : [begin],
+  );
+  return limits.filter((each) => !commands.includes(each) && taskOfCommand(trace, each) >= 0);
+}

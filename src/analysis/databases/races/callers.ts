@@ -1,0 +1,127 @@
+// Finds the calls of the user for which a command was sent, and what their source does with the result of a read.
+
+import { functionCodes } from '../../../model/codes.ts';
+import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { entryOf } from '../../../model/entryOf.ts';
+import { decodeUses, endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller } from '../../../model/facts/resultUses.ts';
+import { lastName } from '../../../model/facts/sites.ts';
+import type { UserCall } from '../../../model/trace/commands.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { factsAt, nameOfSource } from '../../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { isUserTask } from '../../../model/userCode.ts';
+import { findAncestor } from '../../ancestors.ts';
+import { callsOf } from '../../attribution/commandCalls.ts';
+import { endOfWait } from '../../attribution/libraryWaits.ts';
+import { ownerAt } from '../../attribution/owners.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import { columnOf, type RowAccess } from '../rowAccesses.ts';
+
+/** Its `wait` is the one during the command, or else the next one. */
+export interface Caller extends UserCall {
+  /** False for a synchronous command, and if the function has returned the promise. */
+  readonly isWaiting: boolean;
+}
+
+/** An access as one call has made it. A library can merge the reads of several calls into one command. */
+export interface CalledAccess extends RowAccess {
+  /** The innermost first. Empty if unknown. */
+  readonly callers: readonly Caller[];
+}
+
+export interface Use extends ResultUse {
+  readonly task: TaskIndex;
+  /** The column that one of its fields is named after; undefined if it is about the whole result. */
+  readonly column: string | undefined;
+}
+
+const maxCallers = 8;
+const maxUses = 64;
+const decodedOf = oncePerTrace(() => new Map<SourceIndex, readonly ResultUse[]>());
+
+export function withCallers(trace: Trace, access: RowAccess): readonly CalledAccess[] {
+  const call = callsOf(trace).byCommand.get(access.command);
+  return [{ ...access, callers: call === undefined ? [] : callersOf(trace, call, access.sentNs) }];
+}
+
+export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {
+  const { tasks } = trace;
+  const callers: Caller[] = [
+    { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: call.wait >= 0 },
+  ];
+  const owner = ownerAt(trace, call.task, atNs)?.span;
+  findAncestor(trace, tasks.parent[call.task], (task) => {
+    if (!isUserTask(trace, task)) return false;
+    // A pool runs a callback in the context of the call that has released its connection.
+    const hasEnded = functionCodes.has(tasks.kind[task]) && tasks.settledNs.at(task) < atNs && callers.length > 1;
+    if (hasEnded || ownerAt(trace, task, atNs)?.span !== owner) return true;
+    const wait = waitFrom(trace, task, atNs);
+    return callers.push({ task, wait, isWaiting: wait >= 0 }) === maxCallers;
+  });
+  return callers;
+}
+
+/** The first wait that has not ended at a time; −1 if there is none. */
+function waitFrom(trace: Trace, task: TaskIndex, atNs: number): WaitIndex {
+  const own = waitsOf(trace, task);
+  return own[countBefore(own.length, (at) => endOfWait(trace, own[at]) <= atNs)] ?? -1;
+}
+
+/** Follows the result of a read from each function that returns it into its caller. */
+export function usesOf(trace: Trace, read: CalledAccess): readonly Use[] {
+  const found: Use[] = [];
+  let returned: readonly Pick<ResultUse, 'kind' | 'fields'>[] = [{ kind: 'copied', fields: [] }];
+  for (const caller of read.callers) {
+    // A function without a further `await` is presumed to return the result.
+    if (caller.wait < 0) continue;
+    const own = ownUsesOf(trace, caller, read);
+    const uses = returned.flatMap((inner) => own.map((outer) => combine(inner, outer))).slice(0, maxUses);
+    found.push(...uses.map((use) => ({ ...use, task: caller.task, column: columnAmong(read, use.fields) })));
+    returned = uses.filter(({ first }) => first === toCaller);
+  }
+  return found;
+}
+
+function ownUsesOf(trace: Trace, { wait, isWaiting }: Caller, read: RowAccess): readonly ResultUse[] {
+  const source = trace.waits.source[wait];
+  const uses = entryOf(decodedOf(trace), source, () => decodeUses(factsAt(trace, source).resultUses ?? ''));
+  if (isWaiting) return uses.filter(({ callee }) => callee === '');
+  const { file, line } = trace.sources;
+  const sender = read.command.source;
+  return uses.filter(({ callee, linesAbove, fields }) => {
+    const isAtItsLine = file[sender] === file[source] && line[sender] === line[source] - linesAbove;
+    if (isAtItsLine || callee === '') return isAtItsLine;
+    return callee === lastName(nameOfSource(trace, sender)) || columnAmong(read, fields) !== undefined;
+  });
+}
+
+function combine(inner: Pick<ResultUse, 'kind' | 'fields'>, outer: ResultUse): ResultUse {
+  const fields = [...inner.fields, ...outer.fields];
+  if (inner.kind === 'compared' && outer.kind === 'tested') return { ...outer, fields, kind: 'compared' };
+  const isStillComputed = outer.kind === 'copied' && !isCondition(inner) && inner.fields.length > 0 && outer.fields.length === 0;
+  return { ...outer, fields, kind: isStillComputed ? inner.kind : outer.kind };
+}
+
+/** A mapper calls the column `font_size` by the name `fontSize`. */
+function columnAmong({ content, statement }: RowAccess, fields: readonly string[]): string | undefined {
+  const plain = (name: string): string => name.toLowerCase().replaceAll('_', '');
+  for (const field of fields.map(plain)) {
+    const name = content.columns.find((each) => plain(each) === field || plain(columnOf(statement, each)) === field);
+    if (name !== undefined) return columnOf(statement, name);
+  }
+  return undefined;
+}
+
+/** Whether a later command of the same call has got the value, or was sent because of the condition. */
+export function reaches(trace: Trace, use: Use, { callers }: CalledAccess): boolean {
+  const caller = callers.find(({ task }) => task === use.task);
+  if (caller === undefined) return use.last === endOfCallers;
+  const { waits, tasks } = trace;
+  const positionOf = (wait: WaitIndex): number | undefined => (wait < 0 ? undefined : factsAt(trace, waits.source[wait]).position);
+  const last = positionOf(caller.wait) ?? endOfFunction;
+  const before = caller.wait < 0 ? tasks.lastWait[caller.task] : waits.previous[caller.wait];
+  const first = caller.isWaiting ? last : (positionOf(before) ?? 0) + 1;
+  const isBeforeNextPass = first > last;
+  return use.last >= first && (use.first <= last || isBeforeNextPass);
+}

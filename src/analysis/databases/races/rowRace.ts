@@ -1,0 +1,33 @@
+// The kinds of races in a database.
+
+import type { CalledAccess } from './callers.ts';
+import type { Reliance } from './reliances.ts';
+
+/**
+ * - `lostUpdate`: the write is computed from a value that `other` has changed, or puts that value back.
+ * - `staleCheck`: a condition on a value has let the call write, and `other` has changed that value.
+ * - `insertedTwice`: the call has checked which rows exist, and has inserted one, as `other` has.
+ * - `nextNumber`: the same, where the new row is computed from those rows.
+ * - `refusedInsert`: the same check, where a unique index has refused the insert and the request has failed.
+ * - `writeSkew`: both have checked the same rows, and each has changed another one of them.
+ * - `usedTwice`: both have read a row and have acted on it, although only `other` has deleted it.
+ * - `staleCache`: the write puts into Redis what `other` has changed, after its call has cleared that key.
+ */
+export type RowRaceKind =
+  | 'lostUpdate'
+  | 'staleCheck'
+  | 'insertedTwice'
+  | 'nextNumber'
+  | 'refusedInsert'
+  | 'writeSkew'
+  | 'usedTwice'
+  | 'staleCache';
+
+export interface RowRace extends Reliance {
+  readonly kind: RowRaceKind;
+  readonly other: CalledAccess;
+  /** Empty if the race is about whole rows. */
+  readonly column: string;
+  /** False if the read was stale, but nothing shows that this has done harm. */
+  readonly isProven: boolean;
+}

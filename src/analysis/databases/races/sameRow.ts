@@ -1,0 +1,132 @@
+// Finds the races in which two calls have updated one row: a lost update, and a check that both have passed.
+
+import { isCondition, toCaller } from '../../../model/facts/resultUses.ts';
+import { isDateHash, nullHash } from '../../../model/trace/commandContent.ts';
+import { agree, contains, hasChanged, type Row, type RowAccess, resultOf } from '../rowAccesses.ts';
+import { type CalledAccess, reaches, type Use } from './callers.ts';
+import type { History, Reliance } from './reliances.ts';
+import type { RowRace } from './rowRace.ts';
+
+/** `other` has changed these `columns` of the `row` between the read and the write, which sets them too. */
+interface Overwrite extends Reliance {
+  readonly other: CalledAccess;
+  readonly row: Row;
+  readonly columns: readonly string[];
+  readonly uses: readonly Use[];
+}
+
+/** The last read of the row counts, because a call may read it again under a lock. A mapper does so itself, so any read shows the use. */
+export function raceOnRow(history: History, write: CalledAccess): RowRace | undefined {
+  const ofRow = history.reliancesOf(write).filter(({ read }) => rowOf(read, write) !== undefined);
+  const [reliance] = ofRow;
+  if (reliance === undefined || ofRow.some(({ read }) => read.statement.lock !== 'none' && read.command.isInTransaction)) return undefined;
+  const row = rowOf(reliance.read, write)!;
+  for (const other of history.rivalsOf(reliance, write.table, write.keys)) {
+    const changed = missedChanges(history, reliance, row, other);
+    const isGuarded = changed.some((column) => write.statement.keys.has(column));
+    const columns = changed.filter((column) => write.statement.assigned.has(column));
+    if (isGuarded || columns.length === 0) continue;
+    const overwrite = { ...reliance, other, row, columns, uses: ofRow.flatMap((each) => history.usesFor(each)) };
+    const race = lostUpdate(overwrite) ?? staleCheck(history, overwrite);
+    if (race !== undefined) return race;
+  }
+  return undefined;
+}
+
+/** The row of a read's result that a write names. */
+export function rowOf(read: RowAccess, write: RowAccess): Row | undefined {
+  if (read.table !== write.table || read.statement.isAggregate) return undefined;
+  const isOfWholeTable = write.statement.tested.size === 0;
+  return resultOf(read).find((row) => agree(write.keys, row) && (isOfWholeTable || [...write.keys.keys()].some((key) => row.has(key))));
+}
+
+/** The columns that `other` has provably changed after the read. The order of sending proves nothing, but an equal result does. */
+function missedChanges(history: History, { read, write }: Reliance, row: Row, other: CalledAccess): readonly string[] {
+  if (other.statement.verb !== 'update' || !hasChanged(other)) return [];
+  const namesRow = other.keys.size > 0 || other.statement.tested.size === 0;
+  if (!namesRow || !contains(new Map([...row, ...write.keys]), other.keys)) return [];
+  const isBetween = history.precedes(read, other) && other.endedNs <= write.sentNs;
+  const hasSameResult = history.twinOf(read, other) !== undefined;
+  const otherRow = history
+    .reliancesOf(other)
+    .flatMap((each) => rowOf(each.read, other) ?? [])
+    .at(0);
+  return [...other.statement.assigned.keys()].filter((column) => {
+    const old = row.get(column);
+    if (old !== undefined && other.assigned.get(column) === old) return false;
+    return isBetween || hasSameResult || (old !== undefined && otherRow?.get(column) === old);
+  });
+}
+
+/** A use of the whole result is one of its value if it has only one. */
+function isOf({ read }: Overwrite, use: Use, column: string): boolean {
+  if (read.command.service === 'Redis') return true;
+  if (use.column !== undefined) return use.column === column;
+  const isOnlyColumn = read.content.columns.length === 1 && [...read.statement.aliases.values()].includes(column);
+  return isOnlyColumn && !use.fields.includes('length') && !use.fields.includes('rowCount');
+}
+
+function lostUpdate(overwrite: Overwrite): RowRace | undefined {
+  const { write, other, row, columns } = overwrite;
+  const passed = overwrite.uses.filter((use) => !isCondition(use));
+  const isLost = (column: string): boolean => {
+    if (write.statement.relative.has(column)) return false;
+    const isPutBack = row.has(column) && write.assigned.get(column) === row.get(column);
+    if (isPutBack) return passed.some((use) => (use.column ?? column) === column);
+    // Two calls that merge the same change into an object lose nothing.
+    const isSame = write.assigned.has(column) && write.assigned.get(column) === other.assigned.get(column);
+    return passed.some((use) => isOf(overwrite, use, column) && (use.kind === 'computed' || (use.kind === 'merged' && !isSame)));
+  };
+  const column = columns.find(isLost);
+  return column === undefined ? undefined : { ...overwrite, kind: 'lostUpdate', column, isProven: true };
+}
+
+function staleCheck(history: History, overwrite: Overwrite): RowRace | undefined {
+  const { read, write, other, columns } = overwrite;
+  if (columns.some((column) => write.statement.tested.has(column))) return undefined;
+  // The answer to a write can be the real check, as that of `INCR` is.
+  if (history.usesOf(write).some(isCondition) && write.content.cells.length > 0) return undefined;
+  for (const column of columns) {
+    const checks = checksOf(overwrite, column);
+    if (checks.length === 0) continue;
+    const race = { ...overwrite, kind: 'staleCheck', column } as const;
+    if (hasRepeatedEffect(history, overwrite, checks)) return { ...race, isProven: true };
+    const fillsCache = read.command.service === 'Redis' && history.usesOf(read).some((use) => !isCondition(use) || use.first === toCaller);
+    if (fillsCache) return undefined;
+    const isExact = read.statement.keys.has(column) || checks.some((use) => use.kind !== 'compared' && isOf(overwrite, use, column));
+    const differs = [...write.assigned].some(([name, hash]) => !isDateHash(hash) && (other.assigned.get(name) ?? hash) !== hash);
+    return { ...race, isProven: isExact && differs && read.command.service !== 'Redis' };
+  }
+  return undefined;
+}
+
+/** The conditions that the other write can have turned. If the read's own condition is one, any use of its result relies on that. */
+function checksOf(overwrite: Overwrite, column: string): readonly Use[] {
+  const { read, write, other, row, uses } = overwrite;
+  const isRelative = write.statement.relative.has(column);
+  if (read.statement.keys.has(column) || (isRelative && read.statement.tested.has(column))) return uses;
+  const wasMissing = read.content.count === 0;
+  const isFlag = write.assigned.has(column) && write.assigned.get(column) === other.assigned.get(column);
+  const turnsTruth = isFlag || row.get(column) === nullHash || other.assigned.get(column) === nullHash;
+  return uses.filter((use) => {
+    if (use.kind !== 'tested') return isCondition(use) && isOf(overwrite, use, column);
+    return wasMissing ? !isRelative : turnsTruth && use.column === column;
+  });
+}
+
+/** Whether the check has also led to something that adds up, such as a new row, or to the release of a lock. */
+function hasRepeatedEffect(history: History, { read, write, call }: Overwrite, checks: readonly Use[]): boolean {
+  const addsUp = (change: CalledAccess): boolean => {
+    const { verb, relative } = change.statement;
+    if (change !== write && change.command.service === 'Redis')
+      return verb === 'delete' && change.table === write.table && agree(change.keys, write.keys);
+    return verb === 'insert' || relative.size > 0;
+  };
+  const calls = new Set([call, ...history.usesOf(read).map(({ task }) => task)]);
+  const decisive = [
+    ...checks,
+    ...history.usesOf(read).filter((use) => isCondition(use) && use.task !== call && read.statement.table !== ''),
+  ];
+  const changes = [...calls].flatMap((each) => history.changesAfter(each, read));
+  return changes.some((change) => addsUp(change) && decisive.some((use) => reaches(history.trace, use, change)));
+}

@@ -1,0 +1,74 @@
+// Words the races in databases, and says which statements were not checked.
+
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
+import { noteUnchecked } from '../../cutSearches.ts';
+import { accessOfCommand, lineOfCommand, statementName, transactionLimitsOf } from '../../databases/describeCommands.ts';
+import { type ExpiredLock, findExpiredLocks } from '../../databases/locks/expiredLocks.ts';
+import type { CalledAccess } from '../../databases/races/callers.ts';
+import { findRowRaces, type ToldRace } from '../../databases/races/findRowRaces.ts';
+import { readingOf } from '../../databases/rowAccesses.ts';
+import type { Access } from '../../findings/finding.ts';
+import type { Race } from '../../races/raceFindings.ts';
+import { nameOfTask } from '../../waitGraph/describeWaits.ts';
+import { adviceFor, messageOf } from './databaseTexts.ts';
+
+export function racesInDatabases(trace: Trace): readonly Race[] {
+  if (trace.commands === undefined) return [];
+  noteUnreadStatements(trace);
+  const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
+  return [...expired, ...findRowRaces(trace).map((race) => describe(trace, race))];
+}
+
+function noteUnreadStatements(trace: Trace): void {
+  const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
+  if (unread.length === 0) return;
+  const location = lineOfCommand(trace, unread[0]);
+  const example = nameOf(trace, unread[0]) + (location === null ? '' : ` at ${shortLocation(location)}`);
+  noteUnchecked(trace, `Some statements were not understood, and so were not checked for races. The first is ${example}.`);
+}
+
+function describe(trace: Trace, race: ToldRace): Race {
+  const { read, write, other, otherAccesses, call } = race;
+  const accessOf = ({ command, callers: [caller] }: CalledAccess): Access =>
+    accessOfCommand(trace, command, { task: caller.task, wait: caller.isWaiting ? caller.wait : -1 });
+  // The fault is in the call that joins the read and the write, and not in a helper that only sends a statement.
+  const inCall = (access: CalledAccess, task: number): Access => {
+    const caller = access.callers.find((each) => each.task === task && each.isWaiting);
+    const own = accessOf(access);
+    return { ...own, location: (caller && sourceLocation(trace, trace.waits.source[caller.wait])) ?? own.location };
+  };
+  const rival = (other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]) ?? other.callers[0]).task;
+  const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
+  return {
+    severity: race.isProven ? 'warning' : 'information',
+    message: messageOf(race, statementName(trace, read.command), statementName(trace, write.command)),
+    suggestion: adviceFor(race),
+    subject: read.statement.table,
+    location: inCall(write, call).location,
+    name: nameOfTask(trace, call),
+    calls: [call, rival],
+    read: inCall(read, call),
+    write: inCall(write, call),
+    otherWrite: inCall(other, rival),
+    context: [...otherAccesses.map((each) => inCall(each, rival)), ...limits.map((command) => accessOfCommand(trace, command))],
+  };
+}
+
+function describeExpiredLock(trace: Trace, { grant, nextGrant, release }: ExpiredLock): Race {
+  const read = accessOfCommand(trace, grant);
+  return {
+    severity: 'warning',
+    message: translatableText('A lock in Redis has expired under its holder: another call got it before this one had released it.'),
+    suggestion: translatableText('Let the lock outlast the work, or extend it meanwhile.'),
+    subject: 'lock',
+    location: read.location,
+    name: nameOfTask(trace, read.task),
+    read,
+    write: accessOfCommand(trace, release),
+    otherWrite: accessOfCommand(trace, nextGrant),
+    context: [],
+  };
+}

@@ -1,0 +1,64 @@
+// What the source of an async function does with the result of a call. It shows whether a write to a database has relied on a read.
+//
+//     const [item] = await db.query(…);      position 2
+//     if (item.stock < 1) return;            position 3      compared, from 3 to the end, with the field stock
+//     await db.query(…, [item.stock - 1]);   position 4      computed, at 4, with the field stock
+//
+// The n-th `await` of a function has the position 2n, and the code after it 2n + 1. Lines would not survive a compiler.
+
+/**
+ * A call gets the value: `copied` as it is, `merged` into an object, or `computed` with.
+ * A condition lets code run: if it is `matched` by an equal value, `compared` by size, or `tested` in any other way.
+ */
+const useKinds = ['copied', 'merged', 'computed', 'matched', 'compared', 'tested'] as const;
+export type UseKind = (typeof useKinds)[number];
+
+/** As the first position: the function returns the value. */
+export const toCaller = 0;
+/** As the last position. A condition that throws also decides about the code of the callers. */
+export const endOfFunction = 998;
+export const endOfCallers = 999;
+
+export interface ResultUse {
+  readonly kind: UseKind;
+  /** The positions of the code that gets the value, or that the condition decides about. */
+  readonly first: number;
+  readonly last: number;
+  /** The names on the way from the result to the value. */
+  readonly fields: readonly string[];
+  /** Empty for the result of the `await` itself. Otherwise the last name of a synchronous call, so many lines above the `await`. */
+  readonly callee: string;
+  readonly linesAbove: number;
+}
+
+export function isCondition({ kind }: Pick<ResultUse, 'kind'>): boolean {
+  return kind === 'matched' || kind === 'compared' || kind === 'tested';
+}
+
+export function encodeUses(uses: readonly ResultUse[]): string {
+  const texts = uses.map((use) => [
+    useKinds.indexOf(use.kind),
+    use.first,
+    use.last,
+    use.fields.join('.'),
+    use.callee,
+    use.linesAbove || '',
+  ]);
+  return [...new Set(texts.map((words) => words.join(' ').trimEnd()))].join();
+}
+
+export function decodeUses(text: string): readonly ResultUse[] {
+  return text.split(',').flatMap((each) => {
+    const [code, first, last, fields, callee = '', linesAbove = 0] = each.split(' ');
+    const kind = useKinds[Number(code)];
+    if (kind === undefined || last === undefined) return [];
+    return {
+      kind,
+      first: Number(first),
+      last: Number(last),
+      fields: fields ? fields.split('.') : [],
+      callee,
+      linesAbove: Number(linesAbove),
+    };
+  });
+}

@@ -1,0 +1,165 @@
+// Follows the result of a call through one function: up through the expressions around it, and from a variable to its later uses.
+//
+//     const { rows } = await find();        the pattern adds the field `rows`, and leads to the variable
+//     const next = rows[0].stock - 1;       adds `stock`, and the operator makes it `computed`
+//     await save({ stock: next });          a call gets it: that is a use
+
+import { endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller, type UseKind } from '../../model/facts/resultUses.ts';
+import { changingMethods } from '../../model/facts/spots.ts';
+import { closest, contains, exitOf } from '../paths.ts';
+import { keyOf } from '../state/writes.ts';
+import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
+import type { IndexedPath } from '../treeIndex.ts';
+
+export interface Body {
+  readonly owner: IndexedPath['owner'];
+  /** That of the `await` around a node, or else that of the code between two. */
+  positionOf(node: Node): number;
+  positionAfter(offset: number): number;
+  identifiers(name: string): readonly IndexedPath[];
+}
+
+type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
+
+interface Flow extends Pick<Use, 'kind' | 'fields'> {
+  /** Set once the value is within a literal, whose fields are not those of the result. */
+  readonly isWrapped?: boolean;
+  /** Of a `matched` value: whether the expression is true if the two differ, and whether the other one is a literal. */
+  readonly isNegated?: boolean;
+  readonly isWithLiteral?: boolean;
+}
+
+const maxSteps = 200;
+const changing: ReadonlySet<string> = new Set(changingMethods);
+
+export function followResult(path: IndexedPath, body: Body): readonly Use[] {
+  const follower = new Follower(body);
+  follower.follow(path, { kind: 'copied', fields: [] });
+  return follower.uses;
+}
+
+class Follower {
+  readonly uses: Use[] = [];
+  readonly #body: Body;
+  #steps = 0;
+
+  constructor(body: Body) {
+    this.#body = body;
+  }
+
+  follow({ node: value, parent }: IndexedPath, flow: Flow): void {
+    if (parent === undefined || this.#steps++ > maxSteps) return;
+    const { node } = parent;
+    if (is(node, 'MemberExpression', 'OptionalMemberExpression'))
+      return node.object === value ? this.#member(parent, node, flow) : undefined;
+    if (is(node, 'CallExpression', 'OptionalCallExpression', 'NewExpression', 'TaggedTemplateExpression')) return this.#call(parent, flow);
+    if (is(node, 'VariableDeclarator')) return node.init === value ? this.#bind(node.id, parent, flow) : undefined;
+    if (is(node, 'ForOfStatement') && is(node.left, 'VariableDeclaration')) return this.#bind(node.left.declarations[0]!.id, parent, flow);
+    if (is(node, 'AssignmentExpression')) return this.#assignment(parent, node, value, flow);
+    if (is(node, 'UpdateExpression')) return this.#store(node, computed(flow));
+    if (is(node, 'IfStatement', 'ConditionalExpression') && node.test === value) return this.#branch(node, flow);
+    if (is(node, 'WhileStatement', 'ForStatement', 'SwitchStatement')) return this.#decide(flow, true, value.end, endOfFunction);
+    if (is(node, 'LogicalExpression') && node.left === value && is(unwrap(node.right), 'AwaitExpression'))
+      this.#decide(flow, node.operator === '&&', value.end, this.#body.positionOf(unwrap(node.right)));
+    const isReturned = node === this.#body.owner?.node || (is(node, 'ReturnStatement') && parent.owner === this.#body.owner);
+    if (isReturned) return this.#add(flow, toCaller, toCaller);
+    const outer = flowInto(parent, value, flow);
+    if (outer !== undefined) this.follow(parent, outer);
+  }
+
+  #member(path: IndexedPath, { property, computed: isIndex }: NodeOf<'MemberExpression' | 'OptionalMemberExpression'>, flow: Flow): void {
+    const { node: outer } = path.parent!;
+    const name = isIndex ? '' : keyOf(property);
+    const isMethod = is(outer, 'CallExpression', 'OptionalCallExpression') && outer.callee === path.node;
+    const isOverwritten = is(outer, 'AssignmentExpression') && outer.left === path.node && outer.operator === '=';
+    if (isOverwritten) this.#store(outer, { ...flow, kind: 'merged' });
+    else if (isMethod && changing.has(name)) this.#store(outer, { ...flow, kind: 'merged' });
+    else this.follow(path, isMethod ? flow : withField(flow, name));
+  }
+
+  /** The result of an awaited call is its own, so the flow ends at an `await`. */
+  #call(path: IndexedPath, flow: Flow): void {
+    const position = this.#body.positionOf(path.node);
+    this.#add(flow, position, position);
+    const isChained = is(path.parent!.node, 'MemberExpression') && is(path.parent!.parent!.node, 'CallExpression');
+    this.follow(path, isChained ? flow : computed(flow));
+  }
+
+  #assignment(path: IndexedPath, node: NodeOf<'AssignmentExpression'>, value: Node, flow: Flow): void {
+    if (node.left === value && node.operator === '=') return;
+    const assigned = node.operator === '=' ? flow : computed(flow);
+    if (is(unwrap(node.left), 'MemberExpression')) this.#store(node, assigned);
+    else this.#bind(node.left, path, assigned);
+    this.follow(path, assigned);
+  }
+
+  /** Any later call can save an object that was changed. */
+  #store(node: Node, flow: Flow): void {
+    this.#add(flow, this.#body.positionOf(node), endOfFunction);
+  }
+
+  #bind(target: Node | null | undefined, at: IndexedPath, flow: Flow): void {
+    if (is(target, 'AssignmentPattern')) this.#bind(target.left, at, flow);
+    if (is(target, 'ArrayPattern')) for (const element of target.elements) this.#bind(element, at, flow);
+    if (is(target, 'ObjectPattern'))
+      for (const each of target.properties)
+        if (is(each, 'ObjectProperty')) this.#bind(each.value, at, withField(flow, is(each.key, 'Identifier') ? each.key.name : ''));
+    if (!is(target, 'Identifier')) return;
+    const block =
+      at.type === 'AssignmentExpression' ? undefined : closest(at, ({ type }) => type === 'BlockStatement' || type.startsWith('For'));
+    const from = is(at.node, 'ForOfStatement') ? at.node.body.start : at.node.end;
+    for (const use of this.#body.identifiers(target.name))
+      if (use.node.start >= from && (block === undefined || contains(block.node, use.node))) this.follow(use, flow);
+  }
+
+  /** If one branch leaves, the code after the statement belongs to the other one. */
+  #branch({ consequent, alternate }: NodeOf<'IfStatement' | 'ConditionalExpression'>, flow: Flow): void {
+    const lastOf = (own: Node, other: Node | null | undefined): number => {
+      const exit = other && exitOf(other);
+      if (exit) return exit.type === 'ThrowStatement' ? endOfCallers : endOfFunction;
+      return this.#body.positionAfter(own.end);
+    };
+    this.#decide(flow, true, consequent.start, lastOf(consequent, alternate));
+    if (alternate || exitOf(consequent)) this.#decide(flow, false, consequent.end, lastOf(alternate ?? consequent, consequent));
+  }
+
+  /** For the code from the offset `start`, which runs if the condition has this `outcome`. */
+  #decide(flow: Flow, outcome: boolean, start: number, last: number): void {
+    const isIfDifferent = flow.kind === 'matched' && outcome === flow.isNegated;
+    // `if (row.name !== name) save(name)` only spares a write.
+    if (isIfDifferent && !flow.isWithLiteral) return;
+    const kind: UseKind = isCondition(flow) && !isIfDifferent ? flow.kind : 'tested';
+    this.#add({ ...flow, kind }, this.#body.positionAfter(start), last);
+  }
+
+  #add({ kind, fields }: Flow, first: number, last: number): void {
+    this.uses.push({ kind, fields, first, last });
+  }
+}
+
+/** What the value of an expression has of one of its parts; undefined if nothing. */
+function flowInto({ node, parent }: IndexedPath, part: Node, flow: Flow): Flow | undefined {
+  if (unwrap(node) !== node || is(node, 'LogicalExpression', 'ConditionalExpression', 'TemplateLiteral')) return flow;
+  if (is(node, 'ObjectExpression', 'ArrayExpression')) return { ...flow, isWrapped: true };
+  if (is(node, 'ObjectProperty')) return node.value === part ? flow : undefined;
+  if (node.type === 'SpreadElement') return parent!.type === 'ObjectExpression' ? { ...flow, kind: 'merged' } : computed(flow);
+  if (is(node, 'UnaryExpression')) return flow.kind === 'matched' ? { ...flow, isNegated: !flow.isNegated } : computed(flow);
+  if (!is(node, 'BinaryExpression')) return undefined;
+  const other = unwrap(node.left === part ? node.right : node.left);
+  const isEquality = /^[=!]=/.test(node.operator);
+  if (!isEquality && !/^[<>]=?$/.test(node.operator)) return computed(flow);
+  const isWithNothing = other.type === 'NullLiteral' || (is(other, 'Identifier') && other.name === 'undefined');
+  const isEmptiness = flow.fields.at(-1) === 'length' && is(other, 'NumericLiteral') && other.value === 0;
+  if (isWithNothing || isEmptiness) return { ...flow, kind: 'tested' };
+  if (!isEquality) return { ...flow, kind: 'compared' };
+  return { ...flow, kind: 'matched', isNegated: node.operator.startsWith('!'), isWithLiteral: other.type.endsWith('Literal') };
+}
+
+function computed(flow: Flow): Flow {
+  return isCondition(flow) ? flow : { ...flow, kind: 'computed' };
+}
+
+/** A field of `toEntity(row)` is presumed to be a copy of the row's. */
+function withField(flow: Flow, name: string): Flow {
+  return flow.isWrapped || name === '' ? flow : { kind: 'copied', fields: [...flow.fields, name] };
+}

@@ -1,0 +1,62 @@
+// Gives the awaits of a function the facts of model/facts/resultUses.ts.
+
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { encodeUses, type ResultUse } from '../../model/facts/resultUses.ts';
+import type { SiteFacts } from '../../model/facts/sites.ts';
+import { lastSegment } from '../names.ts';
+import { consumerOf, contains } from '../paths.ts';
+import { is, type Node, type NodeOf } from '../syntax.ts';
+import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
+import { type Body, followResult } from './followResult.ts';
+
+/** Longer functions are mostly tests or generated code. */
+const maxAwaits = 100;
+const maxUses = 24;
+
+/** By `await`. `lineAt`: of an offset. */
+export function findResultFacts(tree: TreeIndex, lineAt: (offset: number) => number): ReadonlyMap<Node, SiteFacts> {
+  const facts = new Map<Node, SiteFacts>();
+  for (const [owner, own] of Map.groupBy(tree.all('AwaitExpression'), (path) => path.owner)) {
+    if (own.length > maxAwaits) continue;
+    const awaits = own.toSorted((a, b) => a.node.end - b.node.end || b.order - a.order);
+    const body = describeBody(tree, owner, awaits);
+    const uses = awaits.map((path): ResultUse[] => followResult(path, body).map((use) => ({ ...use, callee: '', linesAbove: 0 })));
+    for (const call of inSubtree(tree.all('CallExpression'), owner ?? tree.root)) {
+      if (call.owner !== owner || !mayBeSynchronousRead(call)) continue;
+      const position = body.positionOf(call.node);
+      const next = (position - 1) / 2;
+      if (awaits[next] === undefined) continue;
+      const callee = lastSegment(call.node.callee)?.name ?? '?';
+      const linesAbove = lineAt(awaits[next].node.start) - lineAt(call.node.callee.end);
+      for (const use of followResult(call, body)) if (use.last > position) uses[next]!.push({ ...use, callee, linesAbove });
+    }
+    if (uses.every((each) => each.length === 0)) continue;
+    for (const [at, { node }] of awaits.entries())
+      facts.set(node, { position: 2 * at + 2, ...(uses[at]!.length > 0 && { resultUses: encodeUses(uses[at]!.slice(0, maxUses)) }) });
+  }
+  return facts;
+}
+
+function describeBody(tree: TreeIndex, owner: IndexedPath['owner'], awaits: readonly IndexedPath[]): Body {
+  let byName: ReadonlyMap<string, readonly IndexedPath[]> | undefined;
+  const countUpTo = (offset: number): number => countBefore(awaits.length, (at) => awaits[at]!.node.end <= offset);
+  return {
+    owner,
+    positionAfter: (offset) => 2 * countUpTo(offset) + 1,
+    positionOf(node) {
+      const around = awaits.findIndex((each) => contains(each.node, node));
+      return around < 0 ? 2 * countUpTo(node.end) + 1 : 2 * around + 2;
+    },
+    identifiers(name) {
+      byName ??= Map.groupBy(inSubtree(tree.all('Identifier'), owner ?? tree.root), ({ node }) => node.name);
+      return byName.get(name) ?? [];
+    },
+  };
+}
+
+/** Whether the call ends its chain, and the code keeps or tests its result. */
+function mayBeSynchronousRead(call: IndexedPath<NodeOf<'CallExpression'>>): boolean {
+  const consumer = consumerOf(call);
+  if (is(consumer.node, 'MemberExpression', 'OptionalMemberExpression')) return !is(consumerOf(consumer).node, 'CallExpression');
+  return is(consumer.node, 'VariableDeclarator', 'IfStatement', 'UnaryExpression', 'BinaryExpression', 'LogicalExpression');
+}
