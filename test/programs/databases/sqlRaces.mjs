@@ -1,0 +1,136 @@
+// Two calls of each job overlap in a SQL database. A comment has the start of the finding that its line must get; no other line gets one.
+
+const tables = [
+  'accounts (id int PRIMARY KEY, email varchar(20), balance int, note varchar(20), guest varchar(20), seen varchar(30), done int)',
+  'tags (name varchar(20), post int)',
+  'names (name varchar(20) PRIMARY KEY)',
+  'bills (number int)',
+];
+
+/** `query` takes `?` for a parameter, and returns rows. */
+export async function runRaces(query) {
+  for (const table of tables) await query(`CREATE TABLE ${table}`);
+  const find = async (id) => (await query('SELECT * FROM accounts WHERE id = ?', [id]))[0];
+  const balanceOf = async (id) => (await find(id)).balance;
+  const store = (id, balance) => query('UPDATE accounts SET balance = ? WHERE id = ?', [balance, id]);
+  const save = ({ id, note, guest }) => query('UPDATE accounts SET note = ?, guest = ? WHERE id = ?', [note, guest, id]);
+  const jobs = {
+    async lostUpdate(n, both) {
+      const [{ id, balance }] = await query("SELECT id, balance FROM accounts WHERE email = 'a'");
+      await both();
+      await query('UPDATE accounts SET balance = ? WHERE id = ?', [balance + n, id]); // warning: An update of accounts.balance was lost
+    },
+    async lostInHelpers(n, both) {
+      const sum = n + (await balanceOf(1));
+      await both();
+      await store(1, sum); // warning: An update of accounts.balance was lost
+    },
+    async wholeRow(n, both) {
+      const account = await find(1);
+      await both();
+      await save({ ...account, [n === 1 ? 'note' : 'guest']: 'new' }); // warning: An update of accounts.
+    },
+    async overdraft(_, both) {
+      if ((await balanceOf(1)) < 80) return;
+      await both();
+      await query('UPDATE accounts SET balance = balance - 80 WHERE id = 1'); // warning: A check of accounts.balance
+    },
+    async seat(n, both) {
+      if ((await find(1)).guest) return;
+      await both();
+      await query('UPDATE accounts SET guest = ? WHERE id = 1', [`guest ${n}`]); // warning: A check of accounts.guest
+    },
+    async claim(_, both) {
+      const [job] = await query('SELECT id FROM accounts WHERE done = 0 ORDER BY id LIMIT 1');
+      await both();
+      await query('UPDATE accounts SET done = 1 WHERE id = ?', [job.id]); // warning: A check of accounts.done
+      await query('INSERT INTO bills (number) VALUES (?)', [job.id]);
+    },
+    async firstSight(n, both) {
+      if ((await find(1)).seen) return;
+      await both();
+      await query('UPDATE accounts SET seen = ? WHERE id = 1', [`2020-01-0${n} 10:00:00`]); // information: A check of accounts.seen
+    },
+    async duplicate(_, both) {
+      const rows = await query('SELECT post FROM tags WHERE name = ?', ['red']);
+      await both();
+      if (rows.length === 0) await query('INSERT INTO tags (name) VALUES (?)', ['red']); // warning: Two calls passed the check
+    },
+    async nextNumber(_, both) {
+      const [{ top }] = await query('SELECT max(number) AS top FROM bills');
+      await both();
+      await query('INSERT INTO bills (number) VALUES (?)', [top + 1]); // warning: Two calls computed
+    },
+    async skew(n, both) {
+      const [{ free }] = await query('SELECT count(*) AS free FROM accounts WHERE done = 0');
+      await both();
+      if (free > 1) await query('UPDATE accounts SET done = 1 WHERE id = ?', [n]); // warning: Write skew
+    },
+    async voucher(n, both) {
+      if (!(await find(2))) return;
+      await both();
+      await query('DELETE FROM accounts WHERE id = 2'); // warning: Two calls acted
+      await query('INSERT INTO bills (number) VALUES (?)', [n]);
+    },
+    async otherRows(n, both) {
+      const old = await balanceOf(n);
+      await both();
+      await store(n, old + 1);
+    },
+    async typedNumber(n, both) {
+      const account = await find(1);
+      if (!account) return;
+      await both();
+      await store(account.id, 50 + n);
+    },
+    async counter(n, both) {
+      if (!(await find(1))) return;
+      await both();
+      await query('UPDATE accounts SET balance = balance + 1 WHERE id = 1');
+      await query('INSERT INTO bills (number) VALUES (?)', [n]);
+    },
+    async guarded(_, both) {
+      if ((await balanceOf(1)) < 10) return;
+      await both();
+      await query('UPDATE accounts SET balance = balance - 10 WHERE id = 1 AND balance >= 10');
+    },
+    async optimistic(n, both) {
+      const old = await balanceOf(1);
+      await both();
+      await query('UPDATE accounts SET balance = ? WHERE id = 1 AND balance = ?', [old + n, old]);
+    },
+    async sparedWrite(n, both) {
+      const note = `note ${n}`;
+      const account = await find(1);
+      await both();
+      if (account.note !== note) await save({ ...account, note });
+    },
+    async listThenAppend(n, both) {
+      const rows = await query('SELECT name FROM tags WHERE post = 3');
+      await both();
+      await query('INSERT INTO tags (name, post) VALUES (?, 3)', [`tag ${n}`]);
+      return rows;
+    },
+    async uniqueIndex(_, both) {
+      if ((await query("SELECT name FROM names WHERE name = 'red'")).length > 0) return;
+      await both();
+      await query("INSERT INTO names (name) VALUES ('red')").catch(() => {});
+    },
+  };
+  for (const job of Object.values(jobs)) {
+    await query('DELETE FROM accounts');
+    await query("INSERT INTO accounts VALUES (1, 'a', 100, 'old', NULL, NULL, 0), (2, 'b', 100, 'old', NULL, NULL, 0)");
+    await overlap(job);
+  }
+}
+
+/** Runs two calls, each of which can wait until both have come that far. */
+export function overlap(job) {
+  const { promise, resolve } = Promise.withResolvers();
+  let arrived = 0;
+  const both = () => {
+    if (++arrived === 2) resolve();
+    return promise;
+  };
+  return Promise.all([job(1, both), job(2, both)]);
+}

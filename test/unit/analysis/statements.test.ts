@@ -1,0 +1,45 @@
+// What the shapes of statements do to which rows.
+
+import { expect, it } from 'vitest';
+import { readMongo } from '../../../src/analysis/databases/statements/readMongo.ts';
+import { readRedis } from '../../../src/analysis/databases/statements/readRedis.ts';
+import { readSql } from '../../../src/analysis/databases/statements/readSql.ts';
+
+function summary(reading) {
+  if (typeof reading === 'string') return reading;
+  const { verb, table, keys, assigned, relative, lock, isAggregate, isConditional } = reading;
+  const conditions = [...keys].map(([name, value]) => `${name}==${value}`);
+  const changes = [...assigned].map(([name, value]) => (relative.has(name) ? `${name}+=` : `${name}=${value}`));
+  const traits = [lock !== 'none' && lock, isAggregate && 'aggregate', isConditional && 'conditional'];
+  return [verb, table, ...conditions, ...changes, ...traits].filter(Boolean).join(' ');
+}
+
+it.each([
+  ['SELECT "public"."Item"."n" FROM "public"."Item" WHERE ("public"."Item"."id" = $1 AND $2=$3) LIMIT $4', 'read item id==1'],
+  ['select `n` from `items` where `id` in ($1, $2) and `gone` is null limit $3, $4', 'read items id==1 gone==null'],
+  ['SELECT a.n FROM items a JOIN shops b ON b.id = a.shop WHERE b.id = $1 FOR UPDATE OF a', 'read items exclusive'],
+  ['SELECT EXISTS (SELECT $1 FROM items WHERE id = $2)', 'read items id==2 aggregate'],
+  ['UPDATE items SET n = n - $1, at = now() - interval $2 WHERE id = $3::int', 'update items id==3 n+= at=server'],
+  ['UPDATE items SET n = $1 WHERE id = (SELECT id FROM items LIMIT $2)', 'update items id==server n=1 conditional'],
+  ['INSERT INTO items (n, id) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET n = EXCLUDED.n', 'update items id==2 n=1'],
+  ['INSERT INTO items (id, n) VALUES ($1, $2) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'update items id==1 n=2'],
+  ['INSERT OR REPLACE INTO items (id, n) VALUES ($1, $2)', 'update items id==1 id=1 n=2'],
+  ['INSERT OR IGNORE INTO items (id) VALUES ($1)', 'insert items id=1'],
+  ['lock table items in exclusive mode', 'lock items'],
+  ['SELECT pg_sleep($1)', 'no data'],
+  ['BEGIN', 'no data'],
+  ['WITH gone AS (DELETE FROM items RETURNING *) SELECT * FROM gone', 'not understood'],
+  ['SELECT ((', 'not understood'],
+])('reads the SQL %s', (shape, expected) => expect(summary(readSql(shape))).toBe(expected));
+
+it.each([
+  ['SET $1 $2 PX $3 NX', 'update key==1 value=2 conditional'],
+  ['HINCRBY $1 $2 $3', 'update key==1 field==2 value+='],
+  ['EVALSHA $1 $2 $3', 'not understood'],
+])('reads the command %s of Redis', (shape, expected) => expect(summary(readRedis(shape))).toBe(expected));
+
+it.each([
+  [{ find: 'items', filter: { _id: '$1', n: { $gt: '$2' } } }, 'read items _id==1'],
+  [{ update: 'items', updates: [{ q: { _id: '$1' }, u: { $inc: { n: '$2' }, $addToSet: { tags: '$3' } } }] }, 'update items _id==1 n+='],
+  [{ findAndModify: 'items', query: { _id: '$1' }, remove: '$2' }, 'delete items _id==1'],
+])('reads the command %j of MongoDB', (shape, expected) => expect(summary(readMongo(JSON.stringify(shape)))).toBe(expected));
