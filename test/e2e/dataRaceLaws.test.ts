@@ -38,21 +38,25 @@ const operation = fc
 /** The pairs of operations that race. */
 function reference(program) {
   const pasts = new Map();
+  const sizeOf = ({ reads, writes }) => Math.max(reads.length, writes.length);
   const meets = (a, b) => a.writes.some((byte) => b.reads.includes(byte) || b.writes.includes(byte));
   return program.flatMap((b, at) => {
     const earlier = program.slice(0, at);
     const written = b.isAtomic && b.reads.length > 0 && earlier.findLast((a) => a.isAtomic && `${a.writes}` === `${b.reads}`);
     const causes = earlier.filter((a) => a.thread === b.thread || a === written || (b.isReceive && a.to === b.thread));
     pasts.set(b, new Set(causes.flatMap((a) => [a, ...pasts.get(a)])));
-    return earlier.filter((a) => !pasts.get(b).has(a) && !(a.isAtomic && b.isAtomic) && (meets(a, b) || meets(b, a))).map((a) => [a, b]);
+    return earlier
+      .filter((a) => !pasts.get(b).has(a) && !(a.isAtomic && b.isAtomic && sizeOf(a) === sizeOf(b)) && (meets(a, b) || meets(b, a)))
+      .map((a) => [a, b]);
   });
 }
 
 const driver = `
   import { runInNewContext } from 'node:vm';
   import { MessageChannel, receiveMessageOnPort, Worker, workerData } from 'node:worker_threads';
-  const { load, store, wait, notify } = runInNewContext('Atomics');
   const { me, ports, turn, arrays } = workerData ?? start();
+  const onTurn = runInNewContext('(get) => (name) => (value) => Atomics[name](get(), 0, value)')(() => turn);
+  const [load, store, wait, notify] = ['load', 'store', 'wait', 'notify'].map(onTurn);
   function start() {
     const [turn, ...arrays] = Array.from({ length: steps.at(-1)[1] + 2 }, () => new Int32Array(new SharedArrayBuffer(16)));
     const [x, y, z] = [0, 1, 2].map(() => new MessageChannel());
@@ -64,14 +68,14 @@ const driver = `
     for (const port of ports) while (port && receiveMessageOnPort(port));
   }
   function waitFor(at) {
-    for (let now; (now = load(turn, 0)) !== at; ) wait(turn, 0, now);
+    for (let now; (now = load()) !== at; ) wait(now);
   }
   for (const [at, [thread, program, run]] of steps.entries()) {
     if (thread !== me) continue;
     waitFor(at);
     run(arrays[program]);
-    store(turn, 0, at + 1);
-    notify(turn, 0);
+    store(at + 1);
+    notify();
   }
   waitFor(steps.length);`;
 

@@ -12,7 +12,7 @@ import { noteUnchecked } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { threadName } from '../threadNames.ts';
 import { valueLogOf } from '../values/valueLog.ts';
-import { type Conflict, findConflicts } from './findConflicts.ts';
+import { type Conflict, findConflicts, isAtomic } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
 import { type ProcessMemory, type Step, sharedMemoryOf } from './sharedMemory.ts';
 
@@ -34,7 +34,7 @@ const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' |
 const maxClockEntries = 16e6;
 const maxNamedDoubts = 3;
 
-export const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
+const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
 
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {
@@ -79,12 +79,8 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
     const names = threadName(trace, unprobed) + (others.length > 0 ? ` and ${others.length} more` : '');
     skip(`in the thread ${names}, where no recorded code has used the memory, as with eval: true, a package or --variables-in`);
   }
-  // Atomic operations alone have no races.
-  if (
-    !steps.some((each) => isAccess(each) && !each.step.includes('atomic')) ||
-    !steps.some(({ step }) => step === 'found' || step === 'given')
-  )
-    return;
+  if (isUniformlyAtomic(steps.filter(isAccess))) return;
+  if (!steps.some(({ step }) => step === 'found' || step === 'given')) return;
   const ids = new Set(threads.map((thread) => trace.threads[thread].threadId));
   for (const doubt of ['addon', 'context'] as const) if (doubts.has(doubt)) return skip(reasons[doubt]);
   if (steps.some(({ step, subject }) => step === 'given' && !ids.has(subject))) return skip(reasons.thread);
@@ -99,6 +95,11 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
     const isShared = origin !== undefined && own.some(({ thread }) => thread !== own[0].thread);
     if (isShared && !findConflicts(own, ranges, work, report)) skip(reasons.size);
   }
+}
+
+/** Atomic operations of one size have no races. */
+function isUniformlyAtomic(accesses: readonly Step[]): boolean {
+  return accesses.every((each) => isAtomic(each) && each.bytes === accesses[0].bytes);
 }
 
 /** The threads that share memory, but have run no code with probes. An export can have steps and no values. */

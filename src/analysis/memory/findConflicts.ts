@@ -26,7 +26,9 @@ export const isWrite = ({ step }: Step): boolean => !step.endsWith('read');
 export const isAtomic = ({ step }: Step): boolean => step.includes('atomic');
 
 function canConflict(a: Ordered, b: Ordered): boolean {
-  return a.thread !== b.thread && (isWrite(a.step) || isWrite(b.step)) && !(isAtomic(a.step) && isAtomic(b.step));
+  // Atomic operations are aligned, so two of one size that overlap have the same bytes.
+  const areSynchronized = isAtomic(a.step) && isAtomic(b.step) && a.step.bytes === b.step.bytes;
+  return a.thread !== b.thread && (isWrite(a.step) || isWrite(b.step)) && !areSynchronized;
 }
 
 /** `work` is shared by all buffers. @returns false if a limit has ended the search */
@@ -44,7 +46,7 @@ export function findConflicts(
   const compared = new Int32Array(accesses.length).fill(-1);
   for (const [index, second] of accesses.entries()) {
     if (shadows.size * bounds.length > maxShadowCells || work.visits > maxVisits) return false;
-    const own = entryOf(shadows, `${second.thread} ${second.step.step}`, () => ({
+    const own = entryOf(shadows, `${second.thread} ${second.step.step} ${isAtomic(second.step) ? second.step.bytes : ''}`, () => ({
       example: second,
       last: new Int32Array(bounds.length).fill(-1),
     }));

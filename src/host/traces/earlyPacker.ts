@@ -12,8 +12,8 @@ import { type AtomicFile, openAtomicFile } from '../files/atomicFile.ts';
 import { belongsToOtherUser, type ListedSegment, listThreads } from '../runFolder/runFolder.ts';
 import { readSegment } from '../runFolder/segmentFrames.ts';
 import { valueOrNull } from '../valueOrNull.ts';
+import type { RunInFolder } from './maskRun.ts';
 import { packChunk, packFrame, packRest, packStart } from './packRun.ts';
-import type { RunInFolder } from './readRecordedRun.ts';
 
 /** About 16 MB. Fewer are packed within a few hundredths of a second. */
 const minClosedFiles = 8;
@@ -106,7 +106,8 @@ export class EarlyPacker {
     return path;
   }
 
-  #startsWithPacked({ threads }: RunInFolder): boolean {
+  #startsWithPacked({ threads, isMasked }: RunInFolder): boolean {
+    if (isMasked) return false;
     const same = threads.filter(({ firstFile, frames }) =>
       this.#threads.get(firstFile)?.frames.every((packed, at) => at < frames.length && packed === describeFrame(frames[at]!)),
     );

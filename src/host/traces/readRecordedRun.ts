@@ -12,6 +12,7 @@ import { describeSystemError, HostError } from '../errors.ts';
 import { openSource } from '../files/fileBytes.ts';
 import { type ListedSegment, listThreads } from '../runFolder/runFolder.ts';
 import { readSegment } from '../runFolder/segmentFrames.ts';
+import { maskRun, type RunInFolder } from './maskRun.ts';
 
 /** A manifest contains a command line and the facts of a machine. */
 const maxManifestBytes = 16 * 1024 * 1024;
@@ -38,11 +39,6 @@ export function readRunFolder(folder: string, endOf?: EndOf, known?: KnownSegmen
   return readThreads(readManifest(folder), listThreads(folder), endOf, known);
 }
 
-export interface RunInFolder extends RecordedRun {
-  /** `firstFile`: the path of its oldest segment. */
-  readonly threads: readonly (RecordedThread & { readonly firstFile: string })[];
-}
-
 type EndOf = (thread: SegmentName) => number | undefined;
 type KnownSegments = ReadonlyMap<string, RecordedThread>;
 
@@ -59,7 +55,11 @@ export function readThreads(
     const first = segments[0]!;
     return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(first), firstFile: first.path };
   });
-  return { manifest, threads: threads.filter(({ frames }) => frames.length > 0), damage: damage.length === 0 ? null : damage.join('; ') };
+  return maskRun({
+    manifest,
+    threads: threads.filter(({ frames }) => frames.length > 0),
+    damage: damage.length === 0 ? null : damage.join('; '),
+  });
 }
 
 /** @throws TraceFormatError if it is not the folder of a run */

@@ -259,7 +259,7 @@ export class RecordReader {
   }
 }
 
-function readSites(input: ByteReader): Site[] {
+export function readSites(input: ByteReader): Site[] {
   const sites: Site[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) {
     const site = { kind: input.byte(), name: input.text(), line: input.unsigned(), column: input.unsigned() };
@@ -269,7 +269,7 @@ function readSites(input: ByteReader): Site[] {
   return sites;
 }
 
-function readValues(input: ByteReader): StoredValue[] {
+export function readValues(input: ByteReader): StoredValue[] {
   const values: StoredValue[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) {
     const doubled = input.unsigned();
@@ -278,7 +278,7 @@ function readValues(input: ByteReader): StoredValue[] {
   return values;
 }
 
-function readIds(input: ByteReader): number[] {
+export function readIds(input: ByteReader): number[] {
   const ids: number[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) ids.push(input.unsigned());
   return ids;

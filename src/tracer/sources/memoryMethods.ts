@@ -1,4 +1,4 @@
-// Patches the methods of typed arrays, `DataView` and `Buffer`, and says which of their elements a call has used.
+// Patches the methods of typed arrays, `DataView`, `Buffer` and `SharedArrayBuffer`, and says which elements a call has used.
 
 import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
 import { fail, guarded } from '../base/guard.ts';
@@ -9,6 +9,7 @@ import { dataProperty } from '../base/properties.ts';
 export interface MethodListener {
   /** Returns the site of the call that has this last argument, or 0. */
   takeSite(last: unknown): number;
+  created(buffer: object): void;
   /** It grows whenever the thread may have been ordered with another one. */
   orderings(): number;
   /** NaN for anything but a typed array. */
@@ -22,6 +23,12 @@ export interface MethodListener {
 type Use = (on: MethodListener, site: number, view: unknown, result: unknown, a: unknown, b: unknown, c: unknown) => void;
 
 const { max, min, trunc } = Math;
+const Bytes = Uint8Array;
+
+/** A view of a whole buffer. */
+export function bytesOf(buffer: unknown): Uint8Array {
+  return new Bytes(buffer as SharedArrayBuffer);
+}
 
 /** NaN if converting it could run code of the program. */
 export function toInteger(value: unknown, absent = 0): number {
@@ -42,6 +49,7 @@ function useRange(on: MethodListener, site: number, isWrite: boolean, view: unkn
 }
 
 const readsSome: Use = (on, site, view) => on.used(site, false, view, NaN, NaN);
+const writesSome: Use = (on, site, view) => on.used(site, true, view, NaN, NaN);
 const readsAll: Use = (on, site, view) => useRange(on, site, false, view);
 const writesAll: Use = (on, site, view) => useRange(on, site, true, view);
 /** A text in the place of a position is an encoding. */
@@ -72,7 +80,9 @@ const ofTypedArrays: Readonly<Record<string, Use | null>> = {
   },
 };
 
-const ofBuffers: Readonly<Record<string, Use>> = {
+const ofBuffers: Readonly<Record<string, Use | null>> = {
+  slice: null,
+  subarray: null,
   fill: (on, site, view, _result, _value, start, end) => useRange(on, site, true, view, withoutEncoding(start), withoutEncoding(end)),
   write: (on, site, view, bytes, _text, offset) => on.used(site, true, view, toInteger(withoutEncoding(offset)), toInteger(bytes)),
   toString: (on: MethodListener, site: number, view: unknown, _result: unknown, _encoding: unknown, start: unknown, end: unknown) =>
@@ -81,6 +91,19 @@ const ofBuffers: Readonly<Record<string, Use>> = {
     on.used(site, false, view, toInteger(from), toInteger(bytes));
     on.used(site, true, target, toInteger(to), toInteger(bytes));
   },
+};
+
+const readingBufferMethod = /^(?:equals|compare|includes|indexOf|lastIndexOf|toJSON)$|inspect|Slice$/;
+
+/** A method that is not known may write any byte. */
+function useOfBufferMethod(name: string): Use | null | undefined {
+  if (Object.hasOwn(ofBuffers, name)) return ofBuffers[name];
+  return useOfNumber(name) ?? (readingBufferMethod.test(name) ? readsSome : writesSome);
+}
+
+const copiesBuffer: Use = (on, site, buffer, copy, start, end) => {
+  on.created(copy as object);
+  useRange(on, site, false, bytesOf(buffer), start, end);
 };
 
 function useOfNumber(name: string): Use | undefined {
@@ -110,20 +133,32 @@ export function prepareMemoryMethods(on: MethodListener): () => void {
   };
   prepare(getPrototypeOf(Int8Array.prototype), (name) => (Object.hasOwn(ofTypedArrays, name) ? ofTypedArrays[name] : readsSome));
   prepare(DataView.prototype, useOfNumber);
-  prepare(Buffer.prototype, (name) => (Object.hasOwn(ofBuffers, name) ? ofBuffers[name] : useOfNumber(name)));
+  prepare(Buffer.prototype, useOfBufferMethod);
+  prepare(globalThis.SharedArrayBuffer?.prototype ?? {}, (name) => (name === 'slice' ? copiesBuffer : null));
   return () => {
     for (let at = 0; at < patches.length; at++) patches[at]!();
   };
 }
 
+/** The buffer whose `write` or `toString` is running. Those know their bytes, and call a method such as `utf8Write`, which does not. */
+let delegating: unknown;
+
 function createWrapper(original: Method, use: Use, on: MethodListener): Method {
+  const delegates = use === ofBuffers.write || use === ofBuffers.toString;
   return {
     method(this: unknown, ...args: unknown[]): unknown {
+      if (this === delegating) return apply(original, this, args);
       const site = on.takeSite(args.length === 0 ? undefined : args[args.length - 1]);
       // A callback can throw, or wait for the writer of an element that was read before.
       if (use === readsAll) guarded('shared memory', () => readsSome(on, site, this, undefined, undefined, undefined, undefined));
       const orderings = use === readsAll ? on.orderings() : 0;
-      const result = apply(original, this, args);
+      let result: unknown;
+      if (delegates) delegating = this;
+      try {
+        result = apply(original, this, args);
+      } finally {
+        delegating = undefined;
+      }
       try {
         // A callback can take a lock or send a message between two reads.
         const known = use === readsAll && on.orderings() !== orderings ? readsSome : use;

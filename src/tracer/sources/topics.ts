@@ -117,6 +117,8 @@ export interface Events {
   portCreated: [port: object];
   /** This comes before the listeners of the program. `transferred` has the ports of the message, in the order of its transfer list. */
   portReceiving: [port: object, transferred: readonly object[], message: unknown];
+  /** The port that is receiving has no endpoint. */
+  unrecordedMessage: [port: object, message: unknown];
   portClosed: [port: object];
   messageChannelCreated: [channel: MessageChannel];
   broadcastChannelCreated: [channel: BroadcastChannel];

@@ -12,7 +12,7 @@ import { is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { isDerived, literalKey, nameOfExpression } from './describe.ts';
 import { packageAt } from './imports.ts';
-import { planElement, planQuotedElement } from './memoryProbes.ts';
+import { planElement, planQuotedElement, planSpreadFields } from './memoryProbes.ts';
 import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';
@@ -168,8 +168,10 @@ function planProperties(path: IndexedPath, context: Context, isQuoted: boolean):
   const properties = childrenOf(path);
   for (const property of properties) {
     const { node } = property;
-    if (node.type === 'SpreadElement') wrapped(property.firstChild!, context);
-    else if (!is(node, 'ObjectProperty') || takesName(node.value)) context.planInner(property, context);
+    if (node.type === 'SpreadElement') {
+      wrapped(property.firstChild!, context);
+      planSpreadFields(property.firstChild!.node, context);
+    } else if (!is(node, 'ObjectProperty') || takesName(node.value)) context.planInner(property, context);
     else {
       const memberKey = literalKey(node.key, node.computed) ?? '…';
       if (node.computed) wrapped(childOf(property, node.key), context);

@@ -11,7 +11,7 @@ import { type CallNode, is, isFunction, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import { missed } from './blindWrites.ts';
 import { nameOfExpression } from './describe.ts';
-import { planGlobalCall, planMemoryCall } from './memoryProbes.ts';
+import { planHandedArguments, planMemoryCall } from './memoryProbes.ts';
 import { type Anchor, conditional, type Found, type Planner } from './planner.ts';
 import type { Context, Draft, Facts } from './region.ts';
 
@@ -44,11 +44,14 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
     );
   });
   if (changing.has(key)) markChange(callee, facts, spots, context, anchor);
-  planGlobalCall(callee, args, context);
+  planHandedArguments(callee, key, args, context);
   planMemoryCall(callee.node, key, args.at(-1)?.node, context, anchor);
   if (!isLookup) region.effects++;
   const endsWithText = args.length > 1 && is(args.at(-1)!.node, 'StringLiteral');
-  return { role: 'call', facts: { ...facts, endsWithText, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) } };
+  return {
+    role: 'call',
+    facts: { ...facts, endsWithText, keySpot: spots[0]?.index ?? 0, isSecret: isSecret || isOfSecrets(facts, context) },
+  };
 }
 
 function isOfSecrets({ key, holder = 0 }: Facts, { region }: Context): boolean {

@@ -113,8 +113,7 @@ export class Region {
 
   /** Plans `X` → `(t=X, id&&r(site,spot,id,t,scope), t)`, which costs only a branch in hot code. */
   record(node: Node, spot: Draft, id: string, scope = ''): void {
-    // V8 would name an anonymous function after `t`.
-    if (this.id === lastId || this.hasFunction(node)) return this.recordByCall(node, spot, id, scope);
+    if (this.id === lastId || this.revealsTemporary(node)) return this.recordByCall(node, spot, id, scope);
     const [open, close] = node.type === 'SequenceExpression' ? '()' : ['', ''];
     const cache = isNoted(spot, id, scope) ? this.declareCache(id) : undefined;
     this.surround(
@@ -134,10 +133,10 @@ export class Region {
     );
   }
 
-  hasFunction(node: Node): boolean {
-    const functions = this.#walk.tree.all('Function');
-    const next = functions[countBefore(functions.length, (at) => functions[at]!.node.start < node.start)];
-    return takesName(node) || (next !== undefined && next.node.start < node.end);
+  /** V8 names an anonymous function after the variable that gets it, and the error of a `yield*` quotes the operators around it. */
+  revealsTemporary(node: Node): boolean {
+    const { tree } = this.#walk;
+    return takesName(node) || containsAny(node, tree.all('Function')) || containsAny(node, tree.all('YieldExpression'));
   }
 
   /** `{ total }` needs its key once the value has a probe. */
@@ -150,6 +149,12 @@ export class Region {
     for (const [node, open, close] of this.#wrappers) wrapOutside(node, this.code(open()), this.code(close()), this.#walk);
     this.#walk.edits.describe(this.#site, { spots: JSON.stringify(this.spots, (_, value) => (value === false ? undefined : value)) });
   }
+}
+
+/** `paths`: in the order of the source. */
+function containsAny(node: Node, paths: readonly IndexedPath[]): boolean {
+  const next = paths[countBefore(paths.length, (at) => paths[at]!.node.start < node.start)];
+  return next !== undefined && next.node.start < node.end;
 }
 
 /** See tracer/features/values/valueProbes.ts. */

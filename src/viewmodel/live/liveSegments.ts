@@ -8,10 +8,13 @@ import type { TraceBuilder } from '../../replay/traceBuilder.ts';
 
 /** Contains the header of a thread, and the checkpoint with which a later file of the thread starts. */
 const identityBytes = 4096;
+const tailBytes = 64;
 
 interface LiveSegment {
   readonly segment: SegmentReplay;
   readonly firstBytes: Uint8Array;
+  /** The end of what it has got so far. */
+  lastBytes: readonly number[];
   readonly queued: Uint8Array[];
 }
 
@@ -33,10 +36,14 @@ export class LiveSegments {
     const live = this.#byName.get(name) ?? {
       segment: this.#builder.addSegment(first),
       firstBytes: Uint8Array.from(first?.subarray(0, identityBytes) ?? []),
+      lastBytes: [],
       queued: [],
     };
     if (first !== undefined) this.#byName.set(name, live);
-    for (const { payload } of frames) live.queued.push(payload);
+    for (const { payload } of frames) {
+      live.queued.push(payload);
+      live.lastBytes = appendToTail(live.lastBytes, payload);
+    }
     return live.segment;
   }
 
@@ -70,12 +77,33 @@ export class LiveSegments {
       return name;
     });
     if (unmatched.size > 0) return false;
+    const isMoved = threads.some(({ frames }, thread) => {
+      const live = this.#byName.get(names[thread]);
+      return live !== undefined && !hasTailOf(live, frames);
+    });
+    if (isMoved) return false;
     threads.forEach(({ frames, cutBytes }, thread) => {
       const knownBytes = this.#byName.get(names[thread])?.segment.replay.bytes ?? 0;
       this.push(names[thread], skipBytes(frames, knownBytes)).cutBytes = cutBytes;
     });
     return true;
   }
+}
+
+function appendToTail(tail: readonly number[], bytes: Uint8Array): readonly number[] {
+  return [...tail, ...bytes.subarray(-tailBytes)].slice(-tailBytes);
+}
+
+/** False if packing has masked a secret in the known records, which moves all later bytes. */
+function hasTailOf({ segment, lastBytes }: LiveSegment, frames: readonly Frame[]): boolean {
+  let left = segment.replay.bytes;
+  let tail: readonly number[] = [];
+  for (const frame of frames) {
+    const size = frame.payloadBytes ?? frame.payload.length;
+    if (left > 0 && left - size < tailBytes) tail = appendToTail(tail, frame.payload.subarray(0, left));
+    left -= size;
+  }
+  return tail.join() === lastBytes.join();
 }
 
 /** A frame of a mapped file can have been read in several parts. */

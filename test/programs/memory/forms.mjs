@@ -6,9 +6,10 @@ import { BroadcastChannel, isMainThread, MessageChannel, parentPort, Worker } fr
 
 const bytes = (a) => Buffer.from(a.buffer);
 const data = (a) => new DataView(a.buffer);
-// Like a package, this code has no probes.
-const lock = new Function('a', 'while (Atomics.compareExchange(a, 9, 0, 1)) Atomics.wait(a, 9, 1); return 1');
-const unlock = new Function('a', 'Atomics.store(a, 9, 0); Atomics.notify(a, 9)');
+// Like a package, this code has no probes. It fetches the view itself, because one that it is given would be "not checked".
+const withoutProbes = (body, run = new Function('get', `const a = get(); ${body}`)) => (a) => run(() => a);
+const lock = withoutProbes('while (Atomics.compareExchange(a, 9, 0, 1)) Atomics.wait(a, 9, 1); return 1');
+const unlock = withoutProbes('Atomics.store(a, 9, 0); Atomics.notify(a, 9)');
 const both = (run) => [run, run];
 
 const cases = [

@@ -11,6 +11,7 @@ function startRecording(environment = {}) {
   const secrets = new SecretValues(realm, environment);
   const texts = new TextPreviews(secrets, realm);
   return {
+    secrets,
     show: (text: string) => texts.of(text, 200, false).slice(1, -1),
     assign: (name: string, text: string) => texts.of(text, 200, secrets.isName(name)).slice(1, -1),
   };
@@ -65,6 +66,13 @@ describe('after a name of a secret has held a text', () => {
   ])('%s = %j is masked everywhere', (name, text) => {
     const { show, assign } = startRecording();
     expect([assign(name, text), show(text), show(`got ${text}`)]).toEqual(['***1', '***1', 'got ***']);
+  });
+
+  it.each(['/digest/', '/api/v2/items/:itemId', 'Timeout', 'content-length'])('token = %j in a package is masked only there', (words) => {
+    const { show, assign, secrets } = startRecording();
+    secrets.isInPackage = true;
+    expect([assign('token', words), show(words), show(`${words}a`)]).toEqual(['***1', words, `${words}a`]);
+    expect([assign('token', 'k3Jx9Qw2'), show('got k3Jx9Qw2')]).toEqual(['***2', 'got ***']);
   });
 
   it.each(['number', 'JSXOpeningElement', 'LEFT_CURLY_BRACE', 'string-literal'])('tokenType = %j is no secret', (word) => {

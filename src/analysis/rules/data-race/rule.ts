@@ -3,10 +3,9 @@
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { nameOfSource, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { clockOf } from '../../clocks/clocks.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { clockIndexOf, findDataRaces, type Race } from '../../memory/dataRaces.ts';
+import { findDataRaces, type Race } from '../../memory/dataRaces.ts';
 import { isAtomic, isWrite } from '../../memory/findConflicts.ts';
 import type { Step } from '../../memory/sharedMemory.ts';
 import { threadName } from '../../threadNames.ts';
@@ -16,8 +15,8 @@ export const dataRace: Rule = {
   isAboutOrder: true,
   question: 'Which threads use the same shared memory without an order?',
   help: [
-    'Two accesses to the same bytes of a `SharedArrayBuffer` are a data race if they come from different threads, one of them writes, they are not both atomic, and neither happened before the other. An update can then be lost, or a reader can see half of a change. The rule also reports a race that did no harm in this run.',
-    'Hold one lock during both accesses, use `Atomics` for both, or hand the memory over with a message.',
+    'Two accesses to the same bytes of a `SharedArrayBuffer` are a data race if they come from different threads, one of them writes, they are not atomic operations of the same size, and neither happened before the other. An update can then be lost, or a reader can see half of a change. The rule also reports a race that did no harm in this run.',
+    'Hold one lock during both accesses, use `Atomics` with one element size for both, or hand the memory over with a message.',
     'The rule needs `--variables`. It checks the elements and methods of typed arrays, `DataView` and `Buffer` in the files whose values are recorded. Order comes from messages, the starts and ends of threads, Web Locks and `Atomics`, also inside packages. Where an order may be missing from the trace, as with WebAssembly or a native addon, the report says "not checked" instead.',
   ].join('\n\n'),
   severity: 'warning',
@@ -45,13 +44,7 @@ function describe(trace: Trace, { first, second, offset, count }: Race): Found {
   const lineOf = ({ source }: Step): number => trace.sources.line[source];
   const threadOf = ({ task }: Step): number => trace.tasks.thread[task];
   const steps = [first.step, second.step].sort((a, b) => rankOf(a) - rankOf(b) || lineOf(a) - lineOf(b) || threadOf(a) - threadOf(b));
-  const threads = steps.map(threadOf);
   const location = sourceLocation(trace, steps[0].source);
-  const withClock = (step: Step): TranslatableText => {
-    const clock = clockOf(clockIndexOf(trace), step.event);
-    const entries = threads.map((thread) => `${threadName(trace, thread)}: ${clock[thread]}`);
-    return translatableText('{0} here, at the vector clock ({1})', accessText(trace, step), entries.join(', '));
-  };
   return {
     id: findingId('dataRace', location, ''),
     severity: 'warning',
@@ -64,7 +57,7 @@ function describe(trace: Trace, { first, second, offset, count }: Race): Found {
       ...steps.map((step) => accessText(trace, step)),
     ),
     evidence: steps.map(({ event }) => ({ kind: 'event', index: event })),
-    related: steps.flatMap((step) => relatedAt(trace, step.source, withClock(step))),
+    related: steps.flatMap((step) => relatedAt(trace, step.source, accessText(trace, step))),
   };
 }
 

@@ -130,7 +130,8 @@ export function recordAtomics(
     const isRepeated = lastUseOf(cell)?.records === log.records && load(cell.view, cell.index) === value && read(cell) === value;
     if (!isRepeated) return run(cell, 'atomic update', operation, value);
     lastUses[slotOf(cell)] = { ...lastUses[slotOf(cell)]!, records: log.records };
-    return value;
+    // An element is never −0.
+    return value === 0 ? 0 : value;
   };
   const compareExchange = (cell: Cell, operation: Method, expected: unknown, value: unknown): unknown => {
     const willFail = lastUseOf(cell) && typeof value === typeof expected && differ(load(cell.view, cell.index), expected, cell.bytes);

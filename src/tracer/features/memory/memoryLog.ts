@@ -20,6 +20,9 @@ export interface SharedView {
   isNamed: boolean;
 }
 
+const noSite = 0;
+const noBuffer = 0;
+
 // Captured at startup, because they are patched, and the program may replace them.
 const { add, load } = Atomics;
 const { isView } = ArrayBuffer;
@@ -85,6 +88,11 @@ export class MemoryLog {
     return ticket;
   }
 
+  /** Another thread has caused what runs now, by a way that has no records. */
+  noteUnknownOrder(): void {
+    if (this.isOn) this.step('unknown order', noSite, noBuffer, 0, 0);
+  }
+
   doubt(reason: MemoryDoubt): void {
     if (!this.#doubts[reason]) this.recorder.observe('memoryDoubt', 0, { reason });
     this.#doubts[reason] = true;
@@ -96,7 +104,7 @@ export class MemoryLog {
     const id = ++this.#bufferCount;
     this.#buffers.set(buffer, id);
     this.cells[processCells.hasMemory] = 1;
-    this.step(origin, 0, id, 0, apply(maxByteLength, buffer, []));
+    this.step(origin, noSite, id, 0, apply(maxByteLength, buffer, []));
     if (id === 1) this.onFirstBuffer();
     return id;
   }
@@ -106,7 +114,7 @@ export class MemoryLog {
     const view = this.viewOf(object);
     if (view === null || view.isNamed) return;
     view.isNamed = true;
-    this.step('view', 0, view.buffer, view.offset, view.width, { subject: id });
+    this.step('view', noSite, view.buffer, view.offset, view.width, { subject: id });
   }
 
   /** Null for anything else. `mayBeOwn`: the caller may be the tracer, which has shared memory of its own. */

@@ -6,8 +6,9 @@ import { prepareMemoryMethods } from '../../sources/memoryMethods.ts';
 import { interceptAtomics } from '../../sources/memoryOrder.ts';
 import { processCells } from '../../sources/sharedBuffers.ts';
 import { topicOf } from '../../sources/topics.ts';
-import { evaluate, type Operand } from '../sharedState/operands.ts';
+import { evaluate, type Operand, peekExactly } from '../sharedState/operands.ts';
 import { recordAtomics } from './atomicAccesses.ts';
+import { HandedMemory } from './handedMemory.ts';
 import { lengthOf, type MemoryLog } from './memoryLog.ts';
 import { PlainAccesses } from './plainAccesses.ts';
 
@@ -33,6 +34,7 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
   interceptAtomics(log, recordAtomics(log, plain, otherRecords, takeAtomicSite));
   log.onFirstBuffer = prepareMemoryMethods({
     takeSite,
+    created: (buffer) => log.idOf(buffer, 'created'),
     orderings: () => otherRecords() + atomicCalls,
     lengthOf: (view) => (util.types.isTypedArray(view) ? lengthOf(view, false) : NaN),
     used: (site, isWrite, view, from, count) => log.hasBudget && plain.add(site, isWrite, view, from, count),
@@ -58,34 +60,43 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     if (typeof index === 'number') plain.element(site, isWrite, view, index + addend);
     else if (index === undefined) plain.add(site, isWrite, view, NaN, NaN);
   };
+  const handed = new HandedMemory(log, plain);
+  const handOver = (site: number, value: object, callee: Operand | undefined): void =>
+    handed.add(site, value, callee && evaluate(callee, peekExactly));
   return {
     /** Its first element is 0 until the process has shared memory. */
-    H: (): Int32Array => hasMemory,
+    memoryFlag: (): Int32Array => hasMemory,
     /** An access in a loop, which compares the next one with the result. */
-    A: element,
-    /** An element is read, updated or written. */
-    R(site: number, key: unknown, view: unknown): unknown {
+    accessInLoop: element,
+    readElement(site: number, key: unknown, view: unknown): unknown {
       if (hasMemory[0]) element(site, false, view, key);
       return key;
     },
-    U(site: number, key: unknown, view: unknown): unknown {
+    updateElement(site: number, key: unknown, view: unknown): unknown {
       if (hasMemory[0]) element(site, true, view, key);
       return key;
     },
-    W(site: number, value: unknown, view: unknown, key: unknown): unknown {
+    writeElement(site: number, value: unknown, view: unknown, key: unknown): unknown {
       if (hasMemory[0]) element(site, true, view, key);
       return value;
     },
-    /** Code without probes gets this value. */
-    B(site: number, value: unknown): void {
-      if (isView(value) && log.hasBudget) guarded(part, quoted, site, false, [value], undefined, 0);
+    /** The start of the operand of a global function. `Buffer` has a getter, which no operand follows. */
+    globals: { __proto__: globalThis, Buffer },
+    /** A function that may have no probes gets this value. */
+    handOver(site: number, value: unknown, callee?: Operand): unknown {
+      if (handed.mayHaveMemory(site, value)) guarded(part, handOver, site, value, callee);
+      return value;
     },
-    /** Whether `Q` is needed, which takes an element as operands. */
-    S: (): boolean => log.isOn,
-    Q: (site: number, isWrite: boolean, object: Operand, key?: Operand, addend = 0): void =>
+    spreadFields(site: number, value: unknown): unknown {
+      if (isView(value) && log.isOn) guarded(part, quoted, site, false, [value], undefined, 0);
+      return value;
+    },
+    /** Whether `quotedElement` is needed, which takes an element as operands. */
+    checksMemory: (): boolean => log.isOn,
+    quotedElement: (site: number, isWrite: boolean, object: Operand, key?: Operand, addend = 0): void =>
       guarded(part, quoted, site, isWrite, object, key, addend),
     /** A method is about to be called with this last argument. */
-    C(site: number, last: unknown): unknown {
+    beforeMethod(site: number, last: unknown): unknown {
       if (!log.isOn) return last;
       call.site = site;
       call.last = last;

@@ -48,7 +48,6 @@ function followBuffers(log: MemoryLog): Listening {
     const { buffers } = findSharedBuffers(value);
     for (let at = 0; at < buffers.length; at++) log.step(step, 0, log.idOf(buffers[at]!), at, 0, { subject });
   };
-  const noteUnknownOrder = (): void => void (log.isOn && log.step('unknown order', 0, 0, 0, 0));
   observeNativeCode(
     (reason) => log.doubt(reason),
     (buffer) => util.types.isSharedArrayBuffer(buffer) && log.doubt('WebAssembly'),
@@ -61,9 +60,15 @@ function followBuffers(log: MemoryLog): Listening {
     portReceiving(port, _transferred, message) {
       if (!controlPorts.has(port)) pass('received', message);
       // It becomes the event `error` of a worker.
-      else if (dataProperty(message, 'type') === 'errorMessage') noteUnknownOrder();
+      else if (dataProperty(message, 'type') === 'errorMessage') log.noteUnknownOrder();
     },
-    portClosed: (port) => log.isOn && getEventListeners(port as EventTarget, 'close').length > 0 && noteUnknownOrder(),
+    // For example, a chunk of a transferred stream. The messages with which Node.js runs a worker and its output reach no listener.
+    unrecordedMessage(port, message) {
+      if (!log.isOn || controlPorts.has(port)) return;
+      const type = dataProperty(message, 'type');
+      if (type !== 'stdioPayload' && type !== 'stdioWantsMoreData') log.noteUnknownOrder();
+    },
+    portClosed: (port) => log.isOn && getEventListeners(port as EventTarget, 'close').length > 0 && log.noteUnknownOrder(),
     workerCreated(worker, options) {
       controlPorts.add((getSymbolProperty(worker, 'kPort') as object | undefined) ?? worker);
       pass('given', dataProperty(options, 'workerData'), worker.threadId);

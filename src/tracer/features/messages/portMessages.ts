@@ -6,6 +6,7 @@ import { dataProperty, getSymbolProperty } from '../../base/properties.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { isOpen } from '../../sources/ports.ts';
 import { sharedBuffersOf } from '../../sources/sharedMemory.ts';
+import { topicOf } from '../../sources/topics.ts';
 import { defineEndpoint, noPorts } from './endpoints.ts';
 import { linksOf } from './links.ts';
 import { listenersOf } from './listeners.ts';
@@ -29,7 +30,9 @@ export const portMessages: Feature = {
     if (launch.givenStdio?.length) followOwnStdio(ports, resources.current(), launch.givenStdio, recorder);
     return {
       portCreated: (port) => ports.created(port),
-      portReceiving: (port, transferred) => ports.receiving(port, transferred),
+      portReceiving(port, transferred, message) {
+        if (!ports.receiving(port, transferred)) topicOf('unrecordedMessage').publish(port, message);
+      },
       portClosed: (port) => ports.closed(port),
       messageChannelCreated({ port1, port2 }) {
         if (recorder.isSuppressed) return;
@@ -125,7 +128,7 @@ function followCopies(ports: Ports, { resources }: Tracer): Listening {
       ports.follow(port, endpoint);
       const asyncId = asyncIdOf(port);
       const onCallback = (): void => {
-        if (isOpen(port)) return ports.receiving(port, []);
+        if (isOpen(port)) return void ports.receiving(port, []);
         resources.unwatch(asyncId);
         ports.closed(port);
       };

@@ -30,12 +30,14 @@ export class Ports {
     this.#newPorts.push(port);
   }
 
-  receiving(port: object, transferred: readonly object[]): void {
+  /** @returns whether the message was recorded */
+  receiving(port: object, transferred: readonly object[]): boolean {
     this.takeNewPorts();
     const endpoint = this.#receivers.get(port) ?? this.recognize(port);
-    if (endpoint === undefined) return;
+    if (endpoint === undefined) return false;
     this.listeners.beforeMessage(port);
     this.received(endpoint, transferred);
+    return true;
   }
 
   closed(port: object): void {

@@ -9,7 +9,7 @@ export interface Realm extends Pick<typeof globalThis, 'RegExp' | 'Map' | 'Set' 
   encodeForUrl(text: string): string;
   /** Without signs, and without escapes such as `%21`. */
   skeletonOf(text: string): string;
-  replaceAll(text: string, pattern: string | RegExp, replacement: string): string;
+  replaceAll(text: string, pattern: string | RegExp, replacement: string | ((match: string) => string)): string;
   /** V8 keeps a whole string alive for the sake of a part of it. */
   copyOf(text: string): string;
 }

@@ -1,4 +1,4 @@
-// The forms in which a secret appears within other texts: as it is, in JSON, in a URL, and in Base64.
+// The forms in which a secret appears within other texts: as it is, in JSON, in a preview, in a URL, and in Base64.
 // Base64 is computed here, because the program can replace the methods of `Buffer`.
 
 import { unitAt } from '../../../model/wire/utf8.ts';
@@ -21,10 +21,15 @@ export function spellingsOf(secret: string, realm: Realm): Spellings {
   const bytes = realm.unescape(inUrl);
   const spellings = new realm.Set<string>().add(secret).add(start).add(inUrl);
   spellings.add(slice(realm.JSON.stringify(start), 1, -1));
+  for (const spelling of new realm.Set(spellings)) spellings.add(escapeForPreview(slice(spelling, 0, maxLength), realm));
   for (let firstBit = 0; firstBit < 6; firstBit += 2)
     spellings.add(inBase64(bytes, firstBit, `${letters}+/`)).add(inBase64(bytes, firstBit, `${letters}-_`));
   const skeleton = realm.skeletonOf(inUrl);
   return { exact: [...spellings], skeleton: skeleton.length < minSkeletonLength ? '' : skeleton };
+}
+
+export function escapeForPreview(text: string, { JSON, replaceAll }: Realm): string {
+  return replaceAll(replaceAll(slice(JSON.stringify(text), 1, -1), '\\"', '"'), "'", "\\'");
 }
 
 /** The digits that depend on these bytes alone. Where the first one starts depends on how many bytes precede them. */

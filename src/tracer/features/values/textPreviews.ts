@@ -1,9 +1,11 @@
 // The previews of strings: quoted, shortened and masked, with a number that tells apart those with the same preview.
 
+import { hashOfPart } from '../../../model/texts/fingerprints.ts';
 import { mask } from '../../../model/texts/secrets.ts';
 import { unitAt } from '../../../model/wire/utf8.ts';
 import { type Realm, slice } from './realm.ts';
 import type { SecretValues } from './secretValues.ts';
+import { escapeForPreview } from './spellings.ts';
 
 /** Only the start of a longer text is searched for secrets, which is more than a preview shows. */
 const maxReadLength = 400;
@@ -14,7 +16,6 @@ const cacheSlots = 16;
 /** Hashing a longer text takes microseconds, so the hashes of the last ones are kept. */
 const minLongLength = 2048;
 const longSlots = 8;
-const { imul } = Math;
 
 interface Cached extends Pick<TextPreviews, 'identity' | 'isMasked'> {
   readonly text: string;
@@ -62,7 +63,7 @@ export class TextPreviews {
     const masked = secret === 0 ? this.#secrets.maskWithin(start) : mask;
     this.isMasked = masked !== start;
     const shown = masked.length > maxLength ? `${slice(masked, 0, maxLength)}…` : masked;
-    const escaped = isPlain(shown) ? shown : this.#escape(shown);
+    const escaped = isPlain(shown) ? shown : escapeForPreview(shown, this.#realm);
     // A hash of a secret would allow guessing it.
     this.identity = this.isMasked ? secret || this.#secrets.distinguish(text) : escaped === text ? 0 : this.#hash(text);
     return secret === 0 ? `'${escaped}'` : `'${mask}${secret}'`;
@@ -74,11 +75,6 @@ export class TextPreviews {
     if (this.#longTexts[slot]?.text !== text) this.#longTexts[slot] = { text, hash: hash(text) };
     return this.#longTexts[slot]!.hash;
   }
-
-  #escape(text: string): string {
-    const { replaceAll } = this.#realm;
-    return replaceAll(replaceAll(slice(this.#realm.JSON.stringify(text), 1, -1), '\\"', '"'), "'", "\\'");
-  }
 }
 
 function isPlain(text: string): boolean {
@@ -89,9 +85,7 @@ function isPlain(text: string): boolean {
   return true;
 }
 
-/** FNV-1a. */
+/** Never 0. */
 function hash(text: string): number {
-  let sum = 0x811c9dc5 ^ text.length;
-  for (let at = 0; at < text.length; at++) sum = imul(sum ^ unitAt(text, at), 0x01000193);
-  return (sum >>> 2) + 1;
+  return hashOfPart(text, 0, text.length) + 1;
 }

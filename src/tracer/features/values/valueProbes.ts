@@ -3,15 +3,14 @@
 import { enterSpot, exitSpot } from '../../../model/facts/spots.ts';
 import { guarded } from '../../base/guard.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
-import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
-import type { MemoryLog } from '../memory/memoryLog.ts';
 import { createMemoryProbes } from '../memory/memoryProbes.ts';
 import { memoryLogOf } from '../memory/memorySharing.ts';
 import type { Probes } from '../probes/probes.ts';
 import { heapWatchOf } from '../profile/liveAllocations.ts';
 import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { Account } from './account.ts';
+import { createFingerprintWriter } from './fingerprintFile.ts';
 import { ValueRecorder } from './valueRecorder.ts';
 
 const part = 'variables';
@@ -20,12 +19,15 @@ export function withValues(probes: Probes, tracer: Tracer): Probes {
   const { loading, recorder } = tracer;
   if (loading?.variables === undefined) return probes;
   recorder.observe('variablesRecorded', 0, {});
-  return { ...probes, V: Object.freeze(createValueProbes(recorder, loading.variables, memoryLogOf(tracer), heapWatchOf(tracer))) };
+  return { ...probes, V: Object.freeze(createValueProbes(tracer, loading.variables)) };
 }
 
 /** An `id` of 0 says that the call or pass is over its budget. */
-function createValueProbes(recorder: Recorder, files: VariableFiles, memory: MemoryLog, watchHeap: () => void): object {
-  const values = new ValueRecorder(recorder, files, memory);
+function createValueProbes(tracer: Tracer, files: VariableFiles): object {
+  const { recorder, contract } = tracer;
+  const memory = memoryLogOf(tracer);
+  const watchHeap = heapWatchOf(tracer);
+  const values = new ValueRecorder(recorder, files, memory, createFingerprintWriter(contract.folder));
   const accounts: Account[] = [];
   files.onSites = (end) => {
     for (let at = accounts.length; at < end; at++) accounts[at] = new Account();

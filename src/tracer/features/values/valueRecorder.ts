@@ -11,7 +11,7 @@ import { cheapValues, ValueBudget } from './account.ts';
 import { type KnownObject, KnownObjects } from './objectKinds.ts';
 import { Previews, previewLength } from './previews.ts';
 import { createRealm } from './realm.ts';
-import { SecretValues } from './secretValues.ts';
+import { type SecretListener, SecretValues } from './secretValues.ts';
 import { type Access, accessOf, Sharing } from './sharing.ts';
 import { TextPreviews } from './textPreviews.ts';
 
@@ -72,13 +72,13 @@ export class ValueRecorder {
   #lastAt = 0;
   readonly #fields: StoredValue[] = [0, 0, 0, 0, 0, ''];
 
-  constructor(recorder: Recorder, files: VariableFiles, memory: MemoryLog) {
+  constructor(recorder: Recorder, files: VariableFiles, memory: MemoryLog, onSecret: SecretListener) {
     const realm = createRealm();
     this.#recorder = recorder;
     this.#files = files;
     this.#memory = memory;
     this.#parse = realm.JSON.parse;
-    this.#secrets = new SecretValues(realm, process.env);
+    this.#secrets = new SecretValues(realm, process.env, onSecret);
     this.#texts = new TextPreviews(this.#secrets, realm);
     this.#previews = new Previews(this.objects, this.#texts, this.#secrets, realm);
   }
@@ -114,6 +114,7 @@ export class ValueRecorder {
     const spot = spots[index]!;
     const isSecret = spot.isSecret || spots[spot.namedBy]!.namesSecret;
     const outerScope = scope === id ? 0 : scope;
+    this.#secrets.isInPackage = this.#files.isOfPackage(site);
     if (spot.isKey) spot.namesSecret = typeof value === 'string' && this.#secrets.isName(value);
     if (isObject(value)) {
       const known = this.objects.of(value);

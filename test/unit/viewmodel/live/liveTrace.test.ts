@@ -53,6 +53,15 @@ describe('LiveTrace', () => {
     expect((await live.open().overview()).counts).toMatchObject({ threads: 2, tasks: 20 });
   });
 
+  it('refuses a packed trace in which masking has changed the records that it knows', () => {
+    const work = Array.from({ length: 9 }, () => ({ kind: 0, passed: 5, a: 1, b: 0 }));
+    const frames = framesOf({ pid: 1 }, work, [2]).map((frame) => ({ ...frame, records: 1 }));
+    const live = new LiveTrace(testManifest, new ManualClock());
+    live.push('one', frames.slice(0, 3));
+    const shortened = frames.with(1, { ...frames[1], payload: frames[1].payload.subarray(1) });
+    expect(live.endAs({ manifest: testManifest, damage: null, threads: [{ frames: shortened, cutBytes: 0 }] })).toBe(false);
+  });
+
   it('property: answers a paused view while the trace grows and ends', async () => {
     await fc.assert(
       fc.asyncProperty(randomRun, async ({ threads, sizes, turns }) => {
