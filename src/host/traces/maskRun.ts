@@ -23,7 +23,7 @@ export interface RunInFolder extends RecordedRun {
 }
 
 /** Readers find code and samples by these texts. The password `postgres` must not hide the folder of that package. */
-const structuralRecords: ReadonlySet<number> = new Set([op.sampler, op.series, op.sourceFile, op.shared]);
+const structuralRecords: ReadonlySet<number> = new Set([op.sampler, op.sourceFile, op.shared]);
 const structuralObservations: ReadonlySet<number> = new Set([observationTypes.spot.code, observationTypes.valueFile.code]);
 const scriptName = /^[^=]*\.[cm]?[jt]sx?$/;
 

@@ -28,8 +28,9 @@ export function spellingsOf(secret: string, realm: Realm): Spellings {
   return { exact: [...spellings], skeleton: skeleton.length < minSkeletonLength ? '' : skeleton };
 }
 
-export function escapeForPreview(text: string, { JSON, replaceAll }: Realm): string {
-  return replaceAll(replaceAll(slice(JSON.stringify(text), 1, -1), '\\"', '"'), "'", "\\'");
+export function escapeForPreview(text: string, realm: Realm): string {
+  const { replaceAll } = realm;
+  return replaceAll(replaceAll(slice(realm.JSON.stringify(text), 1, -1), '\\"', '"'), "'", "\\'");
 }
 
 /** The digits that depend on these bytes alone. Where the first one starts depends on how many bytes precede them. */
