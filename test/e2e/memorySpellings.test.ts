@@ -93,6 +93,7 @@ const main = `${imports}
     for (const program of programs) {
       const [{ view, flag, port }] = (await messages.next()).value;
       await program.work(view, flag, port);
+      await messages.next();
       parentPort.postMessage(0);
     }
   } else {
@@ -105,6 +106,7 @@ const main = `${imports}
       worker.postMessage({ view, flag, port: port2 }, [port2]);
       await program.wait(flag, port1);
       await program.use(view);
+      worker.postMessage(0);
       await ends.next();
     }
     const cell = new Int32Array(new SharedArrayBuffer(4));

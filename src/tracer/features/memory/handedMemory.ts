@@ -24,6 +24,8 @@ type Effect = 'none' | 'read' | 'write';
 const maxSearchedValues = 200;
 /** After so many objects in a row without shared memory, a site no longer looks into objects, which would slow down hot code. */
 const maxVainSearches = 100;
+/** After so many calls in a row without an effect, a site is taken to call only such functions, for the same reason. */
+const maxHarmlessCalls = 1000;
 
 // Captured at startup, because the program may replace them.
 const { isView } = ArrayBuffer;
@@ -39,6 +41,7 @@ export class HandedMemory {
   readonly #plain: PlainAccesses;
   /** By site. */
   readonly #vainSearches: number[] = [];
+  readonly #harmlessCalls: number[] = [];
   #effects: WeakMap<object, Effect> | undefined;
   #hasProbes: ((callee: object) => boolean) | undefined;
 
@@ -49,12 +52,16 @@ export class HandedMemory {
 
   mayHaveMemory(site: number, value: unknown): value is object {
     if (typeof value !== 'object' || value === null || !this.#log.isOn) return false;
+    if (this.#harmlessCalls[site] === maxHarmlessCalls) return false;
     return isView(value) || (this.#vainSearches[site] ?? 0) < maxVainSearches;
   }
 
   /** `callee` is no function if it could not be read. */
   add(site: number, value: object, callee: unknown): void {
-    if (this.#log.recorder.isBusy || this.#effects?.get(callee as object) === 'none') return;
+    if (this.#log.recorder.isBusy) return;
+    const isHarmless = this.#effects?.get(callee as object) === 'none';
+    this.#harmlessCalls[site] = isHarmless ? (this.#harmlessCalls[site] ?? 0) + 1 : 0;
+    if (isHarmless) return;
     const found = this.#findMemory(value);
     this.#vainSearches[site] = found.length > 0 ? 0 : (this.#vainSearches[site] ?? 0) + 1;
     if (found.length === 0) return;
