@@ -33,7 +33,7 @@ export interface CaseOptions {
 
 let runs = 0;
 
-async function recordCases(program: string, names: readonly string[], options: CaseOptions) {
+export async function recordCases(program: string, names: readonly string[], options: CaseOptions) {
   const { services, folder, client = {}, level = 'full', recordsNames = true, thresholds } = options;
   const file = join(folder, `${++runs}.ctrace`);
   let output = '';

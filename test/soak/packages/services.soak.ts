@@ -1,5 +1,6 @@
 // Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
+import { checkRaces } from '../../support/databaseRaces.ts';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -62,6 +63,7 @@ async function* checkAll(
     mysql: { host, port: mysql!.port, user: 'root', database: 'test' },
     mongodb: { url: `mongodb://${host}:${mongodb!.port}` },
   };
+  for (const name of ['mysql', 'mongodb']) yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
   const path = join(redis!.folder, 'redis.sock');
   const variants: Readonly<Record<string, readonly object[]>> = {
     pgPool: [{}, { ssl }, { host: postgres!.folder }],

@@ -1,0 +1,42 @@
+// Races and locks in real Postgres and Redis servers. The soak test `services` has MySQL and MongoDB.
+
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
+import { withLockHolder } from '../../../src/analysis/databases/locks/rowLocks.ts';
+import { historiesAtLine } from '../../../src/analysis/left/describeHistory.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { makeFolder } from '../../e2e/support/runs.ts';
+import { checkRaces } from '../../support/databaseRaces.ts';
+import { findProgram, host, startPostgres, startRedis } from '../../support/serviceServers.ts';
+
+describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
+  let servers = [];
+  let options = {};
+  beforeAll(async () => {
+    servers = await Promise.all([startPostgres(), startRedis()]);
+    const services = { postgres: { host, port: servers[0].port, user: 'postgres' }, redis: { host, port: servers[1].port } };
+    options = { services, folder: makeFolder() };
+  }, 120_000);
+  afterAll(() => Promise.all(servers.map((server) => server.stop())));
+
+  it('tells the races of SQL and no look-alike, and both transactions of a deadlock', async () => {
+    const { cycle, location } = collectFindings(await checkRaces('postgres', options)).find(({ rule }) => rule === 'deadlock');
+    const party = { holds: { location: { line: location.line - 2 } }, wants: { location } };
+    expect(cycle).toMatchObject([party, party]);
+  });
+
+  it('tells the races of Redis, and has the history of a key', async () => {
+    const trace = await checkRaces('redis', options);
+    const { location } = collectFindings(trace).find(({ message }) => message.english.includes('An update'));
+    const [{ steps }] = historiesAtLine(trace, ({ line }) => line === location.line).things;
+    expect(steps.map(({ message }) => translateText(message).split(' ')[1])).toEqual(['GET', 'GET', 'SET', 'SET']);
+  });
+
+  it('names the call that has held the row of a statement', async () => {
+    const trace = await checkRaces('heldRow', options);
+    const update = commandsOf(trace).find(({ content }) => content?.shape.startsWith('UPDATE'));
+    const { message } = withLockHolder(trace, { message: '', related: [] }, update);
+    expect(translateText(message)).toContain('A transaction of ship held a lock on its row');
+  });
+});

@@ -1,0 +1,139 @@
+// Races and locks in real servers. A comment has the start of the finding that its line must get; no other line gets one.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { overlap, runRaces } from '../../../../test/programs/databases/sqlRaces.mjs';
+import { ioredis, mongodb, mysqlPool, pgPool, runCases } from './setup.mjs';
+
+async function inTransaction(connect, work) {
+  const client = await connect();
+  await client.query('BEGIN');
+  try {
+    await work(client);
+    await client.query('COMMIT');
+  } catch {
+    await client.query('ROLLBACK');
+  }
+  client.release();
+}
+
+async function locks(pool, connect) {
+  await pool.query('CREATE TABLE purses (id int PRIMARY KEY, coins int)');
+  await pool.query('INSERT INTO purses VALUES (1, 5), (2, 5)');
+  await overlap((n, both) =>
+    inTransaction(connect, async (client) => {
+      await client.query(`UPDATE purses SET coins = coins - 1 WHERE id = ${n}`);
+      await both();
+      await client.query(`UPDATE purses SET coins = coins + 1 WHERE id = ${3 - n}`); // postgres mysql warning: Deadlock in
+    }),
+  );
+}
+
+await runCases({
+  async postgres() {
+    const pool = await pgPool();
+    await runRaces(async (sql, values) => {
+      let count = 0;
+      const text = sql.replaceAll('?', () => `$${++count}`);
+      return (await pool.query(text, values)).rows;
+    });
+    await locks(pool, () => pool.connect());
+    for (const [isolation, lock] of [
+      ['READ COMMITTED', 'FOR UPDATE'],
+      ['SERIALIZABLE', ''],
+    ])
+      await overlap((n, both) =>
+        inTransaction(pool.connect.bind(pool), async (client) => {
+          await client.query(`SET TRANSACTION ISOLATION LEVEL ${isolation}`);
+          const { rows } = await client.query(`SELECT coins FROM purses WHERE id = 1 ${lock}`);
+          if (lock === '') await both();
+          await client.query('UPDATE purses SET coins = $1 WHERE id = 1', [rows[0].coins + n]);
+        }),
+      );
+  },
+
+  async heldRow() {
+    const pool = await pgPool();
+    await pool.query('CREATE TABLE parcels AS SELECT 1 AS id, 0 AS weight');
+    const other = await pool.connect();
+    let waiting;
+    async function weigh() {
+      await other.query('UPDATE parcels SET weight = 2 WHERE id = 1');
+      other.release();
+    }
+    await inTransaction(pool.connect.bind(pool), async function ship(client) {
+      await client.query('SELECT * FROM parcels WHERE id = 1 FOR UPDATE');
+      waiting = weigh();
+      await sleep(2000);
+    });
+    await waiting;
+  },
+
+  async mysql() {
+    const pool = await mysqlPool();
+    await runRaces(async (sql, values) => (await pool.execute(sql, values))[0]);
+    await locks(pool, () => pool.getConnection());
+    await pool.end();
+  },
+
+  async redis() {
+    const [redis, pool] = [await ioredis(), await pgPool()];
+    await pool.query('CREATE TABLE prices AS SELECT 1 AS id, 5 AS cents');
+    await overlap(async (n, both) => {
+      const list = JSON.parse((await redis.get('list')) ?? '[]');
+      await both();
+      await redis.set('list', JSON.stringify([...list, n])); // redis warning: An update of a key of Redis was lost
+    });
+    await overlap(async (_, both) => {
+      if (Number(await redis.get('used')) >= 1) return;
+      await both();
+      await redis.incr('used'); // redis warning: A check of a key of Redis
+    });
+    await overlap(async (n, both) => {
+      while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis has expired
+      await both();
+      await redis.del('lease');
+    });
+    await overlap(async (n) => {
+      while (!(await redis.set('longLease', n, 'EX', 600, 'NX'))) await sleep(10);
+      await redis.del('longLease');
+    });
+    const cleared = Promise.withResolvers();
+    async function show(both) {
+      const { rows } = await pool.query('SELECT cents FROM prices WHERE id = 1');
+      await both();
+      await cleared.promise;
+      await redis.set('price', JSON.stringify(rows[0])); // redis warning: A stale value was put into the cache
+    }
+    async function change(both) {
+      await both();
+      await pool.query('UPDATE prices SET cents = 7 WHERE id = 1');
+      await redis.del('price');
+      cleared.resolve();
+    }
+    await overlap((n, both) => (n === 1 ? show(both) : change(both)));
+    await redis.quit();
+  },
+
+  async mongodb() {
+    const { MongoClient } = await import('mongodb');
+    const client = await MongoClient.connect(mongodb.url);
+    const posts = client.db('races').collection('posts');
+    await posts.insertOne({ slug: 'a', likes: 0, tags: [] });
+    await overlap(async (n, both) => {
+      const post = await posts.findOne({ slug: 'a' });
+      await both();
+      await posts.updateOne({ _id: post._id }, { $set: { likes: post.likes + n } }); // mongodb warning: An update of posts.likes was lost
+    });
+    await overlap(async (_, both) => {
+      if (await posts.findOne({ slug: 'b' })) return;
+      await both();
+      await posts.insertOne({ slug: 'b' }); // mongodb warning: Two calls passed the check
+    });
+    await overlap(async (_, both) => {
+      if ((await posts.findOne({ slug: 'a' })).tags.includes('red')) return;
+      await both();
+      await posts.updateOne({ slug: 'a' }, { $addToSet: { tags: 'red' } });
+    });
+    await client.close();
+  },
+});
