@@ -23,6 +23,7 @@ import { pauseRecording } from '../runFolder/pauseAndResume.ts';
 import { writeManifest } from '../runFolder/runFolder.ts';
 import { withVariables } from '../system/environment.ts';
 import { describeMachine } from '../system/machine.ts';
+import { makeSecret } from '../system/secret.ts';
 import { rememberRun } from '../traces/runHistory.ts';
 
 export interface RecordingOptions
@@ -95,6 +96,7 @@ export function prepareRun(
     ...(options.variablesIn && { variablesIn: absoluteGlobs(options.variablesIn, (options.original ?? options).cwd) }),
     ...(options.includedPaths && { includedPaths: options.includedPaths }),
     linkSecret: options.environment[linkSecretVariable] || linkSecretIn(cache),
+    ...(recordsNames && level !== 'watch' && { valueSecret: makeSecret() }),
     writeMode: options.writeMode ?? 'mapped',
     limits: options.limits ?? defaultLimits,
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),

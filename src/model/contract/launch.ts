@@ -67,6 +67,8 @@ export interface LaunchContract extends ChosenFields {
   readonly variablesIn?: readonly string[];
   /** The key of the hashes by which messages are linked through brokers and proxies. Never to be stored. Without it, none are linked. */
   readonly linkSecret?: string;
+  /** The key of the hashes of the values in commands, new in each run. Never to be stored. Without it, commands have no content. */
+  readonly valueSecret?: string;
   /** `mapped` falls back to `buffered` on platforms where mapping is not available. */
   readonly writeMode: WriteMode;
   readonly limits: RecordingLimits;

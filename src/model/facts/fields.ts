@@ -15,6 +15,8 @@ interface ValueOf {
   readonly time: number;
   /** Identifies a promise within its thread. 0 if there is none. */
   readonly promise: number;
+  /** All remaining values, so no field can follow it. {@link Fields.encode} does not write it. */
+  readonly numbers: readonly number[];
 }
 
 export type FieldTypes = Readonly<Record<string, keyof ValueOf | readonly string[]>>;
@@ -60,7 +62,10 @@ export class Fields {
   /** Adds all fields to `into`. A name that this release does not know is undefined. */
   decode<Into extends object>(stored: readonly StoredValue[], ids: Ids, into: Into): Into {
     const fields = into as Record<string, unknown>;
-    for (let at = 0; at < this.names.length; at++) fields[this.names[at]!] = decodeValue(this.types[at]!, stored[at], ids);
+    for (let at = 0; at < this.names.length; at++) {
+      const type = this.types[at]!;
+      fields[this.names[at]!] = type === 'numbers' ? stored.slice(at).map(numberOf) : decodeValue(type, stored[at], ids);
+    }
     return into;
   }
 
@@ -85,9 +90,13 @@ export function codeIn(names: readonly string[], name: unknown): number {
   return 0;
 }
 
+function numberOf(stored: StoredValue | undefined): number {
+  return typeof stored === 'number' ? stored : 0;
+}
+
 function decodeValue(type: FieldTypes[string], stored: StoredValue | undefined, ids: Ids): unknown {
   if (type === 'text') return typeof stored === 'string' ? stored : '';
-  const number = typeof stored === 'number' ? stored : 0;
+  const number = numberOf(stored);
   if (typeof type !== 'string') return type[number - 1];
   if (type === 'site' || type === 'promise') return ids[type](number);
   return type === 'flag' ? number !== 0 : number;

@@ -500,6 +500,19 @@ const rows = {
   timerDelay: { ms: 'number' },
   /** A file of the user with the extension of a module is being read, mostly by the loader. It gets no `fileOpened`. */
   moduleRead: { path: 'text' },
+  /**
+   * The content of a command that has not ended, which replaces any earlier one. `shape` and `columns` are ids of strings, and a comma
+   * follows each column. `hashes`: so many `inputs`, and then the cells, row after row.
+   */
+  commandContent: {
+    command: 'number',
+    shape: 'number',
+    columns: 'number',
+    database: 'number',
+    countPlusOne: 'number',
+    inputs: 'number',
+    hashes: 'numbers',
+  },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -4,6 +4,7 @@ import { activityCode, functionCodes, spanCode, taskCode } from '../../model/cod
 import type { Observation } from '../../model/facts/observations.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
 import type { Activities } from './activities.ts';
+import { ContentReader } from './commandContent.ts';
 import { type Delivery, pairAnswers } from './deliveries.ts';
 import type { Levels } from './levels.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
@@ -14,7 +15,7 @@ interface Call extends UserCall {
   wait: number;
 }
 
-type Fields = { -readonly [Key in Exclude<keyof Command, 'span' | 'writer' | 'writtenFor'>]: Command[Key] };
+type Fields = { -readonly [Key in keyof Omit<Command, 'span' | 'writer' | 'writtenFor'>]: Command[Key] };
 type ReplayedCommand = Fields & {
   readonly row: ReplayedSpan['row'];
   readonly writer: Call | null;
@@ -40,6 +41,7 @@ export class Commands {
   readonly #levels: Levels;
   readonly #list: ReplayedCommand[] = [];
   readonly #open = new Map<number, ReplayedCommand>();
+  readonly #contents = new ContentReader();
   #delivery: Delivery | undefined;
   /** Of the functions that have resumed in the delivery. They resume because those have ended, not because of an answer. */
   readonly #callers = new Set<number>();
@@ -84,6 +86,11 @@ export class Commands {
     command.isInTransaction = record.isInTransaction;
     const detail = this.#thread.texts.intern(step === 'lost' ? 'connection closed' : record.error);
     this.#activities.end(timeNs, id, spanCode.command, name, { outcome: outcomes[step], detail, status: 0, source: 0 });
+  }
+
+  takeContent(record: Observation<'commandContent'>, recorded: (id: number) => string): void {
+    const command = this.#open.get(-1 - record.command);
+    if (command !== undefined) command.content = this.#contents.read(record, recorded);
   }
 
   #add(id: number, record: Observation<'command'>, textOf: (id: number) => number): ReplayedCommand {

@@ -7,6 +7,8 @@ import { minBlockedNs } from '../../../model/trace/commands.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
+import { type ContentRecorder, contentsOf } from './content/contentRecorder.ts';
+import type { Draft } from './content/draft.ts';
 import { type Statement, unnamed } from './decoder.ts';
 import type { Polls } from './polls.ts';
 import { ResponseEnd } from './responseEnd.ts';
@@ -20,6 +22,9 @@ const { code } = observationTypes.command;
 
 export interface SentCommand {
   readonly statement: Statement | null;
+  readonly content?: Draft | undefined;
+  /** Whether the content was recorded before the answer. */
+  hasEarlyContent?: boolean;
   readonly sentNs: number;
   /** Of the commands before it on its connection: the oldest, and once they are answered, the one that took longest. Undefined without any. */
   ahead: Statement | undefined;
@@ -48,6 +53,8 @@ export interface Address {
 }
 
 export class CommandRecorder {
+  readonly #tracer: Tracer;
+  #contents: ContentRecorder | undefined;
   readonly #recorder: Recorder;
   readonly #polls: Polls;
   readonly #responseEnd: ResponseEnd;
@@ -59,7 +66,9 @@ export class CommandRecorder {
   readonly #names: Record<Service, Map<string, number>> = { Postgres: new Map(), MySQL: new Map(), Redis: new Map(), MongoDB: new Map() };
   #commands = 0;
 
-  constructor({ recorder, contract, stacks, hasProgramHooks }: Tracer, polls: Polls) {
+  constructor(tracer: Tracer, polls: Polls) {
+    const { recorder, contract, stacks, hasProgramHooks } = tracer;
+    this.#tracer = tracer;
     this.#recorder = recorder;
     this.#polls = polls;
     this.#responseEnd = new ResponseEnd(recorder, hasProgramHooks);
@@ -68,6 +77,12 @@ export class CommandRecorder {
     const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
     this.#budget = new RequestBudget(() => recorder.note(note), { perSecond: 1000, burst: 100_000 });
     this.#lateBudget = new RequestBudget(() => recorder.note('Some slow or failed commands are missing from the lanes of services.'));
+  }
+
+  /** Created at its first use, because most programs have no database. */
+  get contents(): ContentRecorder | undefined {
+    this.#contents ??= contentsOf(this.#tracer);
+    return this.#contents;
   }
 
   /** To be called during the write, after a reading of the clock. */
@@ -90,12 +105,15 @@ export class CommandRecorder {
     const isNotable = step === 'failed' || step === 'lost' || clock.time - command.sentNs > slowNs;
     const isRecorded = command.id !== 0 || (changesState && hasFullDetail) || (isNotable && this.#lateBudget.take(clock.time));
     if (!isRecorded) return;
+    if (step !== 'failing') this.#writeContent(command);
     this.#write(address, command, step, 0, position, answers);
     if (!hasFullDetail && answers > 0) this.#responseEnd.expect();
   }
 
   /** Records a slow command, because it may never be answered. Repeats that after a gap. @returns false if it has to wait for the budget */
   stillOpen(address: Address, command: SentCommand): boolean {
+    if (!command.hasEarlyContent) this.#writeContent(command);
+    command.hasEarlyContent = true;
     if (command.statement === null || (command.id !== 0 && command.checkpoints === this.#recorder.checkpoints)) return true;
     if (command.id === 0 && !this.#lateBudget.take(this.#recorder.clock.time)) return false;
     this.#write(address, command, 'sent', 0);
@@ -113,6 +131,10 @@ export class CommandRecorder {
     if (command.id !== 0 && (lastNs > provenNs || lastNs > max(command.polledNs, command.sentNs) + minBlockedNs))
       this.#write(address, command, 'sent', 0);
     return command.polledNs > provenNs;
+  }
+
+  #writeContent({ id, content }: SentCommand): void {
+    if (id !== 0 && content !== undefined) this.contents?.write(id, content);
   }
 
   #write(address: Address, command: SentCommand, step: CommandStep, site: number, position = 0, answers = 0): void {

@@ -3,6 +3,7 @@
 import type { LinkKind, LinkRole } from '../../../model/kinds/linkKinds.ts';
 import type { CommandRole } from '../../../model/kinds/serviceKinds.ts';
 import { apply } from '../../base/intrinsics.ts';
+import type { ContentTools, Draft } from './content/draft.ts';
 
 export interface Statement {
   /** Such as `UPDATE stock`. Never contains a literal, a key or a value. */
@@ -16,8 +17,10 @@ export const unnamed: Statement = { name: 'command', role: 'other' };
 
 /** The server answers the commands of a connection in their order. */
 export interface Conversation {
-  /** `statement`: null for the housekeeping of a client, which is not recorded. */
-  sent(statement: Statement | null): void;
+  /** Without them, no contents are read. */
+  readonly contents?: ContentTools | undefined;
+  /** `statement`: null for the housekeeping of a client, which is not recorded. The decoder fills `content` until the answer. */
+  sent(statement: Statement | null, content?: Draft): void;
   /** The oldest command has its answer. `error`: a code, never a text of the server; empty if it succeeded, and null if that can't be read. */
   answered(error: string | null, isInTransaction: boolean, rows: number): void;
   /** The client no longer waits for the oldest command, which has probably asked for no answer. */

@@ -1,6 +1,7 @@
 // Decodes the protocol of Postgres, version 3. A command is a simple query, or the messages up to a Sync; ReadyForQuery answers it.
 
 import { hasRoom } from '../../base/refusals.ts';
+import { PostgresContent } from './content/postgresContent.ts';
 import { type Conversation, connect, type Decoder, endOfText, expect, type Statement, textOf, unnamed } from './decoder.ts';
 import { bigEndian32, Frames, maxKeptBytes } from './frames.ts';
 import { readStatement } from './sqlStatements.ts';
@@ -16,6 +17,8 @@ const clientTypes = typesIn('BCDEFHPQSXcdfp');
 // Without `W`, which starts replication.
 const serverTypes = typesIn('123ACDEGHIKNRSTVZcdnstv');
 const type = { bind: 66, close: 67, dataRow: 68, error: 69, execute: 69, call: 70, copyIn: 71, parse: 80, query: 81, sync: 83, ready: 90 };
+const description = { parameters: 116, row: 84, completion: 67 };
+const startupHeaderBytes = 8;
 const headerBytes = 5;
 const idle = 73;
 const codeField = 67;
@@ -31,6 +34,7 @@ export function isPostgresNegotiation(bytes: Buffer, length: number): boolean {
 
 export class PostgresDecoder implements Decoder {
   readonly #conversation: Conversation;
+  readonly #content: PostgresContent | undefined;
   readonly #prepared = new Map<string, Statement>();
   #unnamedStatement = unnamed;
   #hasStarted = false;
@@ -55,6 +59,7 @@ export class PostgresDecoder implements Decoder {
 
   constructor(conversation: Conversation) {
     this.#conversation = conversation;
+    this.#content = conversation.contents && new PostgresContent(conversation.contents);
   }
 
   /** Each message says what it is, so the end of an answer can't be missed between two of them. */
@@ -65,6 +70,7 @@ export class PostgresDecoder implements Decoder {
   written(bytes: Buffer, length: number): void {
     if (this.#hasStarted) return this.#split(this.#out, clientTypes, bytes, length);
     this.#hasStarted = true;
+    this.#content?.startup(bytes, startupHeaderBytes, length);
     this.#send(connect);
   }
 
@@ -92,17 +98,20 @@ export class PostgresDecoder implements Decoder {
     switch (bytes[at]) {
       case type.query:
         this.#isExtended = false;
-        return this.#send(readStatement(bytes, body, end, doubleQuote));
+        this.#send(readStatement(bytes, body, end, doubleQuote));
+        return this.#content?.query(bytes, body, end);
       case type.parse:
-        return this.#open(this.#prepare(bytes, body, end));
+        this.#open(this.#prepare(bytes, body, end));
+        return this.#content?.parse(bytes, body, end);
       case type.bind:
-        return this.#isOpen ? undefined : this.#open(this.#bound(bytes, body, end));
+        if (!this.#isOpen) this.#open(this.#bound(bytes, body, end));
+        return this.#content?.bind(bytes, body, end);
       case type.execute:
         return this.#open(unnamed);
       case type.call:
         return this.#send(unnamed);
       case type.close:
-        return void (bytes[body] === type.sync && this.#prepared.delete(textOf(bytes, body + 1, endOfText(bytes, body + 1, end))));
+        return void (bytes[body] === type.sync && this.#forget(textOf(bytes, body + 1, endOfText(bytes, body + 1, end))));
       case type.sync:
         if (!this.#isOpen) this.#send(null);
         this.#isOpen = false;
@@ -113,7 +122,7 @@ export class PostgresDecoder implements Decoder {
     // Before the Sync of another command, a query shares its ReadyForQuery, or is discarded after its error.
     expect(!this.#isOpen);
     this.#unanswered++;
-    this.#conversation.sent(statement);
+    this.#conversation.sent(statement, this.#content?.begin());
   }
 
   #open(statement: Statement): void {
@@ -129,6 +138,11 @@ export class PostgresDecoder implements Decoder {
     return statement;
   }
 
+  #forget(name: string): void {
+    this.#prepared.delete(name);
+    this.#content?.forget(name);
+  }
+
   #bound(bytes: Buffer, body: number, end: number): Statement {
     const start = endOfText(bytes, body, end) + 1;
     const nameEnd = endOfText(bytes, start, end);
@@ -137,7 +151,12 @@ export class PostgresDecoder implements Decoder {
 
   #onServerMessage(bytes: Buffer, at: number, end: number): void {
     const kind = bytes[at];
-    if (kind === type.dataRow) this.#rows++;
+    if (kind === type.dataRow) {
+      this.#rows++;
+      this.#content?.dataRow(bytes, at + 5, end);
+    } else if (kind === description.row) this.#content?.rowDescription(bytes, at + 5, end);
+    else if (kind === description.completion) this.#content?.commandComplete(bytes, at + 5, end);
+    else if (kind === description.parameters) this.#content?.parameterDescription(bytes, at + 5, end);
     else if (kind === type.error) this.#error = readSqlState(bytes, at + 5, end);
     else if (kind === type.copyIn) {
       // During such a copy, the server ignores each Sync: the one that was sent with it, and those of any commands behind it.
@@ -146,6 +165,7 @@ export class PostgresDecoder implements Decoder {
     } else if (kind === type.ready) {
       expect(end - at === 6 && this.#unanswered > (this.#isOpen ? 1 : 0));
       this.#unanswered--;
+      this.#content?.ready(this.#error);
       this.#conversation.answered(this.#error, bytes[at + 5] !== idle, this.#rows);
       this.#error = '';
       this.#rows = 0;

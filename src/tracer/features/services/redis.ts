@@ -1,11 +1,12 @@
 // Decodes the protocol of Redis: commands, their answers, and what the server pushes to subscribers.
 
 import { BullJobs, type JobScript } from './bullJobs.ts';
+import { RedisContent, type RedisDraft } from './content/redisContent.ts';
 import { type Conversation, type Decoder, expect, Queue, type Statement, unnamed } from './decoder.ts';
 import { redisError, redisStatement } from './redisCommands.ts';
 import { RespReader } from './respReader.ts';
 
-const type = { error: 45, bulkError: 33, list: 42, map: 37, push: 62 };
+const type = { error: 45, bulkError: 33, list: 42, map: 37, push: 62, integer: 58, null: 95 };
 /** The items of a command that are read, besides its verb: up to the keys of a script, or the options of a read. */
 const itemsOfVerb: ReadonlyMap<string, number> = new Map(
   Object.entries({ PUBLISH: 2, SPUBLISH: 2, CLIENT: 1, XREAD: 4, XREADGROUP: 8, EVAL: 20, EVALSHA: 20 }),
@@ -31,6 +32,7 @@ interface Pending {
   /** How many it still needs; 0 unless it changes subscriptions. */
   confirmations: number;
   readonly script: JobScript | undefined;
+  readonly content: RedisDraft | undefined;
 }
 
 export function isRedisCommand(bytes: Buffer, length: number): boolean {
@@ -41,6 +43,7 @@ export function isRedisCommand(bytes: Buffer, length: number): boolean {
 
 export class RedisDecoder implements Decoder {
   readonly #conversation: Conversation;
+  readonly #content: RedisContent | undefined;
   readonly #jobs: BullJobs;
   readonly #pending = new Queue<Pending>();
   #statement = unnamed;
@@ -55,21 +58,19 @@ export class RedisDecoder implements Decoder {
   readonly #subscribed: Record<Subscription, number> = { channels: 0, patterns: 0, shards: 0 };
   #isResp3 = false;
   readonly #out: RespReader = new RespReader({
-    wants: (index) => index <= this.#wantedItems && (index !== 1 || this.#wantedItems < 20),
+    wants: (index) => this.#wantsArgument(index) || this.#content?.wantsArgument(index) === true,
     onItem: (index, text, length) => this.#onArgument(index, text, length),
     onMessage: (offset) => this.#onCommand(offset),
   });
   readonly #in: RespReader = new RespReader({
-    wants: (index) => (index < 0 ? this.#isError || this.#pending.first?.script !== undefined : this.#wantsReplyItem(index)),
-    onItem: (index, text, length) => {
-      if (index < 0 || this.#isFailedItem) this.#scalar ||= text;
-      else this.#reply[index] = withLength(text, length);
-    },
+    wants: (index) => this.#hashesReplyItem(index) || this.#wantsReplyItem(index),
+    onItem: (index, text, length) => this.#onReplyItem(index, text, length),
     onMessage: (offset) => this.#onReply(offset),
   });
 
   constructor(conversation: Conversation) {
     this.#conversation = conversation;
+    this.#content = conversation.contents && new RedisContent(conversation.contents);
     this.#jobs = new BullJobs(conversation);
   }
 
@@ -85,12 +86,18 @@ export class RedisDecoder implements Decoder {
     this.#in.push(bytes, length);
   }
 
+  #wantsArgument(index: number): boolean {
+    return index <= this.#wantedItems && (index !== 1 || this.#wantedItems < 20);
+  }
+
   #onArgument(index: number, text: string, length: number): void {
     if (index > 0) {
-      this.#arguments[index] = withLength(text, length);
+      this.#content?.addArgument(index, text, length);
+      if (this.#wantsArgument(index)) this.#arguments[index] = withLength(text, length);
       return;
     }
     this.#statement = redisStatement(text);
+    this.#content?.begin(this.#statement);
     this.#wantedItems = itemsOfVerb.get(this.#statement.name) ?? 0;
   }
 
@@ -104,8 +111,9 @@ export class RedisDecoder implements Decoder {
     const statement: Statement = blocks === (role === 'blocking') ? this.#statement : { name, role: blocks ? 'blocking' : 'other' };
     this.#isQueuing = isInTransactionAfter(statement, this.#isQueuing);
     const script = name === 'EVAL' || name === 'EVALSHA' ? this.#jobs.scriptOf(items, offset) : undefined;
-    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || untilNone : 0, script });
-    this.#conversation.sent(housekeeping.has(phrase) ? null : statement);
+    const content = this.#content?.endCommand(this.#out.items);
+    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || untilNone : 0, script, content });
+    this.#conversation.sent(housekeeping.has(phrase) ? null : statement, content?.draft);
     if (items.length === 3 && (name === 'PUBLISH' || name === 'SPUBLISH'))
       this.#conversation.link('publication', 'put', offset, [items[1]!, items[2]!]);
     if (items.length > 0) this.#arguments = [];
@@ -128,8 +136,22 @@ export class RedisDecoder implements Decoder {
     return channels + patterns + shards > 0 || (this.#pending.first?.confirmations ?? 0) !== 0;
   }
 
+  #hashesReplyItem(index: number): boolean {
+    return this.#pending.first?.content?.hasData === true && !this.#mayBePush && this.#content!.wantsReplyItem(index);
+  }
+
   #wantsReplyItem(index: number): boolean {
+    if (index < 0) return this.#isError || this.#pending.first?.script !== undefined;
     return this.#mayBePush ? index < 4 : this.#isFailedItem || this.#pending.first?.script !== undefined;
+  }
+
+  #onReplyItem(index: number, text: string, length: number): void {
+    const { valueType } = this.#in;
+    if (this.#hashesReplyItem(index))
+      this.#content!.addReplyItem(index, text, valueType === type.null ? -1 : length, valueType === type.integer);
+    if (!this.#wantsReplyItem(index)) return;
+    if (index < 0 || this.#isFailedItem) this.#scalar ||= text;
+    else this.#reply[index] = withLength(text, length);
   }
 
   #onReply(offset: number): void {
@@ -146,7 +168,9 @@ export class RedisDecoder implements Decoder {
     if (!this.#isError) this.#followMode(statement);
     const wasInTransaction = this.#isInTransaction;
     if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, wasInTransaction);
-    this.#conversation.answered(this.#errorOf(statement, scalar, wasInTransaction), this.#isInTransaction, 0);
+    const error = this.#errorOf(statement, scalar, wasInTransaction);
+    this.#content?.endReply(statement, pending.content, error === '', this.#in.items);
+    this.#conversation.answered(error, this.#isInTransaction, 0);
   }
 
   /** Empty if the command has succeeded, and null if it was only queued. */

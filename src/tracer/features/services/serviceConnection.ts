@@ -5,6 +5,7 @@ import type { CommandStep } from '../../../model/kinds/serviceKinds.ts';
 import { fail } from '../../base/guard.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { type Address, type CommandRecorder, type SentCommand, slowNs } from './commandRecorder.ts';
+import type { ContentTools, Draft } from './content/draft.ts';
 import { type Conversation, type Decoder, expect, isCausedByBytes, Queue, type Statement, unnamed } from './decoder.ts';
 import type { Protocol } from './protocols.ts';
 
@@ -33,6 +34,10 @@ export class ServiceConnection implements Conversation {
     this.#parts = parts;
     this.#address = { id, service: protocol.service, peer, peerId: 0 };
     this.#decoder = new protocol.Decoder(this);
+  }
+
+  get contents(): ContentTools | undefined {
+    return this.#parts.commands.contents;
   }
 
   get isDecoding(): boolean {
@@ -71,12 +76,13 @@ export class ServiceConnection implements Conversation {
     if (!isUnderstood) this.end('unknown');
   }
 
-  sent(statement: Statement | null): void {
+  sent(statement: Statement | null, content?: Draft): void {
     const { recorder, commands } = this.#parts;
     const oldest = this.#pending.first;
     const sentNs = recorder.clock.time;
     const command: SentCommand = {
       statement,
+      content,
       sentNs,
       ahead: oldest && (oldest.statement ?? unnamed),
       id: 0,

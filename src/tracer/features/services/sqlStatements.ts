@@ -52,6 +52,11 @@ export function readStatement(bytes: Buffer, start: number, end: number, quote: 
   return statement;
 }
 
+/** `word`: in upper case. */
+export function isVerb(word: string): boolean {
+  return verbs.get(hashOf(word))?.name === word;
+}
+
 function findMainVerb(words: SqlWords): Verb | undefined {
   const { depth } = words;
   while (words.next()) {

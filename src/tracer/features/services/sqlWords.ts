@@ -21,6 +21,7 @@ export class SqlWords {
   /** Identifies the current word, whatever its case; 0 if it is quoted or follows a dot. */
   hash = 0;
   readonly #bytes: Buffer;
+  readonly #textStart: number;
   readonly #end: number;
   readonly #quote: number;
   #start = 0;
@@ -33,6 +34,7 @@ export class SqlWords {
   constructor(bytes: Buffer, start: number, end: number, quote: number) {
     this.#bytes = bytes;
     this.#at = start;
+    this.#textStart = start;
     this.#end = end;
     this.#quote = quote;
   }
@@ -83,7 +85,8 @@ export class SqlWords {
     for (; at < this.#end && isInWord(bytes[at]!, quote); at++) hash = addToHash(hash, bytes[at]!);
     // Other characters, or the prefix of a literal, as in `E'…'`.
     const isCut = quote === 0 ? at < this.#end && (bytes[at] === 39 || bytes[at]! > 127) : at >= this.#end || bytes[at] !== quote;
-    this.hash = quote !== 0 || bytes[start - 1] === dot ? 0 : hash;
+    const isAfterDot = start > this.#textStart && bytes[start - 1] === dot;
+    this.hash = quote !== 0 || isAfterDot ? 0 : hash;
     this.#slot = hash % recentTexts.length;
     this.#start = start;
     this.#wordEnd = at;

@@ -1,0 +1,167 @@
+// Turns the text of a SQL statement into its shape, which has no comments and no values.
+//
+//     UPDATE t SET a = 'x' /* why */ WHERE b = $1      UPDATE t SET a = $1 WHERE b = $2      $1 is the hash of x, and $2 is parameter 0
+//     CREATE USER ann PASSWORD 'x'; COMMIT             CREATE; COMMIT
+
+import { unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
+import { apply } from '../../../base/intrinsics.ts';
+import { makeRoom } from '../../../base/refusals.ts';
+import { maxKeptBytes } from '../frames.ts';
+import { isVerb } from '../sqlStatements.ts';
+import { maxInputs, type Shaper, type Slot, type SqlShape } from './draft.ts';
+import { type Dialect, SqlTokens, type Token } from './sqlTokens.ts';
+import type { ValueHasher } from './valueHasher.ts';
+
+export const unreadable: SqlShape = { text: '', hasData: false, slots: [] };
+
+const maxCached = 500;
+const shapedVerbs: ReadonlySet<string> = new Set(
+  'SELECT INSERT UPDATE DELETE REPLACE MERGE WITH TRUNCATE LOCK UNLOCK BEGIN COMMIT END ROLLBACK ABORT'.split(' '),
+);
+// Captured at startup, because the program may replace it.
+const { utf8Slice } = Buffer.prototype as unknown as { utf8Slice(start: number, end: number): string };
+
+export class SqlShaper implements Shaper {
+  readonly #hasher: ValueHasher;
+  readonly #dialect: Dialect;
+  readonly #cache = new Map<string, SqlShape>();
+
+  constructor(hasher: ValueHasher, dialect: Dialect) {
+    this.#hasher = hasher;
+    this.#dialect = dialect;
+  }
+
+  ofBytes(bytes: Buffer, start: number, end: number): SqlShape {
+    return start < end ? this.ofText(apply(utf8Slice, bytes, [start, end])) : unreadable;
+  }
+
+  ofText(sql: string): SqlShape {
+    if (sql.length > maxKeptBytes) return unreadable;
+    const known = this.#cache.get(sql);
+    if (known !== undefined) return known;
+    // In another encoding than UTF-8, a backslash can be a part of a character.
+    const shape = sql.includes('\ufffd') ? unreadable : new ShapeBuilder(sql, this.#dialect, this.#hasher).build();
+    makeRoom(this.#cache, maxCached, null);
+    this.#cache.set(sql, shape);
+    return shape;
+  }
+}
+
+/** `parameters`: by their positions. */
+export function inputsOf({ slots }: SqlShape, parameters: readonly ValueHash[]): readonly ValueHash[] {
+  const inputs: ValueHash[] = [];
+  for (let at = 0; at < slots.length; at++) {
+    const { parameter, literal } = slots[at]!;
+    inputs[at] = parameter < 0 ? literal : (parameters[parameter] ?? unknownHash);
+  }
+  return inputs;
+}
+
+class ShapeBuilder {
+  readonly #tokens: SqlTokens;
+  readonly #dialect: Dialect;
+  readonly #hasher: ValueHasher;
+  readonly #slots: Slot[] = [];
+  #text = '';
+  #hasData = false;
+  #inputs = 0;
+  #parameters = 0;
+  /** Of the current statement. */
+  #part: 'before verb' | 'after verb' | 'shaped' | 'omitted' = 'before verb';
+  /** The last two tokens of the shape. */
+  #last = '';
+  #beforeLast = '';
+
+  constructor(sql: string, dialect: Dialect, hasher: ValueHasher) {
+    this.#tokens = new SqlTokens(sql, dialect);
+    this.#dialect = dialect;
+    this.#hasher = hasher;
+  }
+
+  build(): SqlShape {
+    const tokens = this.#tokens;
+    for (let token = tokens.next(); token !== 'end'; token = tokens.next()) {
+      if (token === 'unsure') return unreadable;
+      if (token === 'symbol' && tokens.text === ';') {
+        this.#append(';');
+        this.#part = 'before verb';
+      } else if (this.#part === 'shaped') this.#add(token, tokens.text);
+      else if (this.#part === 'after verb') this.#addSecondToken(token, tokens.text);
+      else if (this.#part === 'before verb' && !this.#start(token, tokens.text)) return unreadable;
+    }
+    return { text: this.#text, hasData: this.#hasData, slots: this.#slots };
+  }
+
+  /** @returns false if no statement starts like this */
+  #start(token: Token, text: string): boolean {
+    this.#append(text);
+    if (token === 'symbol') return text === '(';
+    const verb = text.toUpperCase();
+    this.#part = shapedVerbs.has(verb) ? 'shaped' : 'after verb';
+    this.#hasData ||= this.#part === 'shaped';
+    return token === 'word' && isVerb(verb);
+  }
+
+  /** `START TRANSACTION` and `SET TRANSACTION` keep their shapes. */
+  #addSecondToken(token: Token, text: string): void {
+    this.#part = token === 'word' && text.toUpperCase() === 'TRANSACTION' ? 'shaped' : 'omitted';
+    if (this.#part === 'shaped') this.#append(text);
+  }
+
+  #add(token: Token, text: string): void {
+    if (token === 'word') this.#addWord(text);
+    else if (token === 'symbol' || token === 'name') this.#append(text);
+    else if (token === 'parameter') this.#addParameter(text);
+    else if (token === 'number') this.#addNumber(text);
+    else this.#addLiteral(token === 'literal' ? this.#hasher.ofValue(text) : unknownHash);
+  }
+
+  #addWord(text: string): void {
+    const word = text.length === 4 || text.length === 5 ? text.toUpperCase() : '';
+    if ((word !== 'TRUE' && word !== 'FALSE') || this.#isAfterIs()) return this.#append(text);
+    // Only Postgres has a type for these. The others store 1 and 0.
+    const value = word === 'TRUE';
+    this.#addLiteral(this.#hasher.ofValue(this.#dialect === 'Postgres' ? value : +value));
+  }
+
+  #isAfterIs(): boolean {
+    const last = this.#last.toUpperCase();
+    return last === 'IS' || (last === 'NOT' && this.#beforeLast.toUpperCase() === 'IS');
+  }
+
+  #addNumber(text: string): void {
+    const isNegative = this.#last === '-' && '=<>(,+-*/'.includes(this.#beforeLast);
+    if (isNegative) this.#text = this.#text.slice(0, -1);
+    this.#addLiteral(this.#hasher.ofLatin1(isNegative ? `-${text}` : text));
+  }
+
+  #addLiteral(literal: ValueHash): void {
+    this.#addSlot({ parameter: -1, name: '', literal });
+  }
+
+  #addParameter(name: string): void {
+    const parameter = this.#positionOf(name);
+    if (parameter >= this.#parameters) this.#parameters = parameter + 1;
+    this.#addSlot({ parameter, name, literal: unknownHash });
+  }
+
+  #positionOf(name: string): number {
+    if (name === '?') return this.#parameters;
+    if (name[0] === '?' || this.#dialect === 'Postgres') return +name.slice(1) - 1;
+    for (let at = 0; at < this.#slots.length; at++) if (this.#slots[at]!.name === name) return this.#slots[at]!.parameter;
+    return this.#parameters;
+  }
+
+  #addSlot(slot: Slot): void {
+    if (this.#inputs < maxInputs) this.#slots[this.#inputs] = slot;
+    // In `LIKE'a'`, the placeholder would become a part of the word.
+    if (this.#last.length > 1) this.#tokens.isAfterSpace = true;
+    this.#append(`$${++this.#inputs}`);
+  }
+
+  #append(text: string): void {
+    this.#text += this.#tokens.isAfterSpace && this.#text !== '' ? ` ${text}` : text;
+    this.#beforeLast = this.#last;
+    this.#last = text;
+  }
+}
