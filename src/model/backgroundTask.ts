@@ -21,22 +21,32 @@ export interface PendingFacts {
   readonly source: number;
   /** Where its last {@link maxWaitsPerRound} waits before that were. */
   readonly earlier: readonly number[];
+  /** Whether the loops around its wait count toward their ends. */
+  readonly isInCountedLoop?: boolean | undefined;
 }
 
 /** Whether a pending task is a generator whose values are no longer requested, or waits for the next round of a loop while no code waits for it. */
-export function isBackgroundTask({ kind, isAwaited, hasTimer, reason, source, earlier }: PendingFacts): boolean {
+export function isBackgroundTask({ kind, isAwaited, hasTimer, reason, source, earlier, isInCountedLoop }: PendingFacts): boolean {
   // Only the wait-for graph knows whether anything needs a generator.
   if (reason === reasonCode.yield || kind === taskCode.generator) return true;
   if (kind === taskCode.root || isAwaited) return false;
-  return hasTimer || reason === reasonCode['for await'] || (source !== 0 && earlier.includes(source));
+  return hasTimer || reason === reasonCode['for await'] || (source !== 0 && !isInCountedLoop && earlier.includes(source));
 }
 
 /** Like {@link isBackgroundTask}, for a task of a trace. `wait`: its open wait; −1 if unknown. */
-export function isBackgroundIn({ tasks, waits }: Trace, task: TaskIndex, wait: WaitIndex, isAwaited: boolean, hasTimer: boolean): boolean {
+export function isBackgroundIn(
+  { tasks, waits, sources }: Trace,
+  task: TaskIndex,
+  wait: WaitIndex,
+  isAwaited: boolean,
+  hasTimer: boolean,
+): boolean {
   const kind = tasks.kind[task]!;
   if (wait < 0) return isBackgroundTask({ kind, isAwaited, hasTimer, reason: -1, source: 0, earlier: [] });
   const earlier: number[] = [];
   for (let at = waits.previous[wait]!; at >= 0 && earlier.length < maxWaitsPerRound; at = waits.previous[at]!)
     earlier.push(waits.source[at]!);
-  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait]!, source: waits.source[wait]!, earlier });
+  const source = waits.source[wait]!;
+  const isInCountedLoop = sources.facts[source]?.isInCountedLoop;
+  return isBackgroundTask({ kind, isAwaited, hasTimer, reason: waits.reason[wait]!, source, earlier, isInCountedLoop });
 }

@@ -7,7 +7,9 @@ import { aggregateModes } from '../model/vocabulary.ts';
 import { addAwaitedEvent } from './awaitedEvents.ts';
 import { factsOfReaction, factsOfTimer } from './callbackNames.ts';
 import { planListenerProbe } from './listeners.ts';
+import { isInEndlessLoop } from './loops.ts';
 import { calleeName, lastSegment, type NamedPart } from './names.ts';
+import { wrappedPackageOf } from './packageCallbacks.ts';
 import { type CallNode, is, type Node, unwrap } from './syntax.ts';
 import { addTimerCallback } from './timerCallbacks.ts';
 import { openProbe, type Scope, type Walk } from './walk.ts';
@@ -35,11 +37,18 @@ export function visitCall(node: CallNode, _parent: Node, scope: Scope, walk: Wal
           builtin: callee.builtin,
           ...factsOfChain(node, callee, walk),
           ...factsOfCallback(node, callee, walk),
+          ...factsOfWait(node, callee.builtin, walk),
         }),
         scope,
         walk,
       );
   }
+}
+
+function factsOfWait(call: CallNode, builtin: Builtin, { tree, bindings }: Walk): SiteFacts {
+  if (builtin === 'Atomics') return isInEndlessLoop(tree.pathOf(call)) ? { isInEndlessLoop: true } : {};
+  const calledPackage = builtin === 'Promise' ? wrappedPackageOf(call, bindings) : undefined;
+  return calledPackage === undefined ? {} : { calledPackage };
 }
 
 function factsOfCallback(call: CallNode, { builtin, at }: NamedPart & { readonly builtin: Builtin }, walk: Walk): SiteFacts {

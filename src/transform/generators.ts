@@ -10,6 +10,7 @@ import { runtimeGlobal as G } from '../model/contract/launch.ts';
 import type { SiteFacts } from '../model/facts/sites.ts';
 import { debugProbe, withoutStop } from '../model/source/probeSyntax.ts';
 import { canBeBlock } from './declarations.ts';
+import { isInEndlessLoop } from './loops.ts';
 import { anonymous, declaredName, factsOfCallback, lastSegment, nameOfNode } from './names.ts';
 import { closest } from './paths.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
@@ -81,18 +82,12 @@ function factsOfYield(node: NodeOf<'YieldExpression'>, { tree, source }: Walk): 
   const inline = inSubtree(tree.all('Function'), path).filter((each) => each.node.generator);
   const spelled = inSubtree(tree.all('Identifier'), path).map((each) => each.node.name);
   const mentions = new Set([...inline.map((each) => generatorName(each, '', source)), ...spelled]);
-  const around = closest(path, (each) => isFunction(each) || isEndless(each))!;
   return {
     ...(awaitedName !== undefined && { awaitedName }),
-    ...(isEndless(around.node) && { isInEndlessLoop: true }),
+    ...(isInEndlessLoop(path) && { isInEndlessLoop: true }),
     ...(node.delegate && { delegates: true }),
     mentions: [...mentions].slice(0, maxMentions).join(),
   };
-}
-
-function isEndless(node: Node): boolean {
-  if (!is(node, 'ForStatement', 'WhileStatement')) return false;
-  return !node.test || is(node.test, 'BooleanLiteral', 'NumericLiteral');
 }
 
 export function visitGeneratorReturn(node: NodeOf<'ReturnStatement'>, scope: Scope, walk: Walk): void {

@@ -81,6 +81,21 @@ export function calledPackageOf(call: Node, bindings: Bindings, isOrigin = false
   return isOrigin || values.length !== 1 ? undefined : calledPackageOf(values[0]!, bindings, true);
 }
 
+/** For `new Promise((resolve) => queue.push(job, resolve))`: the package whose calls have all uses of `resolve` in their arguments. */
+export function wrappedPackageOf({ arguments: [executor] }: CallNode, bindings: Bindings): string | undefined {
+  if (executor === undefined || !isFunction(executor) || !executor.body) return undefined;
+  const [resolve] = executor.params;
+  if (!is(resolve, 'Identifier')) return undefined;
+  const receivers = new Set<string | undefined>();
+  const pending: { node: Node; call?: Node | undefined }[] = [{ node: executor.body }];
+  for (const { node, call } of pending) {
+    if (is(node, 'Identifier') && node.name === resolve.name) receivers.add(call && calledPackageOf(call, bindings));
+    const isArgument = (child: Node): boolean => is(node, 'CallExpression', 'NewExpression') && child !== node.callee;
+    forEachChild(node, (child) => pending.push({ node: child, call: isArgument(child) ? node : call }));
+  }
+  return receivers.size === 1 ? [...receivers][0] : undefined;
+}
+
 /** `pool` for `this.pool.get().run()`. */
 function rootOf({ callee }: CallNode): Node {
   let owner = withoutReceiver(callee);

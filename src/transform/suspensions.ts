@@ -7,6 +7,7 @@ import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
+import { isInCountedLoop } from './loops.ts';
 import { lastSegment } from './names.ts';
 import { calledPackageOf } from './packageCallbacks.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
@@ -23,6 +24,7 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const site = walk.edits.site('await', scope.name, node, awaitedName === undefined ? {} : { awaitedName });
   const calledPackage = calledPackageOf(call, walk.bindings);
   if (calledPackage !== undefined) walk.edits.describe(site, { calledPackage });
+  if (isInCountedLoop(node, walk)) walk.edits.describe(site, { isInCountedLoop: true });
   const api = callbackApiName(node, parent, walk.bindings);
   const role = walk.awaitRoles.get(node);
   if (role !== undefined) walk.edits.describe(site, role);

@@ -6,9 +6,10 @@
 import { functionCodes } from '../../model/codes.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { factsAt, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { awaitedPromise } from '../blocks/pendingWaits.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 const keyOf = (location: SourceLocation | null): string => `${location?.file}:${location?.line}`;
@@ -24,8 +25,11 @@ export function packageAt(trace: Trace, location: SourceLocation | null): string
   return first !== undefined && others.every((each) => each.calledPackage === first.calledPackage) ? first.calledPackage : '';
 }
 
+/** The package that its line calls, or around whose callback the awaited promise is wrapped. */
 export function packageOfWait(trace: Trace, wait: WaitIndex): string {
-  return packageAt(trace, sourceLocation(trace, trace.waits.source[wait]));
+  const called = packageAt(trace, sourceLocation(trace, trace.waits.source[wait]));
+  const creation = awaitedPromise(trace, wait)?.source ?? trace.tasks.source[trace.waits.awaited[wait]] ?? 0;
+  return called || (factsAt(trace, creation).calledPackage ?? '');
 }
 
 /** All that follows from what the waiting call has started between `sinceNs` and the wait. O(result + children of the call). */

@@ -12,7 +12,7 @@ import { foreignTimersOf } from '../things/foreignTimers.ts';
 import { isLooping, placeOf } from '../waitGraph/describeWaits.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import { describeClosingPool } from './closingWaits.ts';
-import { waitsForDriver } from './describeUnsettled.ts';
+import { waitsForDriver, waitsForWebLock } from './describeUnsettled.ts';
 import { describeEndedChild } from './endedChildren.ts';
 import type { Unsettled } from './findUnsettled.ts';
 import { describeEmission, eventOf, missedEventOf } from './missedEvents.ts';
@@ -33,6 +33,13 @@ export function withCause(trace: Trace, unsettled: Unsettled, plain: Found): Fou
     describeClosingPool(trace, waitGraphOf(trace).waitOf(unsettled.waiting[0]), found);
   if (cause !== null) return { ...found, ...cause };
   if (found.severity === 'information' && unsettled.event !== 'drain') return found;
+  if (waitsForWebLock(trace, unsettled))
+    return {
+      ...found,
+      suggestion: translatableText(
+        'A request for a Web Lock does not keep its thread running. Keep a port or a timer open until the lock is granted.',
+      ),
+    };
   const forDriver = translatableText('Check what must happen before it is resumed, such as a signal, a message or a release.');
   return { ...found, suggestion: waitsForDriver(trace, unsettled) ? forDriver : adviceFor(unsettled) };
 }

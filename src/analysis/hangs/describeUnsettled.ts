@@ -14,9 +14,12 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
 import { isGenerator } from '../waitGraph/addGenerators.ts';
 import { describeWaiters, evidenceOf, foundAt, placeOf, sourceOfWait, tasksAmong } from '../waitGraph/describeWaits.ts';
+import { never } from '../waitGraph/lock.ts';
+import { threadOfUse } from '../waitGraph/lockFacts.ts';
 import { reachable } from '../waitGraph/reachable.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 import type { WaitNode } from '../waitGraph/waitNode.ts';
+import { webLocksOf } from '../waitGraph/webLockUses.ts';
 import type { Unsettled } from './findUnsettled.ts';
 
 export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Found, 'message' | 'severity'> {
@@ -40,6 +43,7 @@ export function describeUnsettled(trace: Trace, unsettled: Unsettled): Omit<Foun
 export function describeAwaited(trace: Trace, unsettled: Unsettled): TranslatableText | null {
   const { event, timer, waiting } = unsettled;
   if (event !== '') return translatableText('the event "{0}"', event);
+  if (waitsForWebLock(trace, unsettled)) return translatableText('a Web Lock');
   const service = serviceWaitOf(trace, waitGraphOf(trace).waitOf(waiting[0]));
   if (service?.basis === 'recorded') return describeServiceWait(trace, service);
   if (service !== null) return translatableText('a command, probably {0}', describeServiceWait(trace, service));
@@ -58,6 +62,17 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
   if (calledPackage && /^(?:then|catch|finally)$/.test(nameOfSource(trace, call)))
     return translatableText('the result of the call into the package {0} at {1}', calledPackage, placeOf(trace, call));
   return call === 0 ? null : translatableText('the promise that {0} returned at {1}', nameOfSource(trace, call), placeOf(trace, call));
+}
+
+/** Whether their thread has run out of work while the request for the lock was queued. */
+export function waitsForWebLock(trace: Trace, { waiting: [first] }: Unsettled): boolean {
+  const graph = waitGraphOf(trace);
+  const thread = graph.threadOf(first);
+  if (!trace.threads[thread].isFinished) return false;
+  const requests = webLocksOf(trace).flatMap(({ uses }) =>
+    uses.filter((use) => use.grantedNs === never && threadOfUse(trace, use) === thread),
+  );
+  return requests.some(({ promise }) => graph.needs.of(first).includes(graph.ofPromiseId(thread, promise)));
 }
 
 /** Whether they are generators that have yielded something other than a promise. */

@@ -103,6 +103,7 @@ function mayBeIdle(graph: WaitGraph, { waiting: [first], behind, promise, event,
   const calls = [first, ...behind].filter((node) => graph.waitOf(node) >= 0);
   const inLoops = calls.filter((node) => isLooping(graph, node));
   if (inLoops.length > 0) return !inLoops.every((node) => isInCollection(graph, node));
+  if (calls.some((node) => isInCollection(graph, node))) return false;
   if (ending === 'idle') return true;
   const isForActivity = calls.some((node) => hungActivityOf(graph.trace, graph.taskOf(node)) !== null);
   if (!isListening(graph.trace, graph.threadOf(first))) return false;

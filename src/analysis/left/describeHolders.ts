@@ -16,7 +16,7 @@ import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 
 type Holder = Observation<'holder'>;
 
-interface HeldBy extends Pick<Finding, 'message' | 'related'> {
+export interface HeldBy extends Pick<Finding, 'message' | 'related'> {
   readonly hasOnlyTimer: boolean;
   readonly isAbandoned?: true;
 }

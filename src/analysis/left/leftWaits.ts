@@ -3,11 +3,11 @@
 import { isBackgroundIn } from '../../model/backgroundTask.ts';
 import { functionCodes, reasonCode } from '../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import type { SourceIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isDeepSource, isPlainCall, isUserSource } from '../../model/userCode.ts';
+import { isPlainCall, isUserSource } from '../../model/userCode.ts';
 import { isForCalls } from '../attribution/libraryWaits.ts';
 import { withExplanation } from '../beneath/explainWait.ts';
 import { awaitedPromise, timerOfPromise } from '../blocks/pendingWaits.ts';
@@ -17,12 +17,14 @@ import { capitalizedFunctionName, functionName } from '../findings/rule.ts';
 import { describeServiceWait, serviceWaitOf } from '../services/serviceWaits.ts';
 import { nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
 import { unfinishedCalls } from '../waitGraph/unfinishedCalls.ts';
-import { describeHolders } from './describeHolders.ts';
+import { describeHolders, type HeldBy } from './describeHolders.ts';
 import type { Left, Moment } from './left.ts';
 
 interface Alike {
   oldest: WaitIndex;
   count: number;
+  /** Whether a heap snapshot has shown different holders for them. */
+  hasMixedHolders?: boolean;
 }
 
 /** Only the innermost waits: a call that waits for another one of the user adds nothing. O(tasks + waits). */
@@ -40,23 +42,53 @@ export function leftWaits(moment: Moment): readonly Left[] {
     if (isGone && !moment.hasLasted(tasks.thread[task], waits.startNs.at(wait))) continue;
     const alike = bySource.get(source);
     if (alike === undefined) bySource.set(source, { oldest: wait, count: 1 });
-    else if (alike.count++ > 0 && compareAge(wait, alike.oldest) < 0) alike.oldest = wait;
+    else {
+      alike.count++;
+      alike.hasMixedHolders ||= haveDifferentHolders(trace, wait, alike.oldest);
+      if (compareAge(wait, alike.oldest) < 0) alike.oldest = wait;
+    }
   }
   const oldestFirst = [...bySource].sort(([, a], [, b]) => compareAge(a.oldest, b.oldest));
   return oldestFirst.filter(([source]) => isUserSource(trace, source)).map(([, alike]) => describe(moment, alike));
 }
 
+function haveDifferentHolders(trace: Trace, wait: WaitIndex, other: WaitIndex): boolean {
+  const holders = describeHolders(trace, wait);
+  return holders !== null && JSON.stringify(holders.message) !== JSON.stringify(describeHolders(trace, other)?.message);
+}
+
+function holdersOf(trace: Trace, { oldest, count, hasMixedHolders }: Alike): HeldBy | null {
+  const holders = describeHolders(trace, oldest);
+  if (holders === null || !hasMixedHolders) return holders;
+  return {
+    ...holders,
+    message: translatableText('{0} That is for the oldest of the {1} calls, which wait for different things.', holders.message, { count }),
+  };
+}
+
 function isInnermost(trace: Trace, wait: WaitIndex): boolean {
   const { waits, tasks } = trace;
   const [reason, awaited] = [waits.reason[wait], waits.awaited[wait]];
+  if (reason === reasonCode['Atomics.wait']) return true;
   if (!functionCodes.has(tasks.kind[waits.task[wait]]) || reason === reasonCode.debugger) return false;
   if (!isPlainCall(trace, awaited)) return !isForCalls(trace, wait, isPlainCall);
-  const returned = waits.awaited[tasks.lastWait[awaited]];
-  // A function that has returned a promise has no line at which it waits.
-  return waits.source[tasks.lastWait[awaited]] === 0 && (returned < 0 || isDeepSource(trace, tasks.source[returned]));
+  return !leadsToOwnLine(trace, awaited);
 }
 
-function describe(moment: Moment, { oldest, count }: Alike): Left {
+/** A function that has returned a promise has no line at which it waits, but the call whose promise that is can have one. */
+function leadsToOwnLine(trace: Trace, first: TaskIndex): boolean {
+  const { waits, tasks } = trace;
+  const calls = new Set([first]);
+  for (const call of calls) {
+    const wait = tasks.lastWait[call];
+    if (waits.source[wait] !== 0 || isForCalls(trace, wait, isPlainCall)) return true;
+    if (isPlainCall(trace, waits.awaited[wait])) calls.add(waits.awaited[wait]);
+  }
+  return false;
+}
+
+function describe(moment: Moment, alike: Alike): Left {
+  const { oldest, count } = alike;
   const { trace } = moment;
   const { waits, tasks } = trace;
   const [task, source, sinceNs] = [waits.task[oldest], waits.source[oldest], waits.startNs.at(oldest)];
@@ -74,7 +106,7 @@ function describe(moment: Moment, { oldest, count }: Alike): Left {
   const promise = awaitedPromise(trace, oldest);
   const isSleep = promise !== null && timerOfPromise(trace, promise) >= 0;
   // The timer may be only the timeout of a wait for something else.
-  const holders = describeHolders(trace, oldest);
+  const holders = holdersOf(trace, alike);
   const held = isSleep && holders?.hasOnlyTimer !== false ? null : holders;
   const what = isSleep && held === null ? translatableText('a timer') : describeAwaited(trace, oldest);
   const ns = moment.timeOf(thread) - sinceNs;

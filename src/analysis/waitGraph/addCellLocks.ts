@@ -2,13 +2,14 @@
 
 import type { Observation } from '../../model/facts/observations.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import { nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { descendsFrom, findAncestor } from '../ancestors.ts';
 import { threadHas } from '../coverage.ts';
 import { endingCallsOf } from '../endedByParents.ts';
 import { observationsOf } from '../observations.ts';
 import { seenUntil } from '../traceEnd.ts';
-import { isAsleep } from './addThreads.ts';
+import { isAsleep, livingThreadsOf } from './addThreads.ts';
 import type { Lock } from './lock.ts';
 import { addUse } from './lockUses.ts';
 import { isOverdue, longWaitNs } from './overdue.ts';
@@ -26,8 +27,19 @@ export function addCellLocks(trace: Trace, graph: WaitGraph): void {
     const waits = own.filter((step) => step.kind === 'cellAwaited').filter((step) => step.wasRefused && waiterOf(graph, step) >= 0);
     // A thread that sleeps on a cell which it has taken itself expects another one to reset it.
     const isSignal = waits.some(({ task, promise }) => promise === 0 && trace.tasks.thread[task] === trace.tasks.thread[take.task]);
-    if (waits.length > 0 && !isSignal) addCellLock(graph, take, waits);
+    if (waits.length > 0 && !isSignal && !mayBeMailbox(graph, own, take, waits)) addCellLock(graph, take, waits);
   }
+}
+
+/** Whether a thread may have filled the cell and exited on purpose: nothing shows that it is a lock, and another thread can still empty it. */
+function mayBeMailbox({ trace }: WaitGraph, steps: readonly CellStep[], take: CellStep, waits: readonly CellStep[]): boolean {
+  // The site of a take is named after the method of its lock, if there is one.
+  if (steps.some(({ kind }) => kind === 'cellFreed') || nameOfSource(trace, take.source) !== 'Atomics') return false;
+  const taker = trace.tasks.thread[take.task];
+  const waiters = waits.map(({ task }) => trace.tasks.thread[task]);
+  if (!hasExitedBefore(trace, taker, waiters[0])) return false;
+  const others = livingThreadsOf(trace).filter((thread) => thread !== taker && !waiters.includes(thread));
+  return others.some((thread) => trace.threads[thread].pid === trace.threads[taker].pid && threadStatesOf(trace)[thread].hasOwnWork);
 }
 
 /** Undefined if the cell is free, or is not always given back by the thread that took it. */

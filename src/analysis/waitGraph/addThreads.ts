@@ -22,8 +22,7 @@ export const sameEndNs: number = 2e9;
 export function addThreads(trace: Trace, graph: WaitGraph): void {
   const { threads } = trace;
   if (threads.length < 2) return;
-  const delayNs = stopDelayOf(trace);
-  const alive = [...threads.keys()].filter((at) => isAlive(trace, at, delayNs));
+  const alive = livingThreadsOf(trace);
   if (alive.length < 2) return;
   const blocked = findBlocked(trace, graph, alive);
   const outside = graph.add(0);
@@ -50,6 +49,12 @@ export function addThreads(trace: Trace, graph: WaitGraph): void {
     graph.needs.set(anyPeer, peers);
     graph.needsAny.add(anyPeer);
   }
+}
+
+/** Those that still run, or have ended only with their run. */
+export function livingThreadsOf(trace: Trace): readonly ThreadIndex[] {
+  const delayNs = stopDelayOf(trace);
+  return [...trace.threads.keys()].filter((thread) => isAlive(trace, thread, delayNs));
 }
 
 function isAlive(trace: Trace, thread: ThreadIndex, delayNs: number): boolean {

@@ -41,11 +41,12 @@ export function awaitedEventOf(
   return places.map((source) => factsAt(trace, source).event).find(Boolean) ?? '';
 }
 
-/** Whether the task has waited at the same place before, or is in a `for await`. */
+/** Whether the task is in a `for await`, or has waited at the same place before in a loop that does not count toward its end. */
 export function isLooping(graph: WaitGraph, node: WaitNode): boolean {
   const { trace } = graph;
   const [task, wait] = [graph.taskOf(node), graph.waitOf(node)];
   const { source, reason } = trace.waits;
+  if (factsAt(trace, source[wait]).isInCountedLoop) return false;
   return (
     waitReasons[reason[wait]] === 'for await' || waitsOf(trace, task).some((other) => other !== wait && source[other] === source[wait])
   );

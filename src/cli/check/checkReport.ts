@@ -39,7 +39,7 @@ import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
 import { detailOfStep } from './detailOfStep.ts';
-import { type ReportedLeft, reportLeft, reportOverlap } from './leftReport.ts';
+import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport extends ComputedReport {
@@ -65,6 +65,8 @@ export interface CheckReport extends ComputedReport {
   readonly waiting?: readonly ReportedWait[];
   /** What is still there at the end, or now, the most telling first. It has no effect on the exit code. */
   readonly left: readonly ReportedLeft[];
+  /** Set if a healthy run, whose `left` is empty, has left calls waiting. */
+  readonly idleWaits?: readonly IdleWait[];
   /** Why `left` does not say who holds its waits. */
   readonly leftNotes: readonly string[];
   /** Two calls that have used one file at the same time, in a run that has not failed. Absent if there are none. */
@@ -209,6 +211,7 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     failedRequests: findFailedRequests(trace),
     ...(trace.header.isRunning && { waiting: findLongWaits(trace).map(reportWait) }),
     left: reportLeft(trace),
+    ...reportIdleWaits(trace),
     ...reportOverlap(trace),
     criticalPath: path.map(({ what, name, location, ns, cpuWaitNs, blockedNs, offCpuNs, detail }) => ({
       what,

@@ -2,7 +2,7 @@
 
 import { sourceOfCommand } from '../../analysis/attribution/commandCalls.ts';
 import { tableOf } from '../../analysis/attribution/commandFacts.ts';
-import { findLeft } from '../../analysis/left/findLeft.ts';
+import { findAllAtEnd, findLeft } from '../../analysis/left/findLeft.ts';
 import type { LeftKind } from '../../analysis/left/left.ts';
 import { lineOfStep, overlapsOf } from '../../analysis/things/files.ts';
 import { findTableOverlap } from '../../analysis/things/tableOverlaps.ts';
@@ -35,6 +35,15 @@ export function reportLeft(trace: Trace): readonly ReportedLeft[] {
     isUnusual,
     ...(holders && { hasHolder: true, holders: translateText(holders) }),
   }));
+}
+
+export type IdleWait = Pick<ReportedLeft, 'count' | 'place'>;
+
+/** The waits that a healthy run has not ended. In any other run, they are among what is left. */
+export function reportIdleWaits(trace: Trace): { readonly idleWaits?: readonly IdleWait[] } {
+  if (findLeft(trace).length > 0) return {};
+  const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
+  return waits.length === 0 ? {} : { idleWaits: waits.map(({ count, location }) => ({ count, place: location })) };
 }
 
 interface Overlap {

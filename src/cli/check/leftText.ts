@@ -3,9 +3,10 @@
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import type { CheckReport } from './checkReport.ts';
-import type { ReportedLeft } from './leftReport.ts';
+import type { IdleWait, ReportedLeft } from './leftReport.ts';
 
 const maxLinesAfterRun = 5;
+const maxPlacesAfterRun = 3;
 /** These can be the cause of a finding at their line. The others would only repeat it. */
 const addsToFindings: ReadonlySet<ReportedLeft['kind']> = new Set(['stream', 'child', 'callback', 'refused']);
 
@@ -29,27 +30,44 @@ export function leftSection(report: CheckReport, style: TextStyle): readonly str
         indented(`${message}: ${formatLocation(place, style)}`, style, 2).map(style.colors.dim),
       ),
     ]),
+    ...countOfWaits(report, report.idleWaits ?? [], Infinity, style).flatMap((line) => indented(line, style)),
     ...leftNotes.flatMap((note) => indented(note, style).map(style.colors.dim)),
   ];
   const title = waiting === undefined ? 'What is left' : 'What is there now';
   return [...textSection(lines, style, title), ...(overlap === undefined ? [] : ['', ...indented(overlap.message, style)])];
 }
 
-/** Empty unless the run was stopped, or something unusual is left that no finding has said. */
+/** What no finding has said. Unless the run was stopped, only the unusual entries have lines of their own, and the other waits are counted. */
 export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: string, style: TextStyle): readonly string[] {
-  const said = new Set(
-    report.findings.flatMap(({ place, related }) => [place, ...related.map((each) => each.place)].map((at) => `${at?.file}:${at?.line}`)),
-  );
+  const said = linesOfFindings(report);
   const isNew = ({ kind, place, hasHolder }: ReportedLeft): boolean =>
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   const entries = withoutRepeats(report).filter((entry) => (wasStopped || entry.isUnusual) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
+  const idle = report.idleWaits ?? report.left.filter(({ kind, isUnusual }) => kind === 'wait' && !isUnusual && !wasStopped);
   return [
     ...shown.flatMap((entry) =>
       wrap(`left: ${printable(lineOf(entry, style))}`, style.width).map((line, at) => (at === 0 ? line : indent + line)),
     ),
     ...moreLines(entries.length - shown.length, style, `: trace-concurrency check ${trace}`),
+    ...countOfWaits(report, idle, maxPlacesAfterRun, style).flatMap((line) => wrap(printable(line), style.width)),
   ];
+}
+
+function linesOfFindings({ findings }: CheckReport): ReadonlySet<string> {
+  const places = findings.flatMap(({ place, related }) => [place, ...related.map((each) => each.place)]);
+  return new Set(places.map((place) => `${place?.file}:${place?.line}`));
+}
+
+/** One line, or none if the findings have named all of the waits. */
+function countOfWaits(report: CheckReport, all: readonly IdleWait[], maxPlaces: number, style: TextStyle): readonly string[] {
+  const said = linesOfFindings(report);
+  const waits = all.filter(({ place }) => !said.has(`${place.file}:${place.line}`));
+  if (waits.length === 0) return [];
+  const count = waits.reduce((sum, wait) => sum + wait.count, 0);
+  const places = waits.slice(0, maxPlaces).map(({ place }) => formatLocation(place, style));
+  const rest = waits.length > maxPlaces ? ', and more that check lists' : '';
+  return [`${count === 1 ? '1 call was' : `${count} calls were`} left waiting, which can be intended: ${places.join(', ')}${rest}`];
 }
 
 function lineOf({ message, place }: ReportedLeft, style: TextStyle): string {

@@ -78,6 +78,7 @@ export function reportRun(
       headline: report.headline,
       findings: report.findings,
       left: report.left,
+      idleWaits: report.idleWaits,
       valuesNote: report.valuesNote,
       suggestedNodes,
     };

@@ -104,19 +104,21 @@ const types = {
   linesBelow: 'number',
   /** Of the first site in a record: the `contentKey` of its file on the disk. The tracer adds it when the file is loaded. */
   fileKey: 'text',
-  /** Of a `yield` in a synchronous generator: it has no operand, or it is in a loop such as `while (true)`. */
+  /** Of a `yield` in a synchronous generator: it has no operand, or it is in a loop such as `while (true)`. The second also of `Atomics.wait`. */
   isBare: 'flag',
   isInEndlessLoop: 'flag',
   /** The names in the operand of such a `yield`, separated by commas. */
   mentions: 'text',
   /** It is a `yield*`. */
   delegates: 'flag',
-  /** Of an `await`, or of a frame of a stack: the installed package that it calls. */
+  /** Of an `await`, a `new Promise` or a frame of a stack: the installed package that it calls. */
   calledPackage: 'text',
   /** Its file is in the `skipFiles` of its project. The tracer adds it. */
   isSkipped: 'flag',
   /** Of a timer without `knownAs`: the method that is all its callback calls, such as `bank.transfer`. */
   calledMethod: 'text',
+  /** Of an `await`: each loop around it in its function counts toward its end. */
+  isInCountedLoop: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

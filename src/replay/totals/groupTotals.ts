@@ -49,7 +49,7 @@ export function pendingTotals(thread: ThreadTotals): readonly PendingTotals[] {
   });
 }
 
-function findPending({ tasks, waits, timers }: ThreadTotals): Uint32Array {
+function findPending({ replay, tasks, waits, timers }: ThreadTotals): Uint32Array {
   const pending = new IntegerColumn();
   const isAwaited = new Uint8Array(tasks.length);
   const withTimers = timers.parents();
@@ -70,6 +70,7 @@ function findPending({ tasks, waits, timers }: ThreadTotals): Uint32Array {
       reason: wait < 0 ? -1 : waits.reason[wait],
       source: wait < 0 ? 0 : waits.source[wait],
       earlier: [tasks.lastSource[task], tasks.secondLastSource[task]],
+      isInCountedLoop: wait >= 0 && replay.state.texts.sites[waits.source[wait]]?.isInCountedLoop,
     });
   });
 }

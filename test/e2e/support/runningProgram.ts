@@ -33,10 +33,11 @@ export function start(program: string) {
 }
 
 /** Like `start`, with the launcher in this process. */
-export function startRunning(name: string) {
+export function startRunning(name: string, variables: Record<string, string> = {}) {
   const [cwd, stopping] = [makeFolder(), new AbortController()];
   const ended = recordRuleProgram(name, cwd, {
     folder: join(programs, 'running'),
+    environment: { ...process.env, ...variables },
     takesHeapSnapshot: false,
     lifeline: lifelineOf(stopping.signal),
   });

@@ -26,6 +26,7 @@ import { findDeadlocks, NodeSet, waitingBehind } from '../../waitGraph/reachable
 import { waitGraphOf } from '../../waitGraph/waitGraph.ts';
 import type { WaitGraph, WaitNode } from '../../waitGraph/waitNode.ts';
 import { nameOfCall, partiesOf } from './parties.ts';
+import { describeLastSleepers, describeMissedNotify, sleepersText } from './sleepers.ts';
 
 /** A participant, and where it waits for the next one. */
 interface CycleStep {
@@ -43,6 +44,7 @@ export const deadlock: Rule = {
     'Functions, threads or processes wait for each other, so none of them can go on. The cycle can lead through promises, locks, pools, limiters such as `p-limit`, [Web Locks, `Atomics` and messages](../reference/locks.md). Reports and the timeline draw it: each party with its request or test, the lock that it holds, and the one that it wants. The locks are numbered, because the same call can lead to different ones.',
     "Acquire locks in the same order everywhere. Don't request a lock or a slot while holding one of the same kind: pass on what you hold, or release it first.",
     'Locks are recognized by their calls in your code: an awaited call with its release in the same function, or a job that is passed to a lock, queue or limiter. The job is an arrow function, which may return a chain of `then`, or an async function of the same file. A cycle of `then` without an async function or a limiter is not reported. A limiter is recognized by its name, or by the call in the same file that creates it, such as `pLimit(2)` or `new PQueue()`. So is a queue such as `fastq` whose worker function, in the same file, awaits a job of that queue. A thread that has a timer or a network connection may still be woken, and is not reported unless it sleeps in `Atomics.wait`.',
+    'No lock has to be recognized if workers sleep in `Atomics.wait` without a timeout, and no other thread has anything left to do. The finding then has the line of each sleep, and a call of `Atomics.notify` that woke only some of the threads there. An idle pool is left to [keeps-process-open](keeps-process-open.md): its workers sleep in a package, or were last woken by the thread that started them, or were never woken in a loop such as `while (true)`.',
     'With [Postgres and MySQL](../reference/services.md#findings), the rule also reports transactions that wait for a second connection while they hold all of the pool, even if a timeout has ended that. The same goes for a transaction that waits for a command on a second connection, to a table that it has written to. This works with any client, if an async function awaits the inner query. The transaction must be begun by an `await`, or run an async callback, as in `db.transaction(async (trx) => …)`. Transactions that use only `then` or plain callbacks are not followed.',
   ].join('\n\n'),
   severity: 'error',
@@ -53,7 +55,9 @@ export const deadlock: Rule = {
     const graph = waitGraphOf(trace);
     const cycles = findDeadlocks(graph);
     const listed = new NodeSet(graph, cycles.flat());
-    return mergeAlike(cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(findNestedAcquisitions(trace)));
+    return mergeAlike(
+      cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(describeLastSleepers(graph), findNestedAcquisitions(trace)),
+    );
   },
 };
 
@@ -83,25 +87,20 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
           ),
     ),
   );
-  const sleepers = locks.length > 0 ? null : describeSleepers(graph, cycle.concat(behind));
-  const parties = sleepers === null ? partiesOf(graph, cycle, steps[0].source) : [];
+  const sleepers = locks.length > 0 ? [] : cycle.concat(behind).filter((node) => isAsleep(graph, node));
+  // Which of several threads should have woken another one is unknown.
+  const isOrderKnown = sleepers.length < 2;
+  const parties = isOrderKnown ? partiesOf(graph, cycle, steps[0].source) : [];
   return {
     ...foundAt(trace, 'deadlock', steps[0].task, steps[0].source),
-    ...(sleepers ?? explain(trace, steps, locks)),
+    ...(isOrderKnown ? explain(trace, steps, locks) : { message: sleepersText(sleepers.length) }),
     ...(parties.length > 0 && { cycle: parties }),
     severity: 'error',
     count: 1,
     evidence: tasks.length > 0 ? evidenceOf(graph, tasks) : steps.map(({ task }) => ({ kind: 'task', index: task })),
     explains: tasksAmong(graph, cycle, behind),
-    related: describeWaiters(graph, others).concat(acquired, describeWaiters(graph, behind)),
+    related: describeMissedNotify(graph, sleepers).concat(describeWaiters(graph, others), acquired, describeWaiters(graph, behind)),
   };
-}
-
-/** Which of several threads should have woken another one is unknown. */
-function describeSleepers(graph: WaitGraph, nodes: readonly WaitNode[]): Pick<Found, 'message'> | null {
-  const count = nodes.filter((node) => isAsleep(graph, node)).length;
-  if (count < 2) return null;
-  return { message: translatableText('Deadlock: {0} threads sleep in Atomics.wait, and no thread is left to wake them.', { count }) };
 }
 
 function describeReentry({ who, where }: CycleStep, { 0: hold, length: count }: readonly LockUse[]): Pick<Found, 'message' | 'suggestion'> {

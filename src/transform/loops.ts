@@ -1,0 +1,89 @@
+// Tells a loop that counts toward its end from one that runs for as long as it gets work.
+//
+//     for (const name of names) await take();               counted: it ends with its collection
+//     while (got.length < 3) got.push(await take());        counted: each round changes what its test compares
+//     while (isOpen) await take();                          not counted: only other code can end it
+
+import { forEachChild } from './children.ts';
+import { lastSegment } from './names.ts';
+import { closest, exitOf, isLoop, type Path } from './paths.ts';
+import { is, isFunction, type Node, unwrap } from './syntax.ts';
+import type { Walk } from './walk.ts';
+
+const comparison = /^(?:[<>]=?|[!=]==?)$/;
+
+/** Whether its function has loops around it, and all of them are counted. */
+export function isInCountedLoop(node: Node, walk: Walk): boolean {
+  let hasLoop = false;
+  for (let at = walk.tree.pathOf(node); at !== undefined && !isFunction(at.node); at = at.parent) {
+    if (!isLoop(at.node)) continue;
+    if (!isCounted(at.node, walk)) return false;
+    hasLoop = true;
+  }
+  return hasLoop;
+}
+
+/** Whether its function has a loop such as `while (true)` around it. */
+export function isInEndlessLoop(path: Path | undefined): boolean {
+  const around = closest(path, (each) => isFunction(each) || isEndless(each));
+  return around !== undefined && isEndless(around.node);
+}
+
+function isEndless(node: Node): boolean {
+  if (!is(node, 'ForStatement', 'WhileStatement')) return false;
+  return !node.test || is(node.test, 'BooleanLiteral', 'NumericLiteral');
+}
+
+function isCounted(loop: Node, walk: Walk): boolean {
+  if (is(loop, 'ForOfStatement')) return !loop.await && !callsGenerator(unwrap(loop.right), walk);
+  if (!is(loop, 'ForStatement', 'WhileStatement', 'DoWhileStatement')) return true;
+  const statements = is(loop.body, 'BlockStatement') ? loop.body.body : [loop.body];
+  const tests = isEndless(loop) ? statements.flatMap(testOfExit) : [loop.test!];
+  const inEachRound = [...tests, ...statements.filter((each) => is(each, 'ExpressionStatement', 'VariableDeclaration'))];
+  if (is(loop, 'ForStatement') && loop.update) inEachRound.push(loop.update);
+  const declared = statements.flatMap((each) => (is(each, 'VariableDeclaration') ? each.declarations : []));
+  const counters = findCounters(inEachRound, walk);
+  // What a round declares, such as its batch of jobs, says nothing about the next round.
+  for (const { id } of declared) for (const size of sizesOf(id, walk)) counters.delete(size);
+  return tests.flatMap(operandsOf).some((operand) => is(operand, 'UpdateExpression') || counters.has(textOf(operand, walk)));
+}
+
+/** A generator need not end. */
+function callsGenerator(node: Node, { bindings }: Walk): boolean {
+  if (!is(node, 'CallExpression')) return false;
+  const values = bindings.values.get(lastSegment(node.callee)?.name ?? '') ?? [];
+  return values.some((value) => isFunction(value) && value.generator);
+}
+
+function testOfExit(statement: Node): readonly Node[] {
+  if (!is(statement, 'IfStatement')) return [];
+  const exit = exitOf(statement.consequent)?.type;
+  return exit === 'BreakStatement' || exit === 'ReturnStatement' ? [statement.test] : [];
+}
+
+function operandsOf(test: Node): readonly Node[] {
+  const plain = unwrap(test);
+  return is(plain, 'BinaryExpression') && comparison.test(plain.operator) ? [unwrap(plain.left), unwrap(plain.right)] : [plain];
+}
+
+/** As they are written: the numbers that this code raises or lowers, and the sizes of the objects whose methods it calls. */
+function findCounters(code: readonly Node[], walk: Walk): Set<string> {
+  const counters = new Set<string>();
+  const nodes = [...code];
+  for (const node of nodes) {
+    if (is(node, 'UpdateExpression')) counters.add(textOf(node.argument, walk));
+    if (is(node, 'AssignmentExpression') && (node.operator === '+=' || node.operator === '-=')) counters.add(textOf(node.left, walk));
+    if (is(node, 'CallExpression') && is(node.callee, 'MemberExpression'))
+      for (const size of sizesOf(node.callee.object, walk)) counters.add(size);
+    if (!isFunction(node)) forEachChild(node, (child) => nodes.push(child));
+  }
+  return counters;
+}
+
+function sizesOf(collection: Node, walk: Walk): readonly string[] {
+  return [`${textOf(collection, walk)}.length`, `${textOf(collection, walk)}.size`];
+}
+
+function textOf(node: Node, { source }: Walk): string {
+  return is(node, 'Identifier') ? node.name : source.slice(node.start, node.end);
+}
