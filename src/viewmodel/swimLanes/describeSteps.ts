@@ -50,7 +50,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       effects: words.map(({ text }) => text),
       anchors: anchorsOf(words),
       output: outputOf(step),
-      isMarked: effects.some(({ isMarked }) => isMarked),
+      isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
       signature: `${trace.tasks.lane[task]} ${location?.line} ${queue}`,
       slices,
       queue,
