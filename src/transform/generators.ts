@@ -12,7 +12,6 @@ import { debugProbe, withoutStop } from '../model/source/probeSyntax.ts';
 import { canBeBlock } from './declarations.ts';
 import { isInEndlessLoop } from './loops.ts';
 import { anonymous, declaredName, factsOfCallback, lastSegment, nameOfNode } from './names.ts';
-import { closest } from './paths.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, skipTrivia, unwrap } from './syntax.ts';
 import { type IndexedPath, inSubtree } from './treeIndex.ts';

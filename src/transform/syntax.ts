@@ -83,6 +83,7 @@ interface Syntax {
   ConditionalExpression: { readonly test: Node; readonly consequent: Node; readonly alternate: Node };
   ContinueStatement: { readonly label: Maybe<Node> };
   Decorator: ExpressionParts;
+  DoWhileStatement: { readonly test: Node; readonly body: Node };
   EmptyStatement: object;
   ExportDefaultDeclaration: { readonly declaration: Node };
   ExportNamedDeclaration: { readonly declaration: Maybe<Node>; readonly exportKind?: string };

@@ -55,7 +55,7 @@ export function recordAtomics(
   let writes = 0;
   const cellOf = (view: unknown, key: unknown, last: unknown): Cell | undefined => {
     const site = takeSite(last);
-    const shared = log.recorder.isBusy || log.recorder.isSuppressed ? null : log.viewOf(view);
+    const shared = log.recorder.isBusy ? null : log.viewOf(view);
     const index = toInteger(key);
     if (shared === null || shared.isDataView || !(index >= 0 && index < lengthOf(view, false))) return undefined;
     return {
