@@ -136,7 +136,7 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   const started = Promise.withResolvers<string>();
   // On a crowded machine, a snapshot can outlast the default limit.
   const options = { node, cwd, env, onOutput: started.resolve, thresholds: { stopDelayMs: 600_000 } };
-  const ending = recordWithSnapshot(['holders.mjs', 'stay'], options);
+  const ending = recordWithSnapshot(['--variables', 'holders.mjs', 'stay'], options);
   const pid = Number(await started.promise);
   let hasEnded = false;
   onTestFinished(() => void (hasEnded || valueOrNull(() => process.kill(pid, 'SIGKILL'))));
@@ -155,6 +155,8 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   expect(snapshotsOf(trace)).toEqual(['taken', 'taken']);
   const stopped = loadTrace(trace).trace;
   expect(observationsOf(stopped, 'stopSignalled')).toHaveLength(1);
+  // A record from within the snapshot would make each wait look longer.
+  expect(observationsOf(stopped, 'memoryStep')).toEqual([]);
   expect(stopDelayOf(stopped)).toBe(observationsOf(stopped, 'heapSnapshot')[1].ns);
   expect(stopped.threads[0].endNs).toBe(observationsOf(stopped, 'heapSnapshot')[1].timeNs);
   expect([...criticalPath(stopped)].at(-1)?.endNs).toBe(stopped.threads[0].endNs);

@@ -18,6 +18,8 @@ const pollMs = 5;
 // Captured at startup, because the program may replace them.
 const { execPath, pid } = process;
 const { wait } = Atomics;
+// With `--variables`, the global one writes a record, which would add the time of the snapshot to each open wait.
+const SharedMemory = globalThis.SharedArrayBuffer;
 const { parse } = JSON;
 const now = performance.now.bind(performance);
 const [takeSnapshot, runProcess] = [getHeapSnapshot, spawnSync];
@@ -43,7 +45,7 @@ function passInChunks(args: readonly string[], file: string): void {
     (input as unknown as Pipe)._handle.setBlocking(true);
     forEachChunk((chunk) => input.errored === null && input.write(chunk));
     const untilMs = 2 * now() - startMs + minWaitMs;
-    const cell = new Int32Array(new SharedArrayBuffer(4));
+    const cell = new Int32Array(new SharedMemory(4));
     while (!exists(file) && exists(dirname(file)) && input.errored === null && now() < untilMs) wait(cell, 0, 0, pollMs);
   } finally {
     input.destroy();
