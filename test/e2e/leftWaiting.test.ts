@@ -9,7 +9,7 @@ import { leftAfterRun } from '../../src/cli/check/leftText.ts';
 import { styleFor } from '../../src/cli/terminal/style.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { createRandom } from '../../src/model/schedule/random.ts';
-import { byEffort } from '../support/thorough.ts';
+import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { generateWaitPrograms } from '../support/waitPrograms.ts';
 import { lazily } from './support/inTurn.ts';
 import { record } from './support/record.ts';
@@ -107,9 +107,9 @@ it('workers that no thread can wake are a deadlock, while they hang and after a 
 });
 
 it.each([
-  ...['pool', 'timer', 'waitAsync', 'timeout', 'busy'].map((twin) => ['sleepers.mjs', twin]),
+  ...['pool', 'timer', ...onlyThorough('waitAsync', 'timeout', 'busy')].map((twin) => ['sleepers.mjs', twin]),
   ['mailbox.mjs', 'a reader that comes late'],
-])('the sleeping workers of %s are no error with: %s', async (program, TWIN) => {
+])('the sleeping workers of %s are no error with: %s @variant', async (program, TWIN) => {
   const { report, stop } = startRunning(program, { TWIN });
   const settled = expect.objectContaining({ message: expect.stringMatching(/^settled has waited/) });
   await vi.waitFor(() => expect(report().waiting).toContainEqual(settled), patiently);

@@ -58,8 +58,9 @@ function isIdle(graph: WaitGraph, thread: ThreadIndex): boolean {
   const isOnStack = (node: WaitNode): boolean => graph.waitOf(node) < 0 || isAsleep(graph, node);
   if (graph.tasks.some((node) => graph.threadOf(node) === thread && isOnStack(node))) return false;
   const endNs = seenUntil(trace, thread);
-  if (own.busySinceNs !== undefined || endlessStallOf(trace, thread) !== undefined || mayCompute(trace, thread, endNs)) return false;
-  if (!isOverdue(trace, thread, lastActivityOf(trace, thread)) || hasForeignPromise(graph, thread)) return false;
+  if (own.busySinceNs !== undefined || endlessStallOf(trace, thread) !== undefined) return false;
+  const sinceNs = lastActivityOf(trace, thread);
+  if (!isOverdue(trace, thread, sinceNs) || mayCompute(trace, thread, sinceNs, endNs) || hasForeignPromise(graph, thread)) return false;
   const handles = handlesOpenDuring(trace, thread, endNs, endNs);
   // Something must keep a main thread open. The port to its parent, which does that for a worker, is not among the handles.
   if (own.threadId === 0 && handles.length === 0) return false;
@@ -67,11 +68,11 @@ function isIdle(graph: WaitGraph, thread: ThreadIndex): boolean {
 }
 
 /** Code that only computes writes no records, so the samples of the operating system must show that the thread was idle. */
-function mayCompute(trace: Trace, thread: ThreadIndex, endNs: number): boolean {
-  const { idle, unsampled } = timeByState(trace, thread, endNs - longWaitNs, endNs);
+function mayCompute(trace: Trace, thread: ThreadIndex, sinceNs: number, endNs: number): boolean {
+  const { idle, unsampled } = timeByState(trace, thread, sinceNs, endNs);
   // The blocked event loop of a main thread is known without them.
-  const knownNs = trace.threads[thread].threadId === 0 ? idle : idle - unsampled;
-  return knownNs < longWaitNs / 2;
+  const unknownNs = trace.threads[thread].threadId === 0 ? 0 : unsampled;
+  return idle - unknownNs < Math.max(longWaitNs, endNs - sinceNs - unknownNs) / 2;
 }
 
 /** Infinite while a callback runs. O(tasks). */

@@ -116,7 +116,7 @@ export function unreadFields({ fields }: Pick<Expectation, 'fields'>, values: Ev
       );
     if (!seen.has('?')) return [];
     return translatableText(
-      '{0} has no single value in a node, because it is an object or several objects have it. Name the class or the variable of its object too, as in Node.{1} or me.{1}, or publish it as an annotation.',
+      '{0} has no single value in a node, because it is an object or several objects have it. If these objects are your nodes, add --instances with their class. Otherwise, name the class or the variable of its object too, as in Node.{1} or me.{1}, or publish it as an annotation.',
       name,
       keyOfField(name),
     );
