@@ -44,7 +44,9 @@ export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: st
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   const entries = withoutRepeats(report).filter((entry) => (wasStopped || entry.isUnusual) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
-  const idle = report.idleWaits ?? report.left.filter(({ kind, isUnusual }) => kind === 'wait' && !isUnusual && !wasStopped);
+  // An error cuts off the work in progress, and must stay on the screen.
+  const isCutOff = wasStopped || report.findings.some(({ severity }) => severity === 'error');
+  const idle = isCutOff ? [] : (report.idleWaits ?? report.left.filter(({ kind, isUnusual }) => kind === 'wait' && !isUnusual));
   return [
     ...shown.flatMap((entry) =>
       wrap(`left: ${printable(lineOf(entry, style))}`, style.width).map((line, at) => (at === 0 ? line : indent + line)),
