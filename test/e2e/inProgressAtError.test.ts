@@ -23,6 +23,7 @@ it.each([
   ],
   ['a read after the write', `${write}function name() { return 'a.txt'; } fs.closeSync(file); JSON.parse(fs.readFileSync(name()));`, []],
   ['a member', `${members}async function main() { await Promise.all([slow(), fail()]); } main();`, ofAll],
+  ['a later step', `${members}async function main() { try { await Promise.all([slow(), fail()]); } catch {} await 0; null.a; } main();`, []],
   ['a test', `${members}import test from 'node:test'; test('t', async () => { await Promise.all([slow(), fail()]); });`, ofAll],
 ])('relates the error of %s', async (_title, source, expected) => {
   const { cwd, trace } = await recordSource('main.mjs', source);

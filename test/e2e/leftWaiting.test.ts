@@ -107,7 +107,7 @@ it('workers that no thread can wake are a deadlock, while they hang and after a 
 });
 
 it.each([
-  ...['pool', 'timer', ...onlyThorough('waitAsync', 'timeout', 'busy')].map((twin) => ['sleepers.mjs', twin]),
+  ...['pool', 'earlyJobs', 'timer', ...onlyThorough('waitAsync', 'timeout', 'busy')].map((twin) => ['sleepers.mjs', twin]),
   ['mailbox.mjs', 'a reader that comes late'],
 ])('the sleeping workers of %s are no error with: %s @variant', async (program, TWIN) => {
   const { report, stop } = startRunning(program, { TWIN });

@@ -1,5 +1,6 @@
 // The law of races: with `--variables`, a program whose result is wrong is told, however it is spelled, and a correct one gets no warning.
 
+import { translateText } from '../../src/text/translate.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import fc from 'fast-check';
@@ -43,7 +44,11 @@ const examples = [
   ['a second check', '1', 'if (look() > 0) { await wait(); if (look() < 1) return; place(0); }', undefined],
   ['a test that guards nothing', '0', 'if (look() === 0) n++; await wait(); place(look() + 1);', undefined],
   ['a flag of failure', 'false', "if (look()) return; try { await wait(); JSON.parse(''); } catch { place(true); }", undefined],
-  ['a flag of success', 'false', 'if (look()) return; await wait(); if (n > 0) place(true);', undefined],
+  ['a flag of success', 'false', 'if (look()) return; await wait(); if (n > 0) place(true);', 'information: Several calls passed'],
+  ['a flag of a result', 'false', 'if (look()) return; place(await wait().then(() => true));', 'information: Several calls passed'],
+  ['a flag in a callback', 'false', 'if (look()) return; await wait().then(() => place(true));', 'information: Several calls passed'],
+  ['an approved sale', '1', 'if (look() < 1) return; await wait(); if (n > 0) place(look() - 1);', 'warning: Several calls passed'],
+  ['a limiter', '0', 'if (look() >= 2) return; place(look() + 1); await wait(); place(look() - 1);', undefined],
   ['a retry', '1', 'for (;;) { const old = look(); await wait(); if (look() === old) return place(old + n); }', undefined],
   ['a maximum', '1', 'const bid = look() + n; await wait(); if (bid > look()) place(bid);', undefined],
   ['a difference', '1', 'const old = look(); await wait(); place(look() + n - old);', undefined],
@@ -89,7 +94,7 @@ it('tells exactly the generated programs whose result is wrong, each once', asyn
 
 it.each(examples)('judges %s', async (title, _first, _body, expected) => {
   const findings = (await run()).told.get(title) ?? [];
-  const texts = findings.map(({ severity, message }) => `${severity}: ${message.values[0].english ?? message.english}`);
+  const texts = findings.map(({ severity, message }) => `${severity}: ${translateText(message)}`);
   expect(texts).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
 });
 

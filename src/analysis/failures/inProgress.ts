@@ -91,9 +91,11 @@ function restOfAll(trace: Trace, { row, thread, fromNs, toNs }: Failed): Finding
     const hasFailed = (task: TaskIndex): boolean => tasks.outcome[task] === outcomeCode.rejected && descendsFrom(trace, row.index, task);
     const isOfTest =
       row.kind === 'span' && waits.endNs.at(wait) <= toNs && ownerAt(trace, waiter, waits.startNs.at(wait))?.span === row.index;
-    const isOfCall = row.kind === 'task' && (row.index === waiter || members.some(hasFailed));
-    if (!isOfTest && !isOfCall) continue;
-    const atNs = isOfTest ? waits.endNs.at(wait) : toNs;
+    const rejected = row.kind === 'task' ? members.find(hasFailed) : undefined;
+    const isLastWait = row.kind === 'task' && tasks.lastWait[row.index] === wait;
+    if (!isOfTest && !isLastWait && rejected === undefined) continue;
+    // Top-level code does not resume after its error.
+    const atNs = waits.endNs.at(wait) || toNs;
     const pending = members.filter((task) => task >= 0 && isUserCall(trace, task) && !(tasks.settledNs.at(task) <= atNs));
     if (pending.length > 0) return pending.slice(0, maxMembers).flatMap((task) => describeMember(trace, task, atNs));
   }

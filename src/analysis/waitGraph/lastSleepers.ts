@@ -6,6 +6,7 @@
 //
 // The wait-for graph has no cycle here, because an idle thread has no call that waits.
 
+import { observationsOf } from '../observations.ts';
 import { reasonCode } from '../../model/codes.ts';
 import type { HandleKind } from '../../model/kinds/handleKinds.ts';
 import type { EventIndex, SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -101,9 +102,11 @@ function waitsForWork(graph: WaitGraph, node: WaitNode): boolean {
   const source = trace.waits.source[graph.waitOf(node)];
   if (source === 0 || !isUserSource(trace, source)) return true;
   const notify = lastNotifyAt(trace, source);
-  return notify < 0
-    ? factsAt(trace, source).isInEndlessLoop === true
-    : threadOfEvent(trace, notify) === trace.threads[graph.threadOf(node)].creator;
+  const { creator } = trace.threads[graph.threadOf(node)];
+  if (notify >= 0) return threadOfEvent(trace, notify) === creator;
+  // Workers that find their jobs in the queue have never been woken.
+  const hasOfferedWork = observationsOf(trace, 'vainNotify').some(({ task }) => trace.tasks.thread[task] === creator);
+  return hasOfferedWork || factsAt(trace, source).isInEndlessLoop === true;
 }
 
 /** The last call of `Atomics.notify` that has woken any thread at this line; −1 if none is known. */

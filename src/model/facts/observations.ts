@@ -500,6 +500,8 @@ const rows = {
   timerDelay: { ms: 'number' },
   /** A file of the user with the extension of a module is being read, mostly by the loader. It gets no `fileOpened`. */
   moduleRead: { path: 'text' },
+  /** The first `Atomics.notify` of the thread that has woken nobody. */
+  vainNotify: {},
   /**
    * The content of a command that has not ended, which replaces any earlier one. `shape` and `columns` are ids of strings, and a comma
    * follows each column. `hashes`: so many `inputs`, and then the cells, row after row.

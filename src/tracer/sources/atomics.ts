@@ -88,11 +88,14 @@ function installNotify({ recorder, buffers, isWorker }: AtomicsDependencies): vo
     recorder.beginCreation().notify(time, duration, location.buffer, location.offset, woken);
     if (isWorker) recorder.flush();
   };
+  let hasNotifiedInVain = false;
   intercept(Atomics, 'notify', (target, self, args) => {
     const time = recorder.now();
     const woken: unknown = Reflect.apply(target, self, args);
     guarded('shared memory', () => {
       if (typeof woken === 'number' && woken > 0) recordNotify(time, args, woken);
+      if (woken === 0 && !hasNotifiedInVain) recorder.observe('vainNotify', 0, {});
+      hasNotifiedInVain ||= woken === 0;
       recorder.creationSite = 0;
     });
     return woken;

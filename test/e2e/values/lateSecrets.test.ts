@@ -16,6 +16,7 @@ if (isMainThread) {
   const apiKey = 'Zq7namedAtOnce1';
   const early = 'Zq7early81x';
   const forms = [btoa(early), encodeURIComponent("Zq7it's/é\\"1"), "Zq7it's/é\\"1", 'Zq7inUrl55', 'Zq7inText77'];
+  const body = String(new URLSearchParams({ text: forms[2] }));
   const long = 'Zq7long' + 'k9'.repeat(100);
   const cut = [{ long }, 'x'.repeat(31) + early];
   const sent = 'Zq7worker33';

@@ -90,7 +90,7 @@ export function guardsOf(log: ValueLog, row: ValueIndex, branch: Branch): readon
 }
 
 /** Whether a row of the same call is within the `if` of a test. */
-export function isInBranches(log: ValueLog, row: ValueIndex, test: ValueIndex): boolean {
+function isInBranches(log: ValueLog, row: ValueIndex, test: ValueIndex): boolean {
   const { index } = log.spotOf(row);
   return index > log.spotOf(test).index && index <= log.spotOf(test).lastInBranches;
 }

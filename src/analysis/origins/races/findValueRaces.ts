@@ -9,15 +9,16 @@
 // It is a lost update if `own` is computed from `read`. It is a stale check if `read` has only let both calls pass a test that would
 // have stopped the second one after `other`. Names, helpers and files play no part, because the slice follows the values themselves.
 
+import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
-import { branchesOf, stackOf } from '../../values/callTree.ts';
+import { branchesOf, commonCallOf, stackOf } from '../../values/callTree.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
-import { Evidence, guardsOf, isInBranches } from './evidence.ts';
+import { Evidence, guardsOf } from './evidence.ts';
 import { findOverlaps, membersOf, type Overlap } from './overlaps.ts';
 import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
@@ -25,6 +26,7 @@ import { wouldDecideOtherwise } from './retest.ts';
 interface Proof {
   readonly type: Extract<AnomalyType, 'lostUpdate' | 'staleCheck' | 'overwritten'>;
   readonly read: ValueIndex;
+  readonly mayBeIntended?: boolean;
 }
 
 export type ValueRace = Overlap & Proof;
@@ -79,16 +81,29 @@ function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): Va
 function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {
   const { log } = evidence;
   const { other, end, branch } = overlap;
+  // A write that handles an error could not have been made before the wait.
+  if (isInCatch(log, other.row) || isInCatch(log, end)) return undefined;
   const guards = guardsOf(log, end, branch).toSorted((a, b) => b - a);
-  if (guards.length === 0 || isOutcome(log, overlap, guards)) return undefined;
   for (const test of guards) {
     const { stale, fresh } = evidence.readsBehind(test, overlap);
     const hasCheckedAgain = fresh.length > 0;
     if (hasCheckedAgain) return undefined;
-    const read = stale.find((each) => wouldDecideOtherwise(log, each, other));
-    if (read !== undefined && hasOtherPassed(log, overlap, test)) return { type: 'staleCheck', read: read.row };
+    const read = stale.find((each) => wouldDecideOtherwise(log, each, other))?.row;
+    if (read === undefined || hasWrittenSince(log, overlap, read) || !hasOtherPassed(log, overlap, test)) continue;
+    return { type: 'staleCheck', read, mayBeIntended: mayBeIntended(log, overlap, read, guards[0]) };
   }
   return undefined;
+}
+
+function isInCatch(log: ValueLog, row: ValueIndex): boolean {
+  return stackOf(log, row).some((each) => log.spotOf(log.statementOf(each)).isInCatch);
+}
+
+/** A call that has taken its slot after the check only gives it back with its next write. */
+function hasWrittenSince(log: ValueLog, { place, end, branch }: Overlap, read: ValueIndex): boolean {
+  const changes = writersOf(log).changesAt(place);
+  const first = countBefore(changes.length, (each) => changes[each].row < read);
+  return changes.slice(first, first + maxNeighbors).some(({ row }) => row < end && branch.frames.includes(commonCallOf(log, row, end)));
 }
 
 function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex): boolean {
@@ -97,16 +112,17 @@ function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex
 }
 
 /**
- * Whether the write only notes how the wait has ended, as `failed = true` does in a `catch`. The call could not have made it before it
- * waited, so the test was not meant to admit only one call.
+ * A third value proves harm, as a stock of −1 does. Two calls that set one flag may only note how their waits have ended, unless the write
+ * does not depend on that: on no result, no later test, and no choice of a callback.
  */
-function isOutcome(log: ValueLog, { own, other, branch }: Overlap, guards: readonly ValueIndex[]): boolean {
-  if (own === null) return false;
-  const stack = stackOf(log, own.row).slice(0, branch.frames.length);
-  if (stack.some((row) => log.spotOf(log.statementOf(row)).isInCatch)) return true;
-  const { frame, slice } = log.rows;
-  const isWithin = (test: ValueIndex): boolean => stack.some((row) => frame[row] === frame[test] && isInBranches(log, row, test));
-  return guards.some((test) => test > other.row && slice[test] === slice[own.row] && isWithin(test));
+function mayBeIntended(log: ValueLog, { own, other }: Overlap, read: ValueIndex, lastTest: ValueIndex): boolean {
+  if (own === null || own.kind === 'delete') return true;
+  const isThirdValue = !log.isSame(own.value, other.value) && !log.isSame(own.value, read);
+  if (isThirdValue) return false;
+  const resumed = stackOf(log, own.row).findLast((row) => log.rows.slice[row] === log.rows.slice[own.row])!;
+  const isResult = log.rowsOfStatement(log.statementOf(resumed)).some((row) => row <= resumed && log.spotOf(row).role === 'await');
+  const isInCallback = !functionCodes.has(log.trace.tasks.kind[log.rows.task[own.row]]);
+  return isResult || isInCallback || lastTest > other.row;
 }
 
 /** For `for (k = 0; …; k++)` without a declaration: each call has given the variable its first value, and counts on from the other's. */

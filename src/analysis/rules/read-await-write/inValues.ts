@@ -49,8 +49,7 @@ function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
   const rival = stackOf(log, other.row).find((row) => log.spotOf(row).siblings === log.spotOf(guilty).siblings) ?? other.row;
   return {
     ...textsOf(race, subject),
-    // An error can be just how a program refuses the second call.
-    severity: own === null ? 'information' : 'warning',
+    severity: race.mayBeIntended ? 'information' : 'warning',
     subject,
     location: log.locationOf(guilty),
     name: log.functionOf(log.rows.frame[guilty]).name,
@@ -68,7 +67,7 @@ function nameOfWrite(log: ValueLog, row: ValueIndex): string {
   return method === '' ? name : siblings[receiver].name;
 }
 
-function textsOf({ type, own }: ValueRace, subject: string): Texts {
+function textsOf({ type, own, mayBeIntended }: ValueRace, subject: string): Texts {
   if (type === 'lostUpdate') return textsByKind.update!(subject);
   if (type === 'overwritten')
     return {
@@ -76,5 +75,7 @@ function textsOf({ type, own }: ValueRace, subject: string): Texts {
       suggestion: translatableText('Declare it with let.'),
     };
   const texts = textsByKind.act!(subject);
-  return own === null ? { ...texts, message: translatableText('{0} One of them has then thrown an error.', texts.message) } : texts;
+  if (!mayBeIntended) return texts;
+  const message = own === null ? translatableText('{0} One of them has then thrown an error.', texts.message) : texts.message;
+  return { message: translatableText('{0} That order can be intended.', message) };
 }

@@ -7,6 +7,8 @@ import { runInNewContext } from 'node:vm';
 
 export interface Realm extends Pick<typeof globalThis, 'RegExp' | 'Map' | 'Set' | 'Object' | 'JSON' | 'Date' | 'String' | 'unescape'> {
   encodeForUrl(text: string): string;
+  /** As `URLSearchParams` does. */
+  encodeForForm(text: string): string;
   /** Without signs, and without escapes such as `%21`. */
   skeletonOf(text: string): string;
   replaceAll(text: string, pattern: string | RegExp, replacement: string | ((match: string) => string)): string;
@@ -27,6 +29,7 @@ export function createRealm(): Realm {
     RegExp, Map, Set, Object, JSON, Date, String, unescape,
     skeletonOf: (text) => text.replace(/%(?:25)*[0-9a-f]{2}|[^a-z0-9]/gi, ''),
     encodeForUrl: (text) => encodeURIComponent(text.toWellFormed()),
+    encodeForForm: (text) => encodeURIComponent(text.toWellFormed()).replace(/[!'()~]/g, escape).replaceAll('%20', '+'),
     replaceAll: (text, pattern, replacement) => text.replaceAll(pattern, replacement),
     copyOf: (text) => JSON.parse(JSON.stringify(text)),
   }))(JSON)`);

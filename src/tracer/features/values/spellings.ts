@@ -1,4 +1,4 @@
-// The forms in which a secret appears within other texts: as it is, in JSON, in a preview, in a URL, and in Base64.
+// The forms in which a secret appears within other texts: as it is, in JSON, in a preview, in a URL or a form, and in Base64.
 // Base64 is computed here, because the program can replace the methods of `Buffer`.
 
 import { unitAt } from '../../../model/wire/utf8.ts';
@@ -19,7 +19,9 @@ export function spellingsOf(secret: string, realm: Realm): Spellings {
   const start = slice(secret, 0, maxLength);
   const inUrl = realm.encodeForUrl(start);
   const bytes = realm.unescape(inUrl);
-  const spellings = new realm.Set<string>().add(secret).add(start).add(inUrl);
+  const spellings = new realm.Set<string>().add(secret).add(start).add(inUrl).add(realm.encodeForForm(start));
+  // The console chooses quotes that it need not escape.
+  spellings.add(realm.replaceAll(start, '\\', '\\\\'));
   spellings.add(slice(realm.JSON.stringify(start), 1, -1));
   for (const spelling of new realm.Set(spellings)) spellings.add(escapeForPreview(slice(spelling, 0, maxLength), realm));
   for (let firstBit = 0; firstBit < 6; firstBit += 2)
