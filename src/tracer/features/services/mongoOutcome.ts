@@ -3,7 +3,20 @@
 import { endOfText } from './decoder.ts';
 import { littleEndian32 } from './frames.ts';
 
-export const bson = { text: 2, document: 3, array: 4, binary: 5, int32: 16 } as const;
+export const bson = {
+  double: 1,
+  text: 2,
+  document: 3,
+  array: 4,
+  binary: 5,
+  objectId: 7,
+  flag: 8,
+  date: 9,
+  null: 10,
+  pattern: 11,
+  int32: 16,
+  int64: 18,
+} as const;
 /** By type: the size of a value. */
 const fixedSizes: Readonly<Record<number, number>> = { 1: 8, 7: 12, 8: 1, 9: 8, 10: 0, 16: 4, 17: 8, 18: 8, 19: 16, 127: 0, 255: 0 };
 /** By type: how many bytes of a value its length does not count. */
@@ -37,19 +50,26 @@ function codeIn(bytes: Buffer, document: number, end: number): string {
   return 'error';
 }
 
-function startOfValue(bytes: Buffer, field: number, end: number): number {
+export function startOfValue(bytes: Buffer, field: number, end: number): number {
   return endOfText(bytes, field + 1, end) + 1;
 }
 
 /** At least `end` if it is not among the known bytes. */
 function nextField(bytes: Buffer, field: number, end: number): number {
   const value = startOfValue(bytes, field, end);
-  const uncounted = uncountedBytes[bytes[field]!];
-  const size = uncounted === undefined ? (fixedSizes[bytes[field]!] ?? -1) : littleEndian32(bytes, value) + uncounted;
+  const size = sizeOfValue(bytes, field, value, end);
   return size < 0 ? end : value + size;
 }
 
-function isNamed(bytes: Buffer, field: number, name: string): boolean {
+/** Negative if it is unknown. */
+export function sizeOfValue(bytes: Buffer, field: number, value: number, end: number): number {
+  const type = bytes[field]!;
+  if (type === bson.pattern) return endOfText(bytes, endOfText(bytes, value, end) + 1, end) + 1 - value;
+  const uncounted = uncountedBytes[type];
+  return uncounted === undefined ? (fixedSizes[type] ?? -1) : littleEndian32(bytes, value) + uncounted;
+}
+
+export function isNamed(bytes: Buffer, field: number, name: string): boolean {
   if (bytes[field + 1 + name.length] !== 0) return false;
   for (let at = 0; at < name.length; at++) if (bytes[field + 1 + at] !== name.charCodeAt(at)) return false;
   return true;

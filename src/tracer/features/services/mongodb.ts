@@ -2,6 +2,10 @@
 
 import type { CommandRole } from '../../../model/kinds/serviceKinds.ts';
 import { hasRoom } from '../../base/refusals.ts';
+import { BsonFields } from './content/bsonFields.ts';
+import type { Draft } from './content/draft.ts';
+import { readMongoResult } from './content/mongoResult.ts';
+import { readMongoCommand } from './content/mongoShape.ts';
 import { type Conversation, connect, type Decoder, endOfText, expect, Queue, type Statement, textOf, unnamed } from './decoder.ts';
 import { Frames, littleEndian32 } from './frames.ts';
 import { bson, readOutcome } from './mongoOutcome.ts';
@@ -26,6 +30,12 @@ const handshakes: ReadonlySet<string> = new Set(['hello', 'isMaster', 'ismaster'
 const logins: ReadonlySet<string> = new Set(['saslStart', 'saslContinue', 'authenticate']);
 const statements = new Map<string, Statement>();
 
+interface Request {
+  readonly id: number;
+  /** Only if its result is to be read. */
+  readonly content: Draft | undefined;
+}
+
 export function isMongoHandshake(bytes: Buffer, length: number): boolean {
   if (length < 26 || littleEndian32(bytes, 0) !== length || littleEndian32(bytes, 8) !== 0) return false;
   const document = documentOf(bytes, 0, length);
@@ -34,7 +44,7 @@ export function isMongoHandshake(bytes: Buffer, length: number): boolean {
 
 export class MongoDecoder implements Decoder {
   readonly #conversation: Conversation;
-  readonly #requests = new Queue<number>();
+  readonly #requests = new Queue<Request>();
   /** Whether any of those requests may be a write. */
   #mayWrite = false;
   /** Of the last request. Compression also hides the flag with which it asks for no answer. */
@@ -70,19 +80,32 @@ export class MongoDecoder implements Decoder {
     if (kind === opcode.message && (bytes[at + 16]! & moreToCome) !== 0) return;
     const statement = this.#hasStarted ? readCommand(bytes, documentOf(bytes, at, end), end) : connect;
     this.#mayWrite = statement === unnamed || statement?.role === 'write' || (this.#mayWrite && this.#requests.first !== undefined);
-    this.#requests.add(littleEndian32(bytes, at + 4));
+    const content = this.#contentOf(statement, bytes, at, end);
+    const hasData = content?.shape !== '' && statement?.role !== 'other';
+    this.#requests.add({ id: littleEndian32(bytes, at + 4), content: hasData ? content : undefined });
     this.#isCompressed = kind === opcode.compressed;
     this.#hasStarted = true;
-    this.#conversation.sent(statement);
+    this.#conversation.sent(statement, content);
+  }
+
+  #contentOf(statement: Statement | null, bytes: Buffer, at: number, end: number): Draft | undefined {
+    const { contents } = this.#conversation;
+    if (!contents?.isRecording || statement === null || statement === connect) return undefined;
+    return readMongoCommand(contents.hasher, statement, bytes, documentOf(bytes, at, end), end);
   }
 
   #onReply(bytes: Buffer, at: number, end: number): void {
     const kind = littleEndian32(bytes, at + 12);
     expect(kind === opcode.message || kind === opcode.reply || kind === opcode.compressed);
     // A server can stream further replies to one request.
-    if (this.#requests.first === undefined) return;
-    expect(littleEndian32(bytes, at + 8) === this.#requests.take());
-    this.#conversation.answered(readOutcome(bytes, documentOf(bytes, at, end), end, this.#mayWrite), false, 0);
+    const request = this.#requests.take();
+    if (request === undefined) return;
+    expect(littleEndian32(bytes, at + 8) === request.id);
+    const document = documentOf(bytes, at, end);
+    const error = readOutcome(bytes, document, end, this.#mayWrite);
+    if (request.content !== undefined && !error)
+      readMongoResult(this.#conversation.contents!.hasher, new BsonFields(bytes, document, end), request.content);
+    this.#conversation.answered(error, false, 0);
   }
 }
 

@@ -1,10 +1,11 @@
 // Follows the answers of MySQL and MariaDB. Most packets don't say what they are, so each must have the expected number and shape.
 
 import { hasRoom } from '../../base/refusals.ts';
+import type { MysqlResult } from './content/mysqlResult.ts';
 import { type Conversation, expect, Queue, type Statement } from './decoder.ts';
 import { Frames, littleEndian32 } from './frames.ts';
 
-const status = { inTransaction: 1, moreResults: 8, cursorExists: 0x40 };
+const status = { inTransaction: 1, moreResults: 8, cursorExists: 0x40, noEscapes: 0x200 };
 const marker = { ok: 0, localFile: 0xfb, eof: 0xfe, error: 0xff };
 /** With this number, an error packet of MariaDB reports the progress of a command. */
 const progressNumber = 0xffff;
@@ -22,6 +23,7 @@ export interface Expected {
   readonly answer: Answer;
   /** Only for the answer `prepared`. */
   readonly prepares: Statement;
+  readonly result: MysqlResult | undefined;
   /** The number of the next packet. Both sides count the packets of a command together. */
   sequence: number;
 }
@@ -33,6 +35,8 @@ const skipNumber = (bytes: Buffer, at: number): number =>
   at + (bytes[at]! < 0xfc ? 1 : bytes[at] === 0xfc ? 3 : bytes[at] === 0xfd ? 4 : 9);
 
 export class MysqlResponses {
+  /** Whether a backslash in a literal escapes the next character, as the server has said last. */
+  hasEscapes = true;
   readonly #conversation: Conversation;
   readonly #prepared: Map<number, Statement>;
   readonly #hasEofs: boolean;
@@ -102,8 +106,21 @@ export class MysqlResponses {
     const isEof = first === marker.eof && !this.#isContinued;
     if (this.#definitions > 0) this.#onDefinition(bytes, at + 4, end, isEof);
     else if (!this.#isInRows && expected.answer !== 'rows') this.#onStart(bytes, at + 4, end, expected);
-    else if (isEof) this.#endResult(this.#statusOf(bytes, at + 4, end));
-    else this.#rows++;
+    else this.#onRow(bytes, at + 4, end, isEof);
+  }
+
+  get #result(): MysqlResult | undefined {
+    return this.#expected.first?.result;
+  }
+
+  #onRow(bytes: Buffer, at: number, end: number, isEof: boolean): void {
+    if (!isEof) {
+      this.#rows++;
+      return this.#result?.row(bytes, at, end);
+    }
+    const flags = this.#statusOf(bytes, at, end);
+    if ((flags & status.cursorExists) === 0) this.#result?.endRows();
+    this.#endResult(flags);
   }
 
   #onError(number: number): void {
@@ -114,6 +131,7 @@ export class MysqlResponses {
     expect(at < end);
     const first = bytes[at]!;
     if (answer === 'prepared') return this.#onPrepared(bytes, at, end, prepares);
+    if (first === marker.ok) this.#result?.ok(bytes, at, end);
     if (first === marker.ok || (first === marker.eof && answer === 'packet')) return this.#endResult(this.#statusOf(bytes, at, end));
     if (answer === 'login') return;
     expect(answer === 'result');
@@ -125,14 +143,19 @@ export class MysqlResponses {
   #onColumnCount(bytes: Buffer, at: number, end: number): void {
     const flag = skipNumber(bytes, at);
     expect(bytes[at]! <= 0xfc && (flag === end || (flag + 1 === end && bytes[flag]! <= 1)));
-    const columns = flag < end && bytes[flag] === 0 ? 0 : bytes[at] === 0xfc ? littleEndian16(bytes, at + 1) : bytes[at]!;
-    this.#definitions = columns + (this.#hasEofs ? 1 : 0);
+    const hasDefinitions = flag === end || bytes[flag] === 1;
+    const columns = bytes[at] === 0xfc ? littleEndian16(bytes, at + 1) : bytes[at]!;
+    this.#result?.beginColumns(columns, hasDefinitions);
+    this.#definitions = (hasDefinitions ? columns : 0) + (this.#hasEofs ? 1 : 0);
     this.#isInRows = true;
   }
 
   #onPrepared(bytes: Buffer, at: number, end: number, statement: Statement): void {
     expect(bytes[at] === marker.ok && at + 9 <= end);
-    if (hasRoom(this.#prepared, maxPrepared, 'details')) this.#prepared.set(littleEndian32(bytes, at + 1), statement);
+    if (hasRoom(this.#prepared, maxPrepared, 'details')) {
+      this.#prepared.set(littleEndian32(bytes, at + 1), statement);
+      this.#result?.prepared(littleEndian32(bytes, at + 1), littleEndian16(bytes, at + 7));
+    }
     this.#definitions = this.#withEof(littleEndian16(bytes, at + 5)) + this.#withEof(littleEndian16(bytes, at + 7));
     if (this.#definitions === 0) this.#finish('');
   }
@@ -143,6 +166,7 @@ export class MysqlResponses {
 
   #onDefinition(bytes: Buffer, at: number, end: number, isEof: boolean): void {
     expect(isEof ? this.#hasEofs : at + 4 <= end && littleEndian32(bytes, at) === catalog);
+    if (!isEof) this.#result?.definition(bytes, at, end);
     if (--this.#definitions > 0) return;
     expect(isEof === this.#hasEofs);
     if (!this.#isInRows) return this.#finish('');
@@ -156,11 +180,12 @@ export class MysqlResponses {
     const isEof = bytes[at] === marker.eof && this.#hasEofs;
     const position = isEof ? at + 3 : skipNumber(bytes, skipNumber(bytes, at + 1));
     expect(isEof ? end - at === eofBytes : position + 4 <= end);
-    return bytes[position]!;
+    return littleEndian16(bytes, position);
   }
 
   #endResult(flags: number): void {
     this.#isInTransaction = (flags & status.inTransaction) !== 0;
+    this.hasEscapes = (flags & status.noEscapes) === 0;
     this.#isInRows = false;
     if ((flags & status.moreResults) === 0) this.#finish('');
   }
@@ -168,7 +193,7 @@ export class MysqlResponses {
   #finish(error: string): void {
     // After a deadlock, the server has rolled back.
     if (error === deadlock) this.#isInTransaction = false;
-    this.#expected.take();
+    this.#expected.take()?.result?.finish(error);
     this.#conversation.answered(error, this.#isInTransaction, this.#rows);
     this.#definitions = this.#rows = 0;
     this.#isInRows = this.#hasBegun = false;
