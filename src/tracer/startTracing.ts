@@ -45,6 +45,7 @@ import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
 import { serviceCommands } from './features/services/installServices.ts';
+import { sqliteCommands } from './features/services/sqlite/installSqlite.ts';
 import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
 import { testRunners } from './features/tests/installTests.ts';
 import { runnerProcess } from './features/tests/runnerProcess.ts';
@@ -132,6 +133,7 @@ const features: readonly Feature[] = [
   serverRequests,
   datagramMessages,
   serviceCommands,
+  sqliteCommands,
   openHandles,
   connectionEnds,
   unreadResponses,

@@ -4,15 +4,15 @@ import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
-import type { Command, UserCall } from '../../model/trace/commands.ts';
-import type { EventIndex, SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { type Command, isSynchronous, type UserCall } from '../../model/trace/commands.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findAncestor } from '../ancestors.ts';
-import { findWaitCauses } from '../blocks/waitCauses.ts';
 import { isWithinLimit, limited } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { answerThatEnded } from './answerCauses.ts';
 import { commandsOf, endedAt, nameOf, sentAt, threadOf } from './commandFacts.ts';
 import { endingTimer, endOfWait, isForCalls, isLibraryWait, isSleep, longLibraryWaits } from './libraryWaits.ts';
 import { ownerOf } from './owners.ts';
@@ -22,7 +22,7 @@ type Call = UserCall & { readonly basis: Basis };
 interface Calls {
   /** Its wait is −1 unless the task has waited for the command. */
   readonly byCommand: Map<Command, Call>;
-  /** In the order in which they were sent. */
+  /** In the order in which they were sent. Without synchronous commands, whose time is no waiting. */
   readonly byWait: Map<WaitIndex, Command[]>;
 }
 
@@ -41,6 +41,10 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   const forService = new Map<WaitIndex, boolean>();
   const unanswered: Command[] = [];
   for (const command of commandsOf(trace)) {
+    if (isSynchronous(command)) {
+      if (command.writer !== null) calls.byCommand.set(command, runningCall(trace, command, command.writer));
+      continue;
+    }
     const answered = command.answered && withBasis(trace, command, command.answered);
     if (answered === null) {
       if (command.isFollowed && !command.isAnswered) unanswered.push(command);
@@ -57,6 +61,13 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
   return calls;
 });
 
+/** The call has a wait only if a library has run the command during that wait. */
+function runningCall(trace: Trace, command: Command, { task, wait }: UserCall): Call {
+  const atNs = sentAt(trace, command);
+  const isDuring = isLibraryWait(trace, wait) && trace.waits.startNs.at(wait) <= atNs && atNs < endOfWait(trace, wait);
+  return { task, wait: isDuring && !isSleep(trace, wait) ? wait : -1, basis: 'recorded' };
+}
+
 /**
  * An answer also resumes a call that has sent nothing, and has only waited for the connection. So the link is recorded only if the command
  * was written by that call or, at level `watch`, for its request. A pool writes a queued command in the context of another call.
@@ -71,22 +82,6 @@ function isForService(trace: Trace, wait: WaitIndex, hasPromise: boolean): boole
   if (!isLibraryWait(trace, wait) || isForCalls(trace, wait) || isSleep(trace, wait)) return false;
   if (!hasPromise || Number.isNaN(trace.waits.endNs.at(wait)) || aggregateOfWait(trace, wait) >= 0) return true;
   return answerThatEnded(trace, wait) !== undefined || endingTimer(trace, wait) >= 0;
-}
-
-/** By the event of their answer. */
-export const bySettle: (trace: Trace) => ReadonlyMap<EventIndex, Command> = oncePerTrace(
-  (trace): ReadonlyMap<EventIndex, Command> => new Map(commandsOf(trace).flatMap((each) => (each.settle < 0 ? [] : [[each.settle, each]]))),
-);
-
-/** The command whose answer is in the chain of causes of a wait, possibly by way of other functions. */
-function answerThatEnded(trace: Trace, wait: WaitIndex): Command | undefined {
-  if (trace.commands === undefined) return undefined;
-  for (const hop of findWaitCauses(trace, wait)) {
-    if (hop.kind === 'wait') continue;
-    if (hop.otherThread || hop.timeNs < trace.waits.startNs.at(wait)) break;
-    if (bySettle(trace).has(hop.event)) return bySettle(trace).get(hop.event);
-  }
-  return undefined;
 }
 
 export interface CommandLink {
@@ -106,7 +101,7 @@ const maxCallees = 64;
 export function commandOfWait(trace: Trace, wait: WaitIndex): CommandLink | null {
   const { byWait, byCommand } = callsOf(trace);
   const { waits, tasks } = trace;
-  const last = answerThatEnded(trace, wait);
+  const last = answerThatEnded(trace, wait)?.command;
   if (last !== undefined) return { command: last, basis: byCommand.get(last)?.basis ?? 'presumed', hasEndedWait: true };
   let basis: Basis | undefined;
   for (let inner = wait, depth = 0; inner >= 0 && isWithinLimit(trace, depth, maxCallees, 'nested calls'); depth++) {

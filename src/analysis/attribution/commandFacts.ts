@@ -1,6 +1,6 @@
 // The names and times of the commands of services.
 
-import type { Command } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -32,9 +32,10 @@ export function threadOf({ spans }: Trace, { span }: Command): ThreadIndex {
   return spans.thread[span];
 }
 
-/** Identifies the server, as one thread sees it. */
+/** Identifies the server, or the database of SQLite, as one thread sees it. */
 export function serverOf(trace: Trace, command: Command): string {
-  return `${threadOf(trace, command)} ${command.service} ${command.peer}`;
+  const place = isSynchronous(command) ? (command.content?.database ?? command.connection) : command.peer;
+  return `${threadOf(trace, command)} ${command.service} ${place}`;
 }
 
 export function sentAt({ spans }: Trace, { span }: Command): Nanoseconds {

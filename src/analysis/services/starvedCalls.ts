@@ -1,6 +1,7 @@
 // Finds the moments at which calls were stuck in a library without having sent a command: they have timed out, or still wait at the end.
 
 import { eventCode, outcomeCode, taskCode } from '../../model/codes.ts';
+import { isSynchronous } from '../../model/trace/commands.ts';
 import type { TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
@@ -68,7 +69,9 @@ function starvationAt(
 ): Starvation[] {
   const { atNs, failed } = moment;
   const { startNs } = trace.waits;
-  const transactions = transactionsAt(trace, atNs).filter(({ begin }) => trace.spans.thread[begin.span] === thread);
+  const transactions = transactionsAt(trace, atNs).filter(
+    ({ begin }) => trace.spans.thread[begin.span] === thread && !isSynchronous(begin),
+  );
   if (transactions.length === 0) return [];
   const hasSent = (wait: WaitIndex): boolean =>
     callsOf(trace)

@@ -6,7 +6,7 @@ import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findAncestor } from '../ancestors.ts';
-import { bySettle } from '../attribution/commandCalls.ts';
+import { bySettle } from '../attribution/answerCauses.ts';
 
 const maxEvents = 200;
 

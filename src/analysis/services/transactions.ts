@@ -2,7 +2,7 @@
 
 import { functionCodes, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { Command } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, lastWaitEndedBy, resourceOf, waitsOf } from '../../model/trace/taskHistory.ts';
@@ -65,6 +65,8 @@ export const transactionsOf: (trace: Trace) => readonly Transaction[] = oncePerT
   );
   return found.map((each) => {
     const { begin, opener } = each;
+    // A synchronous function has no task, so the trace does not show when the one that has begun the transaction ends.
+    if (isSynchronous(begin)) return { ...each, holder: -1, isManaged: false };
     const wait = callsOf(trace).byCommand.get(begin)?.wait ?? -1;
     const callback = opener >= 0 && (wait < 0 || aggregateOfWait(trace, wait) >= 0) ? callbackOf(trace, begin, opener) : -1;
     // That a function has ended says nothing about a transaction that it has not waited for.
@@ -93,7 +95,7 @@ export function callerOf(trace: Trace, command: Command): TaskIndex {
 /** Whether the task has returned right after its wait for the command, without having run the transaction meanwhile. */
 function endsWith(trace: Trace, task: TaskIndex, begin: Command): boolean {
   const { wait } = callsOf(trace).byCommand.get(begin)!;
-  const isLast = wait >= 0 && trace.tasks.lastWait[task] === wait && callsOf(trace).byWait.get(wait)!.at(-1) === begin;
+  const isLast = wait >= 0 && trace.tasks.lastWait[task] === wait && callsOf(trace).byWait.get(wait)?.at(-1) === begin;
   return isLast && trace.tasks.outcome[task] === outcomeCode.fulfilled;
 }
 

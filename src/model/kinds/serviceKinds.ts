@@ -1,8 +1,10 @@
 // Services: peers that are not traced, but whose protocol is known. The position of a name is its code in files, so only append.
 
 /** As users see them. */
-export const services = ['Postgres', 'MySQL', 'Redis', 'MongoDB'] as const;
-export type Service = (typeof services)[number];
+export const services = ['Postgres', 'MySQL', 'Redis', 'MongoDB', 'SQLite'] as const;
+export type AnyService = (typeof services)[number];
+/** One that is reached through a socket. SQLite runs within the thread that calls it. */
+export type Service = Exclude<AnyService, 'SQLite'>;
 
 /** What a command does, as far as an analysis depends on it. It is recorded even if names are not. */
 export const commandRoles = [

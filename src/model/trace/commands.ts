@@ -1,6 +1,6 @@
 // The commands that a program has sent to services, such as the queries of a database.
 
-import type { CommandRole, Service } from '../kinds/serviceKinds.ts';
+import type { AnyService, CommandRole } from '../kinds/serviceKinds.ts';
 import type { Nanoseconds } from '../units.ts';
 import type { Basis } from './attribution.ts';
 import type { CommandContent } from './commandContent.ts';
@@ -16,11 +16,16 @@ export interface UserCall {
   readonly wait: WaitIndex;
 }
 
+/** Such a command runs within its call. Nothing waits for its answer, and its time is running time of the thread. */
+export function isSynchronous({ service }: Pick<Command, 'service'>): boolean {
+  return service === 'SQLite';
+}
+
 export interface Command {
   /** From the write of the command to its answer. It has the name, the outcome and the code of an error. */
   readonly span: SpanIndex;
-  readonly service: Service;
-  /** Address of the server; empty for a Unix socket. */
+  readonly service: AnyService;
+  /** Address of the server; empty for a Unix socket, and for SQLite. */
   readonly peer: StringIndex;
   /** Unique within its thread. */
   readonly connection: number;

@@ -2,7 +2,7 @@
 
 import { activityCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
 import type { Observation } from '../../model/facts/observations.ts';
-import type { Command, UserCall } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous, type UserCall } from '../../model/trace/commands.ts';
 import type { Activities } from './activities.ts';
 import { ContentReader } from './commandContent.ts';
 import { type Delivery, pairAnswers } from './deliveries.ts';
@@ -97,7 +97,8 @@ export class Commands {
     const { service, connection, role, source, step, ageNs, timeNs } = record;
     const { row, activity } = this.#activities.list.at(-1)!;
     activity.group = service;
-    const writer = step === 'sent' && ageNs === 0 ? this.#callOf(this.#thread.stack.task, timeNs) : null;
+    const isInItsCall = isSynchronous(record) || (step === 'sent' && ageNs === 0);
+    const writer = isInItsCall ? this.#callOf(this.#thread.stack.task, timeNs) : null;
     const [peer, ahead] = [textOf(record.peer), textOf(record.ahead)];
     const answer = { isAnswered: false, isInTransaction: false, rows: 0, behindNs: 0, polledNs: 0, settle: -1, answered: null };
     const command = {

@@ -25,6 +25,9 @@ const isNode22 = process.versions.node.startsWith('22.');
 /** Errors that were passed to the program's `unhandledRejection` listeners. If one arrives as an exception, a listener has thrown it. */
 export type ReportedRejections = WeakSet<object>;
 
+/** Errors of native functions that the tracer wraps. V8's own excerpt would show the wrapper. */
+export const thrownInWrappers: WeakSet<object> = new WeakSet();
+
 export function installFatalExcerpt(files: LoadedSources, reportedRejections: ReportedRejections): void {
   // Node prints excerpts only in the main thread.
   if (!isMainThread) return;
@@ -41,7 +44,7 @@ function printOriginalExcerpt(error: unknown, isRejection: boolean, files: Loade
   if (!isRejection && (reportedRejections.has(error) || isRethrown(frames))) return;
   // If a builtin such as JSON.parse reports a SyntaxError, the excerpt shows the text that it parsed, not a file.
   if (error.stack.startsWith('SyntaxError') && /\n {4}at [^\n]*<anonymous>\)?\n/.test(frames)) return;
-  const excerpt = createExcerpt(frames, isRejection, files);
+  const excerpt = createExcerpt(frames, isRejection, files, thrownInWrappers.has(error));
   if (excerpt === undefined) return;
   // Node adds the name of the error's class only to a stack that starts with the error's name, which this one no longer will.
   const heading = lineAt(inspect(error, { colors: false, customInspect: false, depth: 0 }), 1);
@@ -65,10 +68,11 @@ function isRethrown(stack: string): boolean {
 }
 
 /** @returns undefined if Node's own excerpt is correct, or if the position is unknown */
-function createExcerpt(frames: string, isRejection: boolean, files: LoadedSources): string | undefined {
+function createExcerpt(frames: string, isRejection: boolean, files: LoadedSources, isFromWrapper: boolean): string | undefined {
   const location = findFirstLocation(frames);
-  const source = location === undefined ? undefined : findShownSource(location, files);
-  if (location === undefined || source === undefined) return undefined;
+  if (location === undefined) return undefined;
+  const source = findShownSource(location, files) ?? (isFromWrapper ? readUneditedSource(location, files) : undefined);
+  if (source === undefined) return undefined;
   const column = isRejection ? location.column : findThrowColumn(lineAt(source.originalText, location.line), location.column);
   if (column === undefined) return undefined;
   return formatExcerpt(location.name, location.line, column, source);
@@ -119,6 +123,13 @@ function findShownSource({ name, line }: StackLocation, files: LoadedSources): S
   // An empty or missing line: the position was probably not mapped, and refers to the compiled text.
   if (lineAt(originalText, line) === '') return undefined;
   return { originalText, executed: originalText, suffix: isNode22 ? '\n' : '' };
+}
+
+function readUneditedSource({ name }: StackLocation, files: LoadedSources): ShownSource | undefined {
+  const file = files.get(name);
+  if (file !== undefined) return { originalText: file.loaded.source, executed: executedText(file), suffix: '' };
+  const text = attempt(() => readRegularFile(name.startsWith('file:') ? fileURLToPath(name) : name, maxSourceBytes));
+  return text ? { originalText: text, executed: text, suffix: '' } : undefined;
 }
 
 /**

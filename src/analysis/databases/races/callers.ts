@@ -12,8 +12,8 @@ import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserTask } from '../../../model/userCode.ts';
 import { findAncestor } from '../../ancestors.ts';
-import { callsOf } from '../../attribution/commandCalls.ts';
 import { endOfWait } from '../../attribution/libraryWaits.ts';
+import { allCallsOf } from '../../attribution/mergedCalls.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { columnOf, type RowAccess } from '../rowAccesses.ts';
@@ -41,8 +41,9 @@ const maxUses = 64;
 const decodedOf = oncePerTrace(() => new Map<SourceIndex, readonly ResultUse[]>());
 
 export function withCallers(trace: Trace, access: RowAccess): readonly CalledAccess[] {
-  const call = callsOf(trace).byCommand.get(access.command);
-  return [{ ...access, callers: call === undefined ? [] : callersOf(trace, call, access.sentNs) }];
+  const calls = allCallsOf(trace, access.command);
+  if (calls.length === 0) return [{ ...access, callers: [] }];
+  return calls.map((call) => ({ ...access, callers: callersOf(trace, call, access.sentNs) }));
 }
 
 export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {

@@ -3,7 +3,7 @@
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import type { Command } from '../../../model/trace/commands.ts';
+import { type Command, isSynchronous } from '../../../model/trace/commands.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -49,7 +49,7 @@ function stepsByTask(trace: Trace): ReadonlyMap<TaskIndex, readonly Step[]> {
   const { tasks, waits } = trace;
   const steps = new Map<TaskIndex, Step[]>();
   for (const [command, call] of callsOf(trace).byCommand) {
-    if (!command.isAnswered || (command.role !== 'read' && command.role !== 'write')) continue;
+    if (!command.isAnswered || isSynchronous(command) || (command.role !== 'read' && command.role !== 'write')) continue;
     for (let { wait } = call, step = 0; wait >= 0 && step < maxCallers; step++) {
       const task = waits.task[wait];
       entryOf(steps, task, () => []).push({ wait, command });

@@ -1,7 +1,7 @@
 // Finds the code that has filled the queue of a database pool.
 
 import { entryOf } from '../../../model/entryOf.ts';
-import type { Service } from '../../../model/kinds/serviceKinds.ts';
+import type { AnyService } from '../../../model/kinds/serviceKinds.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { runOf } from '../../../model/trace/runs.ts';
@@ -16,7 +16,7 @@ import { foundAt } from '../../waitGraph/describeWaits.ts';
 import { thresholds } from './thresholds.ts';
 
 interface CommandQueue {
-  readonly service: Service;
+  readonly service: AnyService;
   /** One for each call. A wait for several calls at once is repeated. */
   readonly waits: readonly WaitIndex[];
   /** Those that wait, without repetitions. */
@@ -67,7 +67,7 @@ function findCommandQueues(trace: Trace): readonly CommandQueue[] {
   const { waits, tasks, spans } = trace;
   const { byWait } = callsOf(trace);
   const serviceAt = new Map(Array.from(byWait, ([wait, [{ service }]]) => [waits.source[wait], service]));
-  const queues = new Map<string, { readonly service: Service; readonly calls: QueuedCall[] }>();
+  const queues = new Map<string, { readonly service: AnyService; readonly calls: QueuedCall[] }>();
   for (let wait = 0; wait < waits.count; wait++) {
     const own = byWait.get(wait);
     const service = own?.[0].service ?? (waits.source[wait] === 0 ? undefined : serviceAt.get(waits.source[wait]));
@@ -88,7 +88,7 @@ function endOfRun(trace: Trace, wait: WaitIndex): Nanoseconds {
   return runOf(trace, trace.tasks.thread[trace.waits.task[wait]]).durationNs;
 }
 
-function describePeak(trace: Trace, service: Service, calls: readonly QueuedCall[]): CommandQueue[] {
+function describePeak(trace: Trace, service: AnyService, calls: readonly QueuedCall[]): CommandQueue[] {
   const starts = Float64Array.from(calls, ({ fromNs }) => fromNs).sort();
   const ends = Float64Array.from(calls, ({ fromNs, toNs }) => Math.max(fromNs, toNs)).sort();
   let [most, atNs, ended] = [0, 0, 0];

@@ -1,0 +1,163 @@
+// Wraps the native classes of a SQLite library. Both libraries name their methods alike.
+
+import { guarded } from '../../../base/guard.ts';
+import { apply, getPrototypeOf, SafeWeakMap } from '../../../base/intrinsics.ts';
+import { substitute } from '../../../base/patch.ts';
+import { dataProperty, isObject } from '../../../base/properties.ts';
+import { lowerLimit, raiseLimit } from '../../../base/stackTraceLimit.ts';
+import { thrownInWrappers } from '../../../loading/fatalExcerpt.ts';
+import { codeOfError } from './errorCodes.ts';
+import type { Connection, Driver, Query } from './query.ts';
+import type { Call, QueryRecorder } from './queryRecorder.ts';
+
+type Arguments = readonly unknown[];
+/** A query with the values for its parameters. */
+type BoundQuery = Pick<Call, 'query' | 'args'>;
+
+interface Hooks {
+  /** For a method that runs a statement. */
+  readonly start?: (self: object, args: Arguments) => Call | undefined;
+  /** It is not called if the method throws. */
+  readonly after?: (self: object, args: Arguments, result: object) => unknown;
+}
+
+const part = 'SQLite';
+
+export class SqliteClasses {
+  readonly #recorder: QueryRecorder;
+  readonly #driver: Driver;
+  readonly #connections = new SafeWeakMap<object, Connection>();
+  readonly #queries = new SafeWeakMap<object, Query>();
+  /** SQLite runs nothing until the first step of an iterator. */
+  readonly #unstarted = new SafeWeakMap<object, BoundQuery | undefined>();
+  readonly #tagStores = new SafeWeakMap<object, object>();
+  #hasIterators = false;
+  #hasTagStores = false;
+
+  constructor(recorder: QueryRecorder, driver: Driver) {
+    this.#recorder = recorder;
+    this.#driver = driver;
+  }
+
+  wrapDatabases(prototype: object): void {
+    this.#wrap(prototype, 'prepare', {
+      after: (self, args, prepared) => this.#queries.set(prepared, { connection: this.#connectionOf(self), sql: `${args[0]}`, prepared }),
+    });
+    this.#wrap(prototype, 'exec', {
+      start: (self, args) => {
+        const query = this.#queryOf(self, args[0]);
+        return query && this.#recorder.start(query, 'exec', []);
+      },
+    });
+    for (const name of ['close', Symbol.dispose]) this.#wrap(prototype, name, { after: (self) => this.#close(self) });
+    this.#wrap(prototype, 'createTagStore', { after: (self, _args, store) => this.#addTagStore(store, self) });
+  }
+
+  wrapStatements(prototype: object): void {
+    this.#wrapExecutions(prototype, (self, args) => {
+      const query = this.#queries.get(self);
+      return query && { query, args };
+    });
+    this.#wrap(prototype, 'bind', {
+      after: (self, args) => {
+        const query = this.#queries.get(self);
+        if (query !== undefined) query.bound = this.#recorder.hashInputs(query, args);
+      },
+    });
+  }
+
+  #wrapExecutions(prototype: object, find: (self: object, args: Arguments) => BoundQuery | undefined): void {
+    for (const execution of ['run', 'get', 'all'] as const) {
+      this.#wrap(prototype, execution, {
+        start: (self, args) => {
+          const found = find(self, args);
+          return found && this.#recorder.start(found.query, execution, found.args);
+        },
+      });
+    }
+    this.#wrap(prototype, 'iterate', { after: (self, args, iterator) => this.#addIterator(iterator, find(self, args)) });
+  }
+
+  #addIterator(iterator: object, bound: BoundQuery | undefined): void {
+    this.#unstarted.set(iterator, bound);
+    if (this.#hasIterators) return;
+    this.#hasIterators = true;
+    this.#wrap(getPrototypeOf(iterator), 'next', {
+      start: (self) => {
+        const found = this.#unstarted.get(self);
+        if (found === undefined) return undefined;
+        this.#unstarted.delete(self);
+        return this.#recorder.start(found.query, 'next', found.args);
+      },
+    });
+  }
+
+  #addTagStore(store: object, database: object): void {
+    this.#tagStores.set(store, database);
+    if (this.#hasTagStores) return;
+    this.#hasTagStores = true;
+    this.#wrapExecutions(getPrototypeOf(store), (self, args) => {
+      const query = this.#queryOf(this.#tagStores.get(self), sqlOfTemplate(args));
+      return query && { query, args: args.slice(1) };
+    });
+  }
+
+  /** Undefined if the library is going to refuse the call. */
+  #queryOf(database: object | undefined, sql: unknown): Query | undefined {
+    if (typeof sql !== 'string' || database === undefined || !this.#driver.isOpen(database)) return undefined;
+    return { connection: this.#connectionOf(database), sql };
+  }
+
+  #connectionOf(database: object): Connection {
+    const connection = this.#connections.get(database) ?? this.#recorder.connect(this.#driver, database);
+    this.#connections.set(database, connection);
+    return connection;
+  }
+
+  #close(database: object): void {
+    const connection = this.#connections.get(database);
+    if (connection !== undefined) this.#recorder.close(connection);
+    this.#connections.delete(database);
+  }
+
+  #wrap(prototype: object, name: PropertyKey, { start, after }: Hooks): void {
+    const succeed = (call: Call, result: unknown): void => this.#recorder.end(call, result, '');
+    const noteError = (call: Call | undefined, error: unknown): void => {
+      if (isObject(error)) thrownInWrappers.add(error);
+      if (call !== undefined) this.#recorder.end(call, undefined, codeOfError(error));
+    };
+    substitute(prototype, name, (original) => {
+      // Like the original, a method can't be called with `new`.
+      const { method } = {
+        method(this: unknown, ...args: unknown[]): unknown {
+          const call = start && guarded(part, start, this as object, args);
+          const limit = raiseLimit();
+          let result: unknown;
+          try {
+            result = apply(original, this, args);
+          } catch (error) {
+            guarded(part, noteError, call, error);
+            throw error;
+          } finally {
+            lowerLimit(limit);
+          }
+          if (call !== undefined) guarded(part, succeed, call, result);
+          if (after !== undefined) guarded(part, after, this as object, args, result as object);
+          return result;
+        },
+      };
+      return method;
+    });
+  }
+}
+
+/** `args`: those of a tagged template. */
+function sqlOfTemplate(args: Arguments): string | undefined {
+  let sql = '';
+  for (let at = 0; at < args.length; at++) {
+    const text = dataProperty(args[0], at);
+    if (typeof text !== 'string') return undefined;
+    sql += at === 0 ? text : `?${text}`;
+  }
+  return sql;
+}
