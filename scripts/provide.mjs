@@ -10,11 +10,25 @@ import { findOrInstall } from './systemPrograms.mjs';
 
 const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name], { stdio: ['ignore', 'ignore', 'inherit'] });
 
+/** Prisma downloads no engine if it is given a path. It needs none to generate a client. */
+function generatePrismaClient() {
+  if (existsSync('tools/mappers/node_modules/.prisma/client/index.js')) return;
+  execFileSync(process.execPath, ['node_modules/prisma/build/index.js', 'generate', '--no-hints', '--schema', 'programs/schema.prisma'], {
+    cwd: 'tools/mappers',
+    env: { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath },
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
+}
+
 const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
   snapshot: () => provideSnapshot(ensureNode(24)),
   loaders: () => tools('loaders'),
   libraries: () => tools('libraries'),
+  mappers: () => {
+    tools('mappers');
+    generatePrismaClient();
+  },
   runners: () => ['runners/current', 'runners/oldest'].forEach(tools),
   vscode: () => void ensureVscode(),
   chromium: () => ({ CHROMIUM_PATH: ensureChromium() }),

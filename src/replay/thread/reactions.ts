@@ -28,7 +28,7 @@ export class Reactions {
     if (parent === 0 || top === undefined) return promises.add(parent, creator, nowNs, site);
     top.lastAwaited = parent;
     const isSettled = promises.has(parent) && promises.settleEvent[parent] >= 0;
-    const promise = promises.add(parent, creator, nowNs, site, isSettled ? this.#findSubscribeEvent(top, site) : -1);
+    const promise = promises.add(parent, creator, nowNs, site, isSettled ? this.#findSubscribeEvent(top, site, parent) : -1);
     if (top.forAwaitSite >= 0 && site === 0) top.awaitCandidates.push(promise);
     if (top === this.#wrappingLoop) this.#thread.suspendIteration();
     return promise;
@@ -46,11 +46,17 @@ export class Reactions {
   /**
    * Returns the event during which `then` was called. If Node.js itself called it in a reaction, as it does for `finally`, returns the
    * cause of that event instead.
+   *
+   * If an async function of a library returns a settled promise, V8 calls its `then` in a microtask that has no recorded cause. The settle
+   * of that promise during the call is then the last known one.
    */
-  #findSubscribeEvent({ task, event }: StackFrame, site: number): number {
-    const { tasks, events } = this.#thread;
-    const cause = site === 0 && tasks.kind[task] === taskCode.promise ? events.causeOf(event) : -1;
-    return cause < 0 ? event : cause;
+  #findSubscribeEvent({ task, event }: StackFrame, site: number, settled: number): number {
+    const { tasks, events, promises } = this.#thread;
+    if (site !== 0 || tasks.kind[task] !== taskCode.promise) return event;
+    const cause = events.causeOf(event);
+    if (cause >= 0) return cause;
+    const isFromCall = promises.creator[settled] !== task && promises.settledNs[settled] > tasks.createdNs[task];
+    return isFromCall ? promises.settleEvent[settled] : event;
   }
 
   start(time: number, promise: number): void {

@@ -2,5 +2,6 @@
 
 import '../../e2e/deprecations.test.ts';
 import '../../e2e/owners.test.ts';
+import '../../e2e/sqlite.test.ts';
 import '../../e2e/wakers.test.ts';
 import '../../e2e/simulatedTransports.test.ts';

@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
+import { checkMappers } from '../../support/mapperCases.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 
@@ -16,6 +17,10 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   afterAll(() => Promise.all(servers.map((server) => server.stop())));
 
   it('gives each command to its call, and records no secret', () => checkClients(['pgPool', 'postgresJs', 'ioredis'], options));
+
+  it('gives each command of a mapper its line, its wait and its request', { timeout: 180_000 }, () =>
+    checkMappers(['prisma', 'drizzle', 'knex', 'kysely', 'sequelize', 'typeorm', 'pg'], options.services),
+  );
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
     checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));

@@ -2,17 +2,21 @@
 // A comment has the commands of its line: the name, the count or the error, and `+` if a transaction is open afterwards.
 
 import { createRequire } from 'node:module';
+import { inspect } from 'node:util';
 
 console.log(process.moduleLoadList.includes('NativeModule sqlite'));
 const { LIBRARY } = process.env;
 const Database = LIBRARY ? createRequire(import.meta.url)(LIBRARY) : (await import('node:sqlite')).DatabaseSync;
 const db = new Database(':memory:');
 
+/** A trace has the output of its program. */
+const print = (value) => console.log(inspect(value).replaceAll('planted', 'a'));
+
 function printError(action) {
   try {
     action();
   } catch (error) {
-    console.log(error);
+    print(error);
   }
 }
 
@@ -26,10 +30,10 @@ async function book(guest) {
   printError(() => insert.run(guest, 1)); // INSERT seats SQLITE_CONSTRAINT +
   db.exec('COMMIT'); // COMMIT -1
   const select = db.prepare('SELECT guest FROM seats WHERE guest = :guest');
-  console.log(select.get({ guest })); // SELECT seats 1
-  for (const row of select.iterate({ guest })) console.log(row); // SELECT seats -1
+  print(select.get({ guest })); // SELECT seats 1
+  for (const row of select.iterate({ guest })) print(row); // SELECT seats -1
   select[LIBRARY ? 'raw' : 'setReturnArrays'](true);
-  console.log(select.all({ guest })); // SELECT seats 1
+  print(select.all({ guest })); // SELECT seats 1
   db.prepare("UPDATE seats SET guest = 'planted guest' WHERE id = 2 -- planted").run(); // UPDATE seats 0
   db.prepare("SELECT 'planted column'").get(); // SELECT 1
   const loud = Object.defineProperty({}, 'guest', { enumerable: true, get: () => console.log('getter') ?? 'planted' });

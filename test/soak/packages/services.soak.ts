@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkMappers } from '../../support/mapperCases.ts';
 import {
   checkBroker,
   checkClients,
@@ -30,7 +31,7 @@ const ssl = { rejectUnauthorized: false };
 
 /** Returns the path of `mongod`, which Debian does not have. */
 function install(): string {
-  for (const need of ['libraries', 'redis', 'postgres'])
+  for (const need of ['libraries', 'mappers', 'redis', 'postgres'])
     execFileSync(process.execPath, [join(root, 'scripts/provide.mjs'), need], { cwd: root });
   if (!findProgram('mariadbd')) execFileSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'mariadb-server']);
   const prefix = join(root, 'build/mongodb');
@@ -63,7 +64,8 @@ async function* checkAll(
     mysql: { host, port: mysql!.port, user: 'root', database: 'test' },
     mongodb: { url: `mongodb://${host}:${mongodb!.port}` },
   };
-  for (const name of ['mysql', 'mongodb']) yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
+  for (const name of ['mysql', 'mongodb'])
+    yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
   const path = join(redis!.folder, 'redis.sock');
   const variants: Readonly<Record<string, readonly object[]>> = {
     pgPool: [{}, { ssl }, { host: postgres!.folder }],
@@ -79,6 +81,7 @@ async function* checkAll(
   for (const [name, clients] of Object.entries(variants))
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
+  yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
     yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));

@@ -1,0 +1,40 @@
+// Traces programs that use node:sqlite. integration/packages/betterSqlite.test.ts has the other library.
+
+import { join } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { commandsOf, tableOf } from '../../src/analysis/attribution/commandFacts.ts';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
+import { transactionsOf } from '../../src/analysis/services/transactions.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+import { nodes } from '../support/nodes.ts';
+import { checkSqlite } from '../support/sqliteCases.ts';
+import { makeFolder, programs, runTraced } from './support/runs.ts';
+
+describe.each(nodes)('node:sqlite on Node.js $version', ({ path: node }) => {
+  let trace: Trace;
+  beforeAll(async () => {
+    const ending = await runTraced(['--level', 'full', join(programs, 'databases/sqliteFile.mjs')], { node, cwd: makeFolder() });
+    trace = loadTrace(ending.trace).trace;
+  }, 120_000);
+
+  it('records each statement without its values, and changes no output or error', () => checkSqlite(node, ''));
+
+  it('finds a check that is out of date after an await', () => {
+    const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+    expect(races.map(({ location }) => location?.line)).toEqual([14]);
+  });
+
+  it('tells databases apart, and recognizes a file in another process', () => {
+    const inFile = commandsOf(trace).filter((command) => tableOf(trace, command) === 'seats');
+    expect(new Set(inFile.map(({ span }) => trace.spans.thread[span])).size).toBe(2);
+    expect(new Set(inFile.map(({ content }) => content!.database)).size).toBe(1);
+    expect(new Set(commandsOf(trace).map(({ content }) => content!.database)).size).toBe(3);
+  });
+
+  it('samples a hot loop, and keeps both ends of each recorded transaction', () => {
+    expect(trace.header.gaps.join()).toContain('samples of its statements');
+    const ends = transactionsOf(trace).map(({ begin, commands }) => `${begin.role} ${commands.at(-1)?.role}`);
+    expect([...new Set(ends)]).toEqual(['begin commit']);
+  });
+});
