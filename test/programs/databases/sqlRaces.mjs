@@ -14,6 +14,7 @@ export async function runRaces(query) {
   const balanceOf = async (id) => (await find(id)).balance;
   const store = (id, balance) => query('UPDATE accounts SET balance = ? WHERE id = ?', [balance, id]);
   const save = ({ id, note, guest }) => query('UPDATE accounts SET note = ?, guest = ? WHERE id = ?', [note, guest, id]);
+  const stored = Promise.withResolvers();
   const jobs = {
     async lostUpdate(n, both) {
       const [{ id, balance }] = await query("SELECT id, balance FROM accounts WHERE email = 'a'");
@@ -71,6 +72,20 @@ export async function runRaces(query) {
       await both();
       await query('DELETE FROM accounts WHERE id = 2'); // warning: Two calls acted
       await query('INSERT INTO bills (number) VALUES (?)', [n]);
+    },
+    async webhook(_, both) {
+      if ((await query("SELECT name FROM names WHERE name = 'event'")).length > 0) return;
+      await both();
+      await query('UPDATE accounts SET balance = balance + 5 WHERE id = 1');
+      await query("INSERT INTO names (name) VALUES ('event')").catch(() => {}); // warning: Two calls acted
+    },
+    async total(n, both) {
+      if (n === 2) await both();
+      await query("INSERT INTO tags (name, post) VALUES ('vote', 9)");
+      const [{ votes }] = await query('SELECT count(*) AS votes FROM tags WHERE post = 9');
+      if (n === 1) await both().then(() => stored.promise);
+      await store(1, votes); // warning: UPDATE accounts stored a stale result
+      stored.resolve();
     },
     async otherRows(n, both) {
       const old = await balanceOf(n);

@@ -3,6 +3,7 @@
 // The server only says which statement it has aborted. The holder of that statement's row has a statement without an answer too, and so on
 // back to the first. If the keys show no holder, as with a foreign key, it is presumed to be the statement that has waited as long.
 
+import { callersOf } from '../races/callers.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -95,7 +96,7 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
     ...(members.length > 1 && { cycle: members.map((_, at) => partyOf(trace, members, at)) }),
     related: [],
     evidence,
-    explains: evidence,
+    explains: members.flatMap(({ wants }) => waitsFor(trace, wants)),
     accesses: [...commands, ...transactionLimitsOf(trace, commands)].map((each) => accessOfCommand(trace, each)),
   };
 }
@@ -131,6 +132,13 @@ function partyOf(trace: Trace, members: readonly Member[], position: number): Pa
     wants: lockOf(wants, position + 1),
     location: lineOfCommand(trace, wants),
   };
+}
+
+/** Those of the function that has sent it, and of its callers. */
+function waitsFor(trace: Trace, command: Command): readonly Evidence[] {
+  const call = callsOf(trace).byCommand.get(command);
+  const callers = call === undefined ? [] : callersOf(trace, call, sentAt(trace, command));
+  return callers.filter(({ isWaiting }) => isWaiting).map(({ wait }) => ({ kind: 'wait', index: wait }));
 }
 
 function evidenceOf(trace: Trace, command: Command): Evidence {

@@ -66,7 +66,9 @@ export class History {
 
   /** The writes of other calls to a table that were sent before this write, and were not committed before its read. The latest first. */
   rivalsOf({ read, write, call }: Reliance, table: string, row: Row): readonly CalledAccess[] {
-    const nearby = keysOf(table, row).flatMap((key) => before(this.#byValue.get(key) ?? [], write.sentNs, maxRivals));
+    // A write without an effect can have lost against one that was sent after it.
+    const untilNs = hasChanged(write) ? write.sentNs : write.endedNs;
+    const nearby = keysOf(table, row).flatMap((key) => before(this.#byValue.get(key) ?? [], untilNs, maxRivals));
     const isRival = (other: CalledAccess): boolean =>
       endedAt(this.trace, other.commit!) > read.sentNs && !other.callers.some(({ task }) => task === call);
     return [...new Set(nearby)].filter(isRival).sort((a, b) => b.sentNs - a.sentNs);

@@ -10,8 +10,8 @@ import type { Reliance } from './reliances.ts';
  * - `nextNumber`: the same, where the new row is computed from those rows.
  * - `refusedInsert`: the same check, where a unique index has refused the insert and the request has failed.
  * - `writeSkew`: both have checked the same rows, and each has changed another one of them.
- * - `usedTwice`: both have read a row and have acted on it, although only `other` has deleted it.
- * - `staleCache`: the write puts into Redis what `other` has changed, after its call has cleared that key.
+ * - `usedTwice`: both have acted on the same result, although only `other` could delete its row, or insert the missing one.
+ * - `staleCache`: the write stores elsewhere what `other` has changed, after that call has cleared or renewed it there.
  */
 export type RowRaceKind =
   | 'lostUpdate'

@@ -1,8 +1,9 @@
 // Finds the races in which two calls have updated one row: a lost update, and a check that both have passed.
 
+import { addsUp, assignSame, rowOf } from './rowMatches.ts';
 import { isCondition, toCaller } from '../../../model/facts/resultUses.ts';
 import { isDateHash, nullHash } from '../../../model/trace/commandContent.ts';
-import { agree, contains, hasChanged, type Row, type RowAccess, resultOf } from '../rowAccesses.ts';
+import { agree, contains, hasChanged, type Row } from '../rowAccesses.ts';
 import { type CalledAccess, reaches, type Use } from './callers.ts';
 import type { History, Reliance } from './reliances.ts';
 import type { RowRace } from './rowRace.ts';
@@ -31,13 +32,6 @@ export function raceOnRow(history: History, write: CalledAccess): RowRace | unde
     if (race !== undefined) return race;
   }
   return undefined;
-}
-
-/** The row of a read's result that a write names. */
-export function rowOf(read: RowAccess, write: RowAccess): Row | undefined {
-  if (read.table !== write.table || read.statement.isAggregate) return undefined;
-  const isOfWholeTable = write.statement.tested.size === 0;
-  return resultOf(read).find((row) => agree(write.keys, row) && (isOfWholeTable || [...write.keys.keys()].some((key) => row.has(key))));
 }
 
 /** The columns that `other` has provably changed after the read. The order of sending proves nothing, but an equal result does. */
@@ -74,7 +68,7 @@ function lostUpdate(overwrite: Overwrite): RowRace | undefined {
     const isPutBack = row.has(column) && write.assigned.get(column) === row.get(column);
     if (isPutBack) return passed.some((use) => (use.column ?? column) === column);
     // Two calls that merge the same change into an object lose nothing.
-    const isSame = write.assigned.has(column) && write.assigned.get(column) === other.assigned.get(column);
+    const isSame = assignSame(write, other, column);
     return passed.some((use) => isOf(overwrite, use, column) && (use.kind === 'computed' || (use.kind === 'merged' && !isSame)));
   };
   const column = columns.find(isLost);
@@ -106,7 +100,7 @@ function checksOf(overwrite: Overwrite, column: string): readonly Use[] {
   const isRelative = write.statement.relative.has(column);
   if (read.statement.keys.has(column) || (isRelative && read.statement.tested.has(column))) return uses;
   const wasMissing = read.content.count === 0;
-  const isFlag = write.assigned.has(column) && write.assigned.get(column) === other.assigned.get(column);
+  const isFlag = assignSame(write, other, column);
   const turnsTruth = isFlag || row.get(column) === nullHash || other.assigned.get(column) === nullHash;
   return uses.filter((use) => {
     if (use.kind !== 'tested') return isCondition(use) && isOf(overwrite, use, column);
@@ -114,19 +108,15 @@ function checksOf(overwrite: Overwrite, column: string): readonly Use[] {
   });
 }
 
-/** Whether the check has also led to something that adds up, such as a new row, or to the release of a lock. */
+/** Whether the check has also led to something that adds up, such as a new row, or to the release of the key as a lock. */
 function hasRepeatedEffect(history: History, { read, write, call }: Overwrite, checks: readonly Use[]): boolean {
-  const addsUp = (change: CalledAccess): boolean => {
-    const { verb, relative } = change.statement;
-    if (change !== write && change.command.service === 'Redis')
-      return verb === 'delete' && change.table === write.table && agree(change.keys, write.keys);
-    return verb === 'insert' || relative.size > 0;
-  };
-  const calls = new Set([call, ...history.usesOf(read).map(({ task }) => task)]);
-  const decisive = [
-    ...checks,
-    ...history.usesOf(read).filter((use) => isCondition(use) && use.task !== call && read.statement.table !== ''),
-  ];
-  const changes = [...calls].flatMap((each) => history.changesAfter(each, read));
-  return changes.some((change) => addsUp(change) && decisive.some((use) => reaches(history.trace, use, change)));
+  if (write.statement.relative.size > 0) return true;
+  const isRedis = write.command.service === 'Redis';
+  const isRelease = (change: CalledAccess): boolean =>
+    isRedis && change.statement.verb === 'delete' && change.table === write.table && agree(change.keys, write.keys);
+  // A function that claims a row returns it, and its caller acts on it.
+  const isClaim = !isRedis && [...write.statement.assigned.keys()].some((column) => read.statement.keys.has(column));
+  const decisive = isClaim ? history.usesOf(read) : checks;
+  const changes = [...new Set([call, ...decisive.map(({ task }) => task)])].flatMap((task) => history.changesAfter(task, read));
+  return changes.some((change) => (addsUp(change) || isRelease(change)) && decisive.some((use) => reaches(history.trace, use, change)));
 }
