@@ -15,9 +15,10 @@ async function wakeOne() {
 
 if (isMainThread) {
   const start = (role) => new Worker(import.meta.filename, { workerData: { cells, role } });
+  if (twin === 'earlyJobs') Atomics.notify(cells, 0);
   await Promise.all([once(start('sleeps'), 'message'), once(start('sleeps'), 'message')]);
   if (twin === 'pool') await wakeOne();
-  else await once(start('wakes'), 'message');
+  else if (twin !== 'earlyJobs') await once(start('wakes'), 'message');
   if (twin === 'timer') setTimeout(wakeOne, 1e6);
   if (twin === 'waitAsync') Atomics.waitAsync(cells, 1, 0, 1e6).value.then(wakeOne);
   void settled();

@@ -1,0 +1,37 @@
+// The races of SQL, and their correct look-alikes, in a plain run on SQLite.
+
+import { pathToFileURL } from 'node:url';
+import { expect, it } from 'vitest';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { expectAnnounced, sqlRaces } from '../support/databaseRaces.ts';
+import { lazily } from './support/inTurn.ts';
+import { recordSource } from './support/record.ts';
+import { runCliHere } from './support/runCliHere.ts';
+
+const run = lazily(() =>
+  recordSource(
+    'main.mjs',
+    `import { DatabaseSync } from 'node:sqlite';
+    import { runRaces } from '${pathToFileURL(sqlRaces)}';
+    const database = new DatabaseSync(':memory:');
+    await runRaces(async (sql, values = []) => database.prepare(sql)[sql.startsWith('SELECT') ? 'all' : 'run'](...values));
+    database.prepare('WITH few AS (SELECT * FROM tags) SELECT * FROM few').all();`,
+    ['--level=full'],
+  ),
+);
+
+it('tells each race at its line, and no look-alike', async () => expectAnnounced(loadTrace((await run()).trace).trace, [sqlRaces]));
+
+it('says which statement was not checked', async () => {
+  const { cwd, trace } = await run();
+  const { missing } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  expect(missing).toEqual([expect.stringMatching(/not checked for races.*main.mjs:5/)]);
+});
+
+it('draws both reads of a lost update before both writes', async () => {
+  const { cwd, trace } = await run();
+  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const number = findings.findIndex(({ rule }) => rule === 'read-await-write') + 1;
+  const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
+  expect(stdout.match(/SELECT|UPDATE/g)).toEqual(['SELECT', 'SELECT', 'UPDATE', 'UPDATE']);
+});
