@@ -220,6 +220,7 @@ function activityFields(trace: Trace, span: number, command: Command | undefined
     `,"lane":"l${spans.lane[span]}","outcome":"${activityOutcomes[spans.outcome[span]]}"` +
     `,"detail":${text.string(spans.detail[span])},"source":${text.source(source)}${statusField(spans.status[span])}` +
     (command === undefined ? '' : `,"connection":${command.connection},"transaction":${transactionNumbersOf(trace).get(command) ?? null}`) +
+    (command?.content === undefined ? '' : `,"content":${JSON.stringify(command.content)}`) +
     (retry === undefined ? '' : `,"retryOf":"s${retry.failed}","attempt":${retry.attempt}`) +
     (spans.traceId[span] === 0 ? '' : `,"traceId":${text.string(spans.traceId[span])}`)
   );

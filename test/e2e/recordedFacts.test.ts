@@ -121,7 +121,7 @@ const inOtherTests = {
   'e2e/findNodes.test.ts': ['candidate', 'visit', 'instanceLabel'],
   'e2e/innerFaults.test.ts': ['simulatedDelivery'],
   'e2e/messageNames.test.ts': ['messageField'],
-  'e2e/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened'],
+  'e2e/serviceCommands.test.ts': ['command', 'answerHandled', 'serviceOpened', 'commandContent'],
   'e2e/outgoingCalls.test.ts': ['link'],
   'e2e/timeFacts.test.ts': ['busyTurn', 'timerOverdue', 'handleEnded', 'callConnected'],
   'e2e/asideMessages.test.ts': ['chosenField'],

@@ -1,13 +1,15 @@
 // The tracer records the commands of a client of Redis. integration/packages/services.test.ts has real clients and servers.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { callsOf } from '../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/attribution/commandFacts.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { startFakeRedis } from '../support/fakeRedis.ts';
+import { recordedBytesOf } from '../support/recordedBytes.ts';
 import { factsIn } from './support/factsIn.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
@@ -18,7 +20,7 @@ async function recordClient(...options: readonly string[]) {
   const args = [...options, 'services/client.cjs', String(port), answered];
   const ended = await record(args, { node: process.execPath, thresholds: withoutAutomaticLooks });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
-  expect(readFileSync(ended.trace, 'latin1')).not.toContain('hush');
+  expect(recordedBytesOf(ended.trace)).not.toMatch(/hush|valueSecret/);
   const { trace } = loadTrace(ended.trace);
   return { trace, facts: factsIn(ended.trace), named: (name: string) => commandsOf(trace).find((each) => nameOf(trace, each) === name)! };
 }
@@ -40,11 +42,16 @@ it('each command has its name, its outcome, its call and the command that has he
   expect(strings[named('Redis GET').ahead]).toBe('Redis BLPOP');
   expect(endedAt(trace, named('Redis PING')) - unreadFrom(trace, named('Redis PING'))).toBeGreaterThan(50e6);
   expect([...facts]).toEqual(expect.arrayContaining(['command', 'serviceOpened']));
+  const { content } = named('Redis SET');
+  expect(content).toMatchObject({ shape: 'SET $1 $2', columns: ['value'], cells: [[expect.any(Number)]], count: 1 });
+  expect(named('Redis GET').content?.inputs).toEqual([content?.inputs[0]]);
+  expect([...exportNdjson(trace)].join('')).toContain(JSON.stringify(content));
 });
 
 it('level watch records the commands that fail or are slow, with --no-names without their names', async () => {
   const { trace, facts } = await recordClient('--level=watch', '--no-names');
   expect([...facts]).toContain('answerHandled');
+  expect([...facts]).not.toContain('commandContent');
   const described = commandsOf(trace).map((command) => `${nameOf(trace, command)} ${hasFailed(trace, command)}`);
   expect(new Set(described)).toEqual(new Set(['Redis command true', 'Redis command false']));
 });

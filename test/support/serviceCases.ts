@@ -14,6 +14,7 @@ import type { LevelOption } from '../../src/model/contract/levels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { activityOutcomes } from '../../src/model/vocabulary.ts';
 import { translateText } from '../../src/text/translate.ts';
+import { recordedBytesOf } from './recordedBytes.ts';
 
 const root = join(import.meta.dirname, '../..');
 export const serviceFolder: string = join(root, 'tools/libraries/programs/services');
@@ -125,7 +126,7 @@ export async function checkClients(clients: readonly string[], options: CaseOpti
     .map((command) => `${nameOf(trace, command)} by ${waiterOf(trace, callsOf(trace).byCommand.get(command)?.wait ?? -1)}`);
   assert.deepEqual(found.sort(), expected.sort());
   assert.deepEqual(trace.header.gaps, []);
-  assert.doesNotMatch(`${trace.strings.join()}${readFileSync(file, 'latin1')}`, /hush/i);
+  assert.doesNotMatch(`${trace.strings.join()}${recordedBytesOf(file)}`, /hush/i);
 }
 
 /** A case of outcomes.mjs must end with the commands that it prints, and have no other one that is not known to have succeeded. */
@@ -158,5 +159,5 @@ export async function checkBroker(options: CaseOptions): Promise<void> {
     assert.ok(precedes(`ordered ${order}`, `shipped ${order}`), `job ${order}`);
     assert.ok(precedes(`shipped ${order}`, `notified ${order}`), `publication ${order}`);
   }
-  assert.doesNotMatch(readFileSync(file, 'latin1'), /hush/i);
+  assert.doesNotMatch(recordedBytesOf(file), /hush/i);
 }

@@ -77,7 +77,7 @@ export const recordingOptions: OptionTable = {
   'no-names': {
     group: 'content',
     setting: 'recordNames',
-    help: 'Do not record the names of messages, the words of calls, nor annotations',
+    help: 'Do not record the names of messages, the words of calls, the shapes of queries, nor annotations',
   },
   'name-field': {
     group: 'content',

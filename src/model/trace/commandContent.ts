@@ -19,6 +19,7 @@ export function isDateHash(hash: ValueHash): boolean {
 export interface CommandContent {
   /** `$1` stands for the first of the `inputs`. Empty if the statement was too long, or could not be read safely. */
   readonly shape: string;
+  /** Of very many, only the first. */
   readonly inputs: readonly ValueHash[];
   /** Tells the databases of one server, or the files of SQLite, apart. */
   readonly database: ValueHash;

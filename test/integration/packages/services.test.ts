@@ -2,6 +2,7 @@
 
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
+import { checkContents } from '../../support/commandContents.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 
@@ -16,6 +17,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   afterAll(() => Promise.all(servers.map((server) => server.stop())));
 
   it('gives each command to its call, and records no secret', () => checkClients(['pgPool', 'postgresJs', 'ioredis'], options));
+
+  it.each(['pg', 'postgresJs', 'ioredis'])('records shapes and hashes, and no value, with %s', (name) => checkContents(name, options));
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
     checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));

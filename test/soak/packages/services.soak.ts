@@ -1,10 +1,11 @@
 // Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
-import { checkRaces } from '../../support/databaseRaces.ts';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
+import { checkRaces } from '../../support/databaseRaces.ts';
 import {
   checkBroker,
   checkClients,
@@ -63,7 +64,8 @@ async function* checkAll(
     mysql: { host, port: mysql!.port, user: 'root', database: 'test' },
     mongodb: { url: `mongodb://${host}:${mongodb!.port}` },
   };
-  for (const name of ['mysql', 'mongodb']) yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
+  for (const name of ['mysql', 'mongodb'])
+    yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
   const path = join(redis!.folder, 'redis.sock');
   const variants: Readonly<Record<string, readonly object[]>> = {
     pgPool: [{}, { ssl }, { host: postgres!.folder }],
@@ -79,6 +81,8 @@ async function* checkAll(
   for (const [name, clients] of Object.entries(variants))
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
+  for (const name of Object.keys(contentsOfCase))
+    yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
     yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));

@@ -63,6 +63,17 @@ it('the runs of one user share the secret of their links, which only that user c
   if (process.platform !== 'win32') expect(statSync(join(first.cache, 'link-secret')).mode & 0o777).toBe(0o600);
 });
 
+it('each run has its own secret for the values of commands, and none without names or at level watch', () => {
+  const home = makeFolder();
+  const environment = { HOME: home, XDG_CACHE_HOME: home, LOCALAPPDATA: home };
+  const secretWith = (options: object) =>
+    prepareRun(makeFolder(), { command: ['a.js'], cwd: home, environment, level: 'full', preload: '', ...options }).contract.valueSecret;
+  expect(secretWith({})).toMatch(/^[0-9a-f]{32}$/);
+  expect(secretWith({})).not.toBe(secretWith({}));
+  for (const options of [{ recordsNames: false }, { recordsOutput: false }, { level: 'watch' }])
+    expect(secretWith(options)).toBeUndefined();
+});
+
 it('the files of a program are looked for from its script up to its package', () => {
   const cwd = makeFolder();
   mkdirSync(join(cwd, 'raft'));

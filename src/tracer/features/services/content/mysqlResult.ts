@@ -24,8 +24,8 @@ export interface MysqlSession {
 }
 
 const unsignedFlag = 32;
-/** Between the last name of a column and its type. */
-const bytesBeforeType = 7;
+/** In the definition of a column. MariaDB can add a text before the type. */
+const typeFromEnd = 6;
 /** At the start of the map of nulls in a binary row. */
 const reservedBits = 2;
 
@@ -78,8 +78,7 @@ export class MysqlResult {
     const hasTable = fields.skipText() > 0;
     const length = fields.skipText();
     const name = fields.at > end ? '' : textOf(bytes, fields.at - length, fields.at);
-    fields.skipText();
-    fields.at += bytesBeforeType;
+    fields.at = end - typeFromEnd;
     const code = fields.integer(1);
     columnTypes[columnTypes.length] = (fields.integer(2) & unsignedFlag) === 0 ? code : code + unsigned;
     this.statement.columnNames += `${this.#safeName(name, hasSchema && hasTable)},`;
