@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
 import { checkRaces } from '../../support/databaseRaces.ts';
+import { checkMappers } from '../../support/mapperCases.ts';
 import {
   checkBroker,
   checkClients,
@@ -31,7 +32,7 @@ const ssl = { rejectUnauthorized: false };
 
 /** Returns the path of `mongod`, which Debian does not have. */
 function install(): string {
-  for (const need of ['libraries', 'redis', 'postgres'])
+  for (const need of ['libraries', 'mappers', 'redis', 'postgres'])
     execFileSync(process.execPath, [join(root, 'scripts/provide.mjs'), need], { cwd: root });
   if (!findProgram('mariadbd')) execFileSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'mariadb-server']);
   const prefix = join(root, 'build/mongodb');
@@ -83,6 +84,7 @@ async function* checkAll(
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
   for (const name of Object.keys(contentsOfCase))
     yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
+  yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
     yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));

@@ -9,6 +9,9 @@
 // The hashes give the first proof. They can't give the second, because two users who each type a new number send the same commands.
 // That comes from the facts of the source: see model/facts/resultUses.ts.
 
+import { oncePerTrace } from '../../oncePerTrace.ts';
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import { rowOf } from './rowMatches.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { hasChanged } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
@@ -23,9 +26,11 @@ export interface ToldRace extends RowRace {
   readonly otherAccesses: readonly CalledAccess[];
 }
 
+const historyOf = oncePerTrace((trace) => new History(trace));
+
 /** At most one for each write, the proven ones first. O(commands × log commands). */
 export function findRowRaces(trace: Trace): readonly ToldRace[] {
-  const history = new History(trace);
+  const history = historyOf(trace);
   const races = history.writes.flatMap((write) => {
     if (write.statement.isConditional) return [];
     const hasUpdated = write.statement.verb === 'update' && hasChanged(write);
@@ -41,3 +46,14 @@ function otherAccessesOf(history: History, { kind, read, write, other }: RowRace
   const reliance = history.twinOf(read, other) ?? history.reliancesOf(other).find((each) => each.read.table === read.table);
   return reliance === undefined ? [] : [reliance.read];
 }
+
+/** The calls that have saved a row as they had read it, with some new fields. The hashes alone show whether that has lost anything. */
+export const callsThatSaveRows: (trace: Trace) => ReadonlySet<TaskIndex> = oncePerTrace((trace) => {
+  const history = historyOf(trace);
+  const ofOneRow = history.writes.flatMap((write) => history.reliancesOf(write).filter(({ read }) => rowOf(read, write) !== undefined));
+  const saving = ofOneRow.filter((reliance) => {
+    const kinds = history.usesFor(reliance).map(({ kind }) => kind);
+    return kinds.includes('merged') && !kinds.includes('computed');
+  });
+  return new Set(saving.map(({ call }) => call));
+});

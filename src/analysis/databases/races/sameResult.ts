@@ -4,10 +4,10 @@ import { isCondition } from '../../../model/facts/resultUses.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { agree, contains, hasChanged, type RowAccess } from '../rowAccesses.ts';
-import type { CalledAccess, Use } from './callers.ts';
+import { type CalledAccess, reaches, type Use } from './callers.ts';
 import type { History, Reliance } from './reliances.ts';
 import type { RowRace, RowRaceKind } from './rowRace.ts';
-import { rowOf } from './sameRow.ts';
+import { addsUp, assignSame, rowOf, wouldReturn } from './rowMatches.ts';
 
 /** The errors of Postgres, MySQL, MongoDB and SQLite for a value that a unique index has already. */
 const duplicateKey = /^(?:23505|1062|11000|2067|1555|SQLITE_CONSTRAINT\w*)$/;
@@ -32,35 +32,31 @@ function kindOf(history: History, own: Reliance, twin: Reliance): RowRaceKind | 
   return isWriteSkew(history, own, twin) ? 'writeSkew' : undefined;
 }
 
-function kindOfInserts(history: History, own: Reliance, { write: other }: Reliance): RowRaceKind | undefined {
+function kindOfInserts(history: History, own: Reliance, twin: Reliance): RowRaceKind | undefined {
   const { read, write } = own;
-  if (!hasChanged(other) || !belongsTo(read, write) || !belongsTo(read, other)) return undefined;
+  if (!hasChanged(twin.write) || !wouldReturn(read, write) || !wouldReturn(read, twin.write)) return undefined;
   const uses = history.usesFor(own);
-  const isChecked = uses.some((use) => isCondition(use) && (read.content.count === 0 || isAboutAllRows(read, use)));
-  if (!hasChanged(write)) return isChecked && hasFailedItsRequest(history, write) ? 'refusedInsert' : undefined;
-  const isNumbered = ({ kind, column }: Use): boolean => {
-    if (kind !== 'computed') return false;
-    const isSameIn = (name: string): boolean => write.assigned.has(name) && write.assigned.get(name) === other.assigned.get(name);
-    if (!read.statement.isAggregate) return column !== undefined && !read.keys.has(column) && isSameIn(column);
-    return [...write.assigned.keys()].some((name) => !read.keys.has(name) && isSameIn(name));
-  };
-  if (isChecked) return 'insertedTwice';
-  return uses.some(isNumbered) ? 'nextNumber' : undefined;
+  const checks = uses.filter((use) => isCondition(use) && (read.content.count === 0 || isAboutAllRows(read, use)));
+  if (checks.length === 0) return hasChanged(write) && uses.some((use) => isSameNumber(own, twin.write, use)) ? 'nextNumber' : undefined;
+  if (hasChanged(write)) return 'insertedTwice';
+  const isBecauseOfCheck = (effect: CalledAccess): boolean => checks.some((use) => reaches(history.trace, use, effect));
+  if (commonEffectsOf(history, own, twin).some(isBecauseOfCheck)) return 'usedTwice';
+  return hasFailedItsRequest(history, write) ? 'refusedInsert' : undefined;
 }
 
-/** Whether the read would have returned the inserted row, as far as equal values can show that. */
-function belongsTo(read: RowAccess, { assigned, content }: RowAccess): boolean {
-  if (!agree(read.keys, assigned)) return false;
-  // An insert need not name its columns, and a condition can be more than an equality.
-  return (
-    read.statement.tested.size === 0 ||
-    read.content.inputs.some(
-      (hash) =>
-        hash !== 0 &&
-        content.inputs.includes(hash) &&
-        (assigned.size === 0 || [...read.statement.tested].some((column) => assigned.get(column) === hash)),
-    )
-  );
+/** Whether both rows have got the value that the use computes. A count has no column, so it can be any that is no key of the read. */
+function isSameNumber({ read, write }: Reliance, other: RowAccess, { kind, column }: Use): boolean {
+  if (kind !== 'computed') return false;
+  const columns = column ? [column] : read.statement.isAggregate ? [...write.assigned.keys()] : [];
+  return columns.some((name) => !read.keys.has(name) && assignSame(write, other, name));
+}
+
+/** What adds up, and both calls have done after their reads. Empty if the source tests the answer to the write, which is the remedy. */
+function commonEffectsOf(history: History, own: Reliance, twin: Reliance): readonly CalledAccess[] {
+  if (history.usesOf(own.write).some(isCondition)) return [];
+  const effectsOf = ({ call, read }: Reliance): readonly CalledAccess[] => history.changesAfter(call, read).filter(addsUp);
+  const shapes = new Set(effectsOf(twin).map(({ content }) => content.shape));
+  return effectsOf(own).filter(({ content }) => shapes.has(content.shape));
 }
 
 /** A count or a sum, and not whether there is any row. */
@@ -77,13 +73,10 @@ function hasFailedItsRequest({ trace }: History, { command, callers, sentNs }: C
 }
 
 function isUsedTwice(history: History, own: Reliance, twin: Reliance): boolean {
-  const deleted = [own, twin].map(({ write }) => write.content.count);
-  if (own.write.commit === null || !deleted.includes(0) || !deleted.includes(1)) return false;
-  if (own.read.content.count < 1 || rowOf(own.read, own.write) === undefined || !contains(own.write.keys, twin.write.keys)) return false;
-  const isCounted = history.usesOf(own.write).some(isCondition);
-  const effectsOf = ({ call, read }: Reliance): readonly string[] =>
-    history.changesAfter(call, read).flatMap(({ statement, content }) => (statement.verb === 'insert' ? content.shape : []));
-  return !isCounted && effectsOf(own).some((shape) => effectsOf(twin).includes(shape));
+  const { read, write } = own;
+  const hasLost = write.commit !== null && write.content.count === 0 && hasChanged(twin.write);
+  const isSameRow = read.content.count > 0 && rowOf(read, write) !== undefined && contains(write.keys, twin.write.keys);
+  return hasLost && isSameRow && commonEffectsOf(history, own, twin).length > 0;
 }
 
 function isWriteSkew(history: History, own: Reliance, { write: other }: Reliance): boolean {

@@ -34,8 +34,9 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
         read,
       );
     case 'usedTwice':
-      return translatableText('Two calls acted on the same result of {0}, although only one {1} found it still there.', read, write);
+      return translatableText('Two calls acted on the same result of {0}, although only one {1} had an effect.', read, write);
     case 'staleCache':
+      if (race.write.command.service !== 'Redis') return translatableText('{1} stored a stale result of {0}: another call had changed those rows, and had stored its newer result.', read, write);
       return translatableText(
         'A stale value was put into the cache: after this call’s {0}, another call changed the row and cleared the key.',
         read,
@@ -46,8 +47,8 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
 export function adviceFor({ kind, read, write }: RowRace): TranslatableText {
   const { service } = write.command;
   const hasRowLocks = service === 'Postgres' || service === 'MySQL';
-  if (kind === 'staleCache') return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
-  if (kind === 'usedTwice') return translatableText('Delete first, and go on only if that has found something.');
+  if (kind === 'staleCache' && service === 'Redis') return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
+  if (kind === 'usedTwice') return translatableText('Make this change first, and go on only if it has had an effect.');
   if (service === 'Redis')
     return translatableText('Use one atomic command, such as INCR or SET NX, and check its reply. Otherwise use WATCH or a script.');
   if (kind === 'nextNumber')
@@ -60,7 +61,7 @@ export function adviceFor({ kind, read, write }: RowRace): TranslatableText {
       ? translatableText('Lock a common row with FOR UPDATE before the check, or use a serializable transaction.')
       : translatableText('Check and write in one atomic statement.');
   const atomic =
-    kind === 'lostUpdate'
+    kind === 'lostUpdate' || kind === 'staleCache'
       ? translatableText('Let one atomic statement compute the new value, and write only the columns that change.')
       : translatableText('Repeat the condition in the update, and go on only if that has changed a row.');
   return hasRowLocks ? translatableText('{0} Or read with FOR UPDATE in a transaction.', atomic) : atomic;
