@@ -1,10 +1,11 @@
 // Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
-import { checkRaces } from '../../support/databaseRaces.ts';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
+import { checkRaces } from '../../support/databaseRaces.ts';
 import { checkMappers } from '../../support/mapperCases.ts';
 import {
   checkBroker,
@@ -81,6 +82,8 @@ async function* checkAll(
   for (const [name, clients] of Object.entries(variants))
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
+  for (const name of Object.keys(contentsOfCase))
+    yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
   yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
