@@ -3,6 +3,7 @@
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
 import { checkMappers } from '../../support/mapperCases.ts';
+import { checkContents } from '../../support/commandContents.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 
@@ -21,6 +22,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   it('gives each command of a mapper its line, its wait and its request', { timeout: 180_000 }, () =>
     checkMappers(['prisma', 'drizzle', 'knex', 'kysely', 'sequelize', 'typeorm', 'pg'], options.services),
   );
+
+  it.each(['pg', 'postgresJs', 'ioredis'])('records shapes and hashes, and no value, with %s', (name) => checkContents(name, options));
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
     checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));

@@ -1,11 +1,12 @@
 // Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
-import { checkRaces } from '../../support/databaseRaces.ts';
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { checkMappers } from '../../support/mapperCases.ts';
+import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
+import { checkRaces } from '../../support/databaseRaces.ts';
 import {
   checkBroker,
   checkClients,
@@ -82,6 +83,8 @@ async function* checkAll(
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
   yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
+  for (const name of Object.keys(contentsOfCase))
+    yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
   yield await attempt('broker', () => checkBroker({ services, folder }));
   for (const name of Object.keys(explanations))
     yield await attempt(`explanation of ${name}`, () => checkExplanation(name, { services, folder }));
