@@ -4,9 +4,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
-import { commandsOf, nameOf } from '../../src/analysis/attribution/commandFacts.ts';
+import { commandsOf, hasFailed, nameOf } from '../../src/analysis/attribution/commandFacts.ts';
 import { allCallsOf } from '../../src/analysis/attribution/mergedCalls.ts';
 import { ownerOf } from '../../src/analysis/attribution/owners.ts';
+import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Command } from '../../src/model/trace/commands.ts';
 import { root, runTraced } from '../e2e/support/runs.ts';
@@ -33,6 +34,16 @@ export async function checkMappers(names: readonly string[], services: object): 
       assert.ok(shareAnInput(own.map(({ command }) => command)), `${name}: a request has got the command of another one`);
     }
   }
+}
+
+export async function checkEarlyError(services: object): Promise<void> {
+  const env = { ...process.env, SERVICES: JSON.stringify(services) };
+  const ending = await runTraced(['--level', 'full', join(program, '../earlyError.mjs')], { node: process.execPath, env });
+  const { trace } = loadTrace(ending.trace);
+  const failed = commandsOf(trace).find((command) => hasFailed(trace, command))!;
+  const { wait } = allCallsOf(trace, failed)[0]!;
+  assert.equal(trace.sources.line[trace.waits.source[wait]!], 7);
+  assert.ok([...criticalPath(trace)].some(({ chain }) => chain?.wait === wait), 'the critical path lacks the failed statement');
 }
 
 /** The id of a request is in each of its commands that has values. */

@@ -17,6 +17,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
 import { heldFrom, unreadBefore } from '../account/readiness.ts';
 import { commandOfWait } from '../attribution/commandCalls.ts';
+import { waitsBehindErrors } from '../attribution/earlyErrors.ts';
 import { arrivalsIn, isAccept, originOf } from '../blocks/arrivals.ts';
 import { partsOf } from '../blocks/blockParts.ts';
 import {
@@ -133,6 +134,7 @@ export class PathSearch {
     const wait = waitBefore(trace, block);
     this.#chain = extendChain(trace, this.#chain, wait);
     this.#chain = extendChain(trace, this.#chain, yieldEndedIn(trace, block));
+    if (this.#chain !== null && this.#completesError(block, this.#chain.wait)) return this.#stepToCall(block, this.#chain.wait);
     const dependencies = dependenciesOf(trace, block);
     // A message that was sent before the previous callback of its handle ended has waited in a queue. The path stays with its own sender.
     const queued = dependencies[0]?.isPresumed && dependencies[0].what === 'ready' ? dependencies.find(isMessage) : undefined;
@@ -163,6 +165,13 @@ export class PathSearch {
       return since;
     }
     return latest ?? null;
+  }
+
+  /** Whether the block reads the rest of a failed statement's answer, behind which the call of this wait was queued. */
+  #completesError(block: SliceIndex, wait: WaitIndex): boolean {
+    const { startNs, endNs } = this.#trace.slices;
+    const completeNs = waitsBehindErrors(this.#trace).get(wait);
+    return completeNs !== undefined && startNs.at(block) <= completeNs && completeNs <= endNs.at(block);
   }
 
   /** In a closer look, a socket that was opened at level `watch` has no wait. The call whose answer it has read has one. */

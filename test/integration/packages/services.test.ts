@@ -2,7 +2,7 @@
 
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
-import { checkMappers } from '../../support/mapperCases.ts';
+import { checkEarlyError, checkMappers } from '../../support/mapperCases.ts';
 import { checkContents } from '../../support/commandContents.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
@@ -24,6 +24,8 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   );
 
   it.each(['pg', 'postgresJs', 'ioredis'])('records shapes and hashes, and no value, with %s', (name) => checkContents(name, options));
+
+  it('gives a failed statement its wait, although its rollback is queued before its answer ends', () => checkEarlyError(options.services));
 
   it('finds a nested acquisition, and nothing in its corrected twin', () =>
     checkFindings('transactions', ['fixedKnex', 'nestedKnex', 'nestedKnexThen'], options));
