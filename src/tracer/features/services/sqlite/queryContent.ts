@@ -5,9 +5,8 @@ import { apply, getPrototypeOf, isProxy } from '../../../base/intrinsics.ts';
 import { util } from '../../../base/nodeUtil.ts';
 import { dataProperty, getterOf, isObject } from '../../../base/properties.ts';
 import { type ContentTools, createDraft, type Draft, isIdentifier, maxColumns, maxInputs, maxRows } from '../content/draft.ts';
-import type { SqlShape } from '../content/sqlShaper.ts';
 import type { ValueHasher } from '../content/valueHasher.ts';
-import type { Execution, Query } from './query.ts';
+import type { Execution, Query, SqlShape } from './query.ts';
 
 const maxBlobBytes = 8192;
 // Captured at startup, because the program may replace them.

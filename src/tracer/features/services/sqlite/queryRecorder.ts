@@ -8,6 +8,7 @@
 
 import { threadId } from 'node:worker_threads';
 import { attempt } from '../../../../model/attempt.ts';
+import type { CommandStep } from '../../../../model/kinds/serviceKinds.ts';
 import { unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
 import { guarded } from '../../../base/guard.ts';
 import { realpathSync } from '../../../base/originalFs.ts';
@@ -95,14 +96,30 @@ export class QueryRecorder {
     const { statement, connection } = query;
     const site = recorder.clock.keepingReading(() => stacks.currentSite(this.#stackShares.of(statement.name)));
     const command = ++this.#lastId;
-    const name = recorder.intern(`SQLite ${(contract.recordsNames ? statement : unnamed).name}`);
-    const ageNs = round(recorder.clock.time - startNs);
-    const fields = { command, connection: connection.id, service: 'SQLite', name, role: statement.role, ageNs } as const;
-    recorder.observe('command', site, { step: 'sent', ...fields }, true);
+    const fields = {
+      step: 'sent' as CommandStep,
+      command,
+      connection: connection.id,
+      service: 'SQLite' as const,
+      name: recorder.intern(`SQLite ${(contract.recordsNames ? statement : unnamed).name}`),
+      role: statement.role,
+      ageNs: round(recorder.clock.time - startNs),
+      rows: rowsOf(execution, result).length,
+      isInTransaction: connection.isInTransaction,
+      error,
+      // Only the commands of sockets have these.
+      peer: 0,
+      answers: 0,
+      position: 0,
+      ahead: 0,
+      behindNs: 0,
+      polledNs: 0,
+      activity: 0,
+    };
+    recorder.observe('command', site, fields, true);
     if (statement !== pragma) guarded('SQLite', () => this.#writeContent(command, call, result, error));
-    const rows = rowsOf(execution, result).length;
-    const step = error === '' ? 'succeeded' : 'failed';
-    recorder.observe('command', 0, { step, rows, error, isInTransaction: connection.isInTransaction, ...fields }, true);
+    fields.step = error === '' ? 'succeeded' : 'failed';
+    recorder.observe('command', 0, fields, true);
     recorder.requestFlush();
   }
 
