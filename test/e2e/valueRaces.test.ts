@@ -1,6 +1,5 @@
 // The law of races: with `--variables`, a program whose result is wrong is told, however it is spelled, and a correct one gets no warning.
 
-import { translateText } from '../../src/text/translate.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import fc from 'fast-check';
@@ -8,6 +7,7 @@ import { expect, it } from 'vitest';
 import { findingsWithoutInputs } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { createRandom } from '../../src/model/schedule/random.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { generateRacePrograms } from '../support/racePrograms.ts';
 import { byEffort } from '../support/thorough.ts';
 import { lazily } from './support/inTurn.ts';
@@ -103,5 +103,10 @@ it('draws both reads of a race before both writes', async () => {
   const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
   const number = findings.findIndex(({ place }) => place?.file.includes('a copied list')) + 1;
   const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
-  expect(stdout.match(/(?:reads|writes) cell.value(?!:)/g).map((text) => text[0]).join('')).toBe('rrww');
+  expect(
+    stdout
+      .match(/(?:reads|writes) cell.value(?!:)/g)
+      .map((text) => text[0])
+      .join(''),
+  ).toBe('rrww');
 });

@@ -2,7 +2,7 @@
 
 import type { TextValue } from '../../model/texts/translatableText.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
-import type { TaskIndex } from '../../model/trace/indexes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { exactNameOf } from '../activities/exactName.ts';
@@ -47,15 +47,24 @@ export function senderOf(trace: Trace, command: Command): TextValue {
   return task < 0 ? statementName(trace, command) : functionName(nameOfTask(trace, task));
 }
 
-/** A library can send later, so the access belongs to the step that has begun to wait for it. */
 export function accessOfCommand(
   trace: Trace,
   command: Command,
   call: UserCall | undefined = callsOf(trace).byCommand.get(command),
 ): Access {
-  const sentNs = sentAt(trace, command);
-  const atNs = call === undefined || call.wait < 0 ? sentNs : Math.min(sentNs, trace.waits.startNs.at(call.wait) - 1);
+  const atNs = call === undefined || call.wait < 0 ? sentAt(trace, command) : timeInCall(trace, command, call.wait);
   return { task: call?.task ?? -1, atNs, location: lineOfCommand(trace, command), deed: statementName(trace, command) };
+}
+
+/** A library sends while the call waits. The step before the wait gets its first command and its reads, and the step after it the rest. */
+function timeInCall(trace: Trace, command: Command, wait: WaitIndex): number {
+  const { startNs, endNs } = trace.waits;
+  const first =
+    callsOf(trace)
+      .byWait.get(wait)
+      ?.find(({ role }) => role !== 'connect') ?? command;
+  const isEarly = command === first || command.role === 'read' || command.role === 'begin' || Number.isNaN(endNs.at(wait));
+  return isEarly ? Math.min(sentAt(trace, command), startNs.at(wait) - 1) : endNs.at(wait) + 1;
 }
 
 /** The commands that begin and end the transactions of these. */
@@ -64,5 +73,6 @@ export function transactionLimitsOf(trace: Trace, commands: readonly Command[]):
   const limits = [...transactions].flatMap(({ begin, commands: later, ending }) =>
     ending === 'command' ? [begin, later.at(-1)!] : [begin],
   );
-  return limits.filter((each) => !commands.includes(each) && taskOfCommand(trace, each) >= 0);
+  const isAwaited = (each: Command): boolean => each.service === 'SQLite' || (callsOf(trace).byCommand.get(each)?.wait ?? -1) >= 0;
+  return limits.filter((each) => !commands.includes(each) && isAwaited(each));
 }

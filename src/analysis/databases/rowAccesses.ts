@@ -54,19 +54,30 @@ export const rowAccessesOf: (trace: Trace) => readonly RowAccess[] = oncePerTrac
     const statement = readingOf(trace, command);
     if (typeof statement === 'string') return [];
     const content = command.content!;
-    return {
+    const accessOf = (each: Statement): RowAccess => ({
       command,
       content,
-      statement,
-      table: `${command.service} ${command.peer} ${content.database} ${statement.table}`,
-      keys: withInputs(statement.keys, content),
-      assigned: withInputs(statement.assigned, content),
+      statement: each,
+      table: `${command.service} ${command.peer} ${content.database} ${each.table}`,
+      keys: withInputs(each.keys, content),
+      assigned: withInputs(each.assigned, content),
       sentNs: sentAt(trace, command),
       endedNs: endedAt(trace, command),
       commit: commits.get(command) ?? null,
-    };
+    });
+    const access = accessOf(statement);
+    const hasFoundNoRow = statement.verb === 'update' && access.content.count === 0 && command.service !== 'Redis';
+    return [hasFoundNoRow ? asEmptyRead(access) : access, ...(statement.joined ?? []).map(accessOf)];
   });
 });
+
+/** All that such an update does is to tell that the row is missing. */
+function asEmptyRead(update: RowAccess): RowAccess {
+  const { statement, content, keys } = update;
+  // It may still have waited for the row.
+  const read = { ...statement, verb: 'read', lock: 'exclusive' } as const;
+  return { ...update, statement: read, assigned: emptyRow, content: { ...content, inputs: [...keys.values()] } };
+}
 
 const emptyRow: Row = new Map();
 
@@ -129,6 +140,7 @@ export function contains(row: Row, part: Row): boolean {
 export function hasChanged({ statement, commit, content, command }: RowAccess): boolean {
   if (commit === null || statement.verb === 'read' || statement.verb === 'lock') return false;
   // The reply to such a command is a new value, or the number of new fields.
-  const isAlwaysApplied = command.service === 'Redis' && statement.verb === 'update' && !statement.isConditional;
+  const isAlwaysApplied =
+    command.service === 'Redis' && statement.verb === 'update' && !statement.isConditional && !content.shape.includes(' XX');
   return isAlwaysApplied || content.count > 0;
 }

@@ -6,7 +6,6 @@
 //
 // The wait-for graph has no cycle here, because an idle thread has no call that waits.
 
-import { observationsOf } from '../observations.ts';
 import { reasonCode } from '../../model/codes.ts';
 import type { HandleKind } from '../../model/kinds/handleKinds.ts';
 import type { EventIndex, SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -17,6 +16,7 @@ import { isUserSource } from '../../model/userCode.ts';
 import { timeByState } from '../account/threadStates.ts';
 import { threadHas } from '../coverage.ts';
 import { handlesOpenDuring } from '../handles/openHandles.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { endlessStallOf, seenUntil } from '../traceEnd.ts';
 import { isAsleep, livingThreadsOf } from './addThreads.ts';

@@ -74,6 +74,7 @@ class Follower {
     const isOverwritten = is(outer, 'AssignmentExpression') && outer.left === path.node && outer.operator === '=';
     if (isOverwritten) this.#store(outer, { ...flow, kind: 'merged' });
     else if (isMethod && changing.has(name)) this.#store(outer, { ...flow, kind: 'merged' });
+    else if (isMethod && path.parent!.parent!.type === 'ExpressionStatement') this.#store(outer, computed(flow));
     else this.follow(path, isMethod ? flow : withField(flow, name));
   }
 
@@ -82,7 +83,7 @@ class Follower {
     const position = this.#body.positionOf(path.node);
     this.#add(flow, position, position);
     const isChained = is(path.parent!.node, 'MemberExpression') && is(path.parent!.parent!.node, 'CallExpression');
-    this.follow(path, isChained ? flow : computed(flow));
+    this.follow(path, isChained || flow.isWrapped ? flow : computed(flow));
   }
 
   #assignment(path: IndexedPath, node: NodeOf<'AssignmentExpression'>, value: Node, flow: Flow): void {

@@ -26,6 +26,12 @@ export async function runRaces(query) {
       await both();
       await store(1, sum); // warning: An update of accounts.balance was lost
     },
+    async wholeRowInHelper(n, both) {
+      const add = (account) => account.balance + n;
+      const sum = add(await find(1));
+      await both();
+      await store(1, sum); // information: An update of accounts.balance
+    },
     async wholeRow(n, both) {
       const account = await find(1);
       await both();
@@ -86,6 +92,16 @@ export async function runRaces(query) {
       if (n === 1) await both().then(() => stored.promise);
       await store(1, votes); // warning: UPDATE accounts stored a stale result
       stored.resolve();
+    },
+    async joined(_, both) {
+      const [{ sum }] = await query('SELECT sum(balance) AS sum FROM accounts a JOIN tags t ON t.name = a.email AND t.post = 5');
+      await both();
+      if (sum < 100) await query("INSERT INTO tags (name, post) VALUES ('a', 5)"); // warning: Two calls passed the check
+    },
+    async updateOrInsert(n, both) {
+      const answer = await query("UPDATE tags SET post = ? WHERE name = 'blue'", [n]);
+      await both();
+      if (!answer.changes) await query("INSERT INTO tags (name, post) VALUES ('blue', ?)", [n]); // warning: Two calls passed the check
     },
     async otherRows(n, both) {
       const old = await balanceOf(n);

@@ -45,7 +45,8 @@ async function book(guest) {
   printError(() => db.exec('COMMIT'));
 }
 
-await book('planted guest');
+const firstGuest = 'planted guest';
+await book(firstGuest);
 setImmediate(() => {
   new Database(':memory:').exec('COMMIT'); // COMMIT SQLITE_ERROR
 });

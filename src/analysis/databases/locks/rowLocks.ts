@@ -65,7 +65,7 @@ export function withLockHolder(trace: Trace, found: Found, command: Command): Fo
   const taken: TranslatableText = translatableText('{0} has taken the lock here', statementName(trace, held));
   return {
     ...found,
-    message: translatableText('{0} A transaction of {1} held a lock on its row for {2}.', found.message, holder, { ns: blocker.ns }),
+    message: translatableText('{0} A transaction of {1} held a lock on its row for most of that time.', found.message, holder),
     suggestion: translatableText('End that transaction sooner: do slow work before it begins, or after it has ended.'),
     related: [...(location === null ? [] : [{ location, message: taken }]), ...found.related],
     accesses: [held, command, ...transactionLimitsOf(trace, [held, command])].map((each) => accessOfCommand(trace, each)),

@@ -3,7 +3,6 @@
 // The server only says which statement it has aborted. The holder of that statement's row has a statement without an answer too, and so on
 // back to the first. If the keys show no holder, as with a foreign key, it is presumed to be the statement that has waited as long.
 
-import { callersOf } from '../races/callers.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -23,6 +22,7 @@ import {
   transactionLimitsOf,
   transactionsByCommand,
 } from '../describeCommands.ts';
+import { callersOf } from '../races/callers.ts';
 import { blockersOf } from './rowLocks.ts';
 
 interface Member {
@@ -113,7 +113,7 @@ function wasRepeated(trace: Trace, victim: Command): boolean {
 function messageOf(trace: Trace, members: readonly Member[], isProven: boolean): Found['message'] {
   const [victim, other] = members.map(({ wants }) => wants);
   const aborted = translatableText('Deadlock in {0}: the server has aborted {1}.', victim.service, statementName(trace, victim));
-  if (isProven) return translatableText('{0} {1} transactions have waited for each other’s locks.', aborted, { count: members.length });
+  if (isProven) return translatableText('{0} It was in a cycle of {1} transactions.', aborted, { count: members.length });
   if (other === undefined) return translatableText('{0} The other transaction is unknown.', aborted);
   return translatableText('{0} The other statement was probably {1}.', aborted, statementName(trace, other));
 }

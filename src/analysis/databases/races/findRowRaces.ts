@@ -9,13 +9,13 @@
 // The hashes give the first proof. They can't give the second, because two users who each type a new number send the same commands.
 // That comes from the facts of the source: see model/facts/resultUses.ts.
 
-import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
-import { rowOf } from './rowMatches.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { oncePerTrace } from '../../oncePerTrace.ts';
 import { hasChanged } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
 import { History } from './reliances.ts';
+import { rowOf } from './rowMatches.ts';
 import type { RowRace } from './rowRace.ts';
 import { raceOnResult } from './sameResult.ts';
 import { raceOnRow } from './sameRow.ts';

@@ -4,7 +4,7 @@ import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { endedAt, sentAt } from '../../attribution/commandFacts.ts';
+import { endedAt, hasFailed, sentAt } from '../../attribution/commandFacts.ts';
 import { hasChanged, type Row, type RowAccess, rowAccessesOf } from '../rowAccesses.ts';
 import { type CalledAccess, reaches, type Use, usesOf, withCallers } from './callers.ts';
 
@@ -24,6 +24,8 @@ export class History {
   readonly trace: Trace;
   /** Also those that have failed or found no row. All lists are in the order of sending. */
   readonly writes: CalledAccess[] = [];
+  /** Of the writes that have failed. A constraint of the server can be the real check. */
+  readonly refusedShapes: Set<string> = new Set();
   readonly #byCall = new Map<TaskIndex, CalledAccess[]>();
   readonly #byValue = new Map<string, CalledAccess[]>();
   readonly #reliances = new Map<CalledAccess, readonly Reliance[]>();
@@ -35,6 +37,7 @@ export class History {
       for (const { task } of access.callers) entryOf(this.#byCall, task, () => []).push(access);
       if (access.statement.verb === 'read' || access.callers.length === 0) continue;
       this.writes.push(access);
+      if (hasFailed(trace, access.command)) this.refusedShapes.add(access.content.shape);
       const row = access.statement.verb === 'insert' ? access.assigned : access.keys;
       if (access.commit !== null) for (const key of keysOf(access.table, row)) entryOf(this.#byValue, key, () => []).push(access);
     }
@@ -48,7 +51,7 @@ export class History {
         for (const read of before(this.#byCall.get(task)!, write.sentNs, maxOwnAccesses)) {
           if (read.statement.verb !== 'read' || read.endedNs > write.sentNs) continue;
           const isBeside = read.callers.some((each, depth) => depth > 0 && each.wait === wait && each.task === task);
-          const key = `${read.content.shape} ${read.content.inputs}`;
+          const key = `${read.table} ${read.content.shape} ${read.content.inputs}`;
           if (!isBeside && !byStatement.has(key)) byStatement.set(key, { read, write, call: task });
         }
       return [...byStatement.values()].sort((a, b) => b.read.sentNs - a.read.sentNs);

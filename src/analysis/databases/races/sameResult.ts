@@ -1,13 +1,13 @@
 // Finds the races in which two calls have got the same result, and each has then changed which rows belong to it.
 
-import { isCondition } from '../../../model/facts/resultUses.ts';
+import { isCondition, toCaller } from '../../../model/facts/resultUses.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { agree, contains, hasChanged, type RowAccess } from '../rowAccesses.ts';
 import { type CalledAccess, reaches, type Use } from './callers.ts';
 import type { History, Reliance } from './reliances.ts';
-import type { RowRace, RowRaceKind } from './rowRace.ts';
 import { addsUp, assignSame, rowOf, wouldReturn } from './rowMatches.ts';
+import type { RowRace, RowRaceKind } from './rowRace.ts';
 
 /** The errors of Postgres, MySQL, MongoDB and SQLite for a value that a unique index has already. */
 const duplicateKey = /^(?:23505|1062|11000|2067|1555|SQLITE_CONSTRAINT\w*)$/;
@@ -19,7 +19,7 @@ export function raceOnResult(history: History, write: CalledAccess): RowRace | u
     for (const other of history.rivalsOf(reliance, write.table, new Map([...read.keys, ...write.keys]))) {
       const twin = other.statement.verb === write.statement.verb ? history.twinOf(read, other) : undefined;
       const kind = twin && kindOf(history, reliance, twin);
-      if (kind !== undefined) return { ...reliance, kind, other, column: '', isProven: true };
+      if (kind !== undefined) return { ...reliance, kind, other, column: '', isProven: kind !== 'takenTwice' };
     }
   }
   return undefined;
@@ -28,8 +28,8 @@ export function raceOnResult(history: History, write: CalledAccess): RowRace | u
 function kindOf(history: History, own: Reliance, twin: Reliance): RowRaceKind | undefined {
   const { verb } = own.write.statement;
   if (verb === 'insert') return kindOfInserts(history, own, twin);
-  if (verb === 'delete' && isUsedTwice(history, own, twin)) return 'usedTwice';
-  return isWriteSkew(history, own, twin) ? 'writeSkew' : undefined;
+  if (isWriteSkew(history, own, twin)) return 'writeSkew';
+  return verb === 'delete' ? kindOfDeletes(history, own, twin) : undefined;
 }
 
 function kindOfInserts(history: History, own: Reliance, twin: Reliance): RowRaceKind | undefined {
@@ -72,11 +72,16 @@ function hasFailedItsRequest({ trace }: History, { command, callers, sentNs }: C
   );
 }
 
-function isUsedTwice(history: History, own: Reliance, twin: Reliance): boolean {
+function kindOfDeletes(history: History, own: Reliance, twin: Reliance): RowRaceKind | undefined {
   const { read, write } = own;
   const hasLost = write.commit !== null && write.content.count === 0 && hasChanged(twin.write);
   const isSameRow = read.content.count > 0 && rowOf(read, write) !== undefined && contains(write.keys, twin.write.keys);
-  return hasLost && isSameRow && commonEffectsOf(history, own, twin).length > 0;
+  if (!hasLost || !isSameRow || history.usesOf(write).some(isCondition)) return undefined;
+  if (commonEffectsOf(history, own, twin).length > 0) return 'usedTwice';
+  // Within one call of a package, the user's code has not seen the row.
+  if (read.callers[0].isWaiting && read.callers[0].wait === write.callers[0].wait) return undefined;
+  const isTaken = history.usesOf(read).some(({ task, first, kind }) => task === own.call && (first === toCaller || kind === 'matched'));
+  return isTaken ? 'takenTwice' : undefined;
 }
 
 function isWriteSkew(history: History, own: Reliance, { write: other }: Reliance): boolean {

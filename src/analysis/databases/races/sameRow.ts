@@ -1,11 +1,11 @@
 // Finds the races in which two calls have updated one row: a lost update, and a check that both have passed.
 
-import { addsUp, assignSame, rowOf } from './rowMatches.ts';
-import { isCondition, toCaller } from '../../../model/facts/resultUses.ts';
+import { isCondition } from '../../../model/facts/resultUses.ts';
 import { isDateHash, nullHash } from '../../../model/trace/commandContent.ts';
 import { agree, contains, hasChanged, type Row } from '../rowAccesses.ts';
 import { type CalledAccess, reaches, type Use } from './callers.ts';
 import type { History, Reliance } from './reliances.ts';
+import { addsUp, assignSame, rowOf } from './rowMatches.ts';
 import type { RowRace } from './rowRace.ts';
 
 /** `other` has changed these `columns` of the `row` between the read and the write, which sets them too. */
@@ -28,7 +28,7 @@ export function raceOnRow(history: History, write: CalledAccess): RowRace | unde
     const columns = changed.filter((column) => write.statement.assigned.has(column));
     if (isGuarded || columns.length === 0) continue;
     const overwrite = { ...reliance, other, row, columns, uses: ofRow.flatMap((each) => history.usesFor(each)) };
-    const race = lostUpdate(overwrite) ?? staleCheck(history, overwrite);
+    const race = lostUpdate(overwrite) ?? staleCheck(history, overwrite) ?? possibleLostUpdate(overwrite);
     if (race !== undefined) return race;
   }
   return undefined;
@@ -36,10 +36,12 @@ export function raceOnRow(history: History, write: CalledAccess): RowRace | unde
 
 /** The columns that `other` has provably changed after the read. The order of sending proves nothing, but an equal result does. */
 function missedChanges(history: History, { read, write }: Reliance, row: Row, other: CalledAccess): readonly string[] {
-  if (other.statement.verb !== 'update' || !hasChanged(other)) return [];
+  if (other.statement.verb === 'insert' || !hasChanged(other)) return [];
   const namesRow = other.keys.size > 0 || other.statement.tested.size === 0;
   if (!namesRow || !contains(new Map([...row, ...write.keys]), other.keys)) return [];
   const isBetween = history.precedes(read, other) && other.endedNs <= write.sentNs;
+  // Redis and an upsert bring a deleted row back.
+  if (other.statement.verb === 'delete') return isBetween && read.content.count > 0 ? [...write.statement.assigned.keys()] : [];
   const hasSameResult = history.twinOf(read, other) !== undefined;
   const otherRow = history
     .reliancesOf(other)
@@ -75,21 +77,29 @@ function lostUpdate(overwrite: Overwrite): RowRace | undefined {
   return column === undefined ? undefined : { ...overwrite, kind: 'lostUpdate', column, isProven: true };
 }
 
+/** As in `account.withdraw(sum)`: a function has got the whole row, and which columns it computes with is unknown. */
+function possibleLostUpdate(overwrite: Overwrite): RowRace | undefined {
+  const { write, row, columns, uses } = overwrite;
+  if (!uses.some(({ kind, column }) => kind === 'computed' && column === undefined)) return undefined;
+  const column = columns.find((each) => row.has(each) && write.assigned.has(each) && !isDateHash(write.assigned.get(each)!));
+  return column === undefined ? undefined : { ...overwrite, kind: 'lostUpdate', column, isProven: false };
+}
+
 function staleCheck(history: History, overwrite: Overwrite): RowRace | undefined {
   const { read, write, other, columns } = overwrite;
   if (columns.some((column) => write.statement.tested.has(column))) return undefined;
   // The answer to a write can be the real check, as that of `INCR` is.
-  if (history.usesOf(write).some(isCondition) && write.content.cells.length > 0) return undefined;
+  const hasAnswer = write.content.cells.length > 0 || write.command.service === 'Redis';
+  if ((hasAnswer && history.usesOf(write).some(isCondition)) || history.refusedShapes.has(write.content.shape)) return undefined;
   for (const column of columns) {
     const checks = checksOf(overwrite, column);
     if (checks.length === 0) continue;
     const race = { ...overwrite, kind: 'staleCheck', column } as const;
     if (hasRepeatedEffect(history, overwrite, checks)) return { ...race, isProven: true };
-    const fillsCache = read.command.service === 'Redis' && history.usesOf(read).some((use) => !isCondition(use) || use.first === toCaller);
-    if (fillsCache) return undefined;
+    if (read.command.service === 'Redis') return { ...race, kind: read.content.count === 0 ? 'filledTwice' : race.kind, isProven: false };
     const isExact = read.statement.keys.has(column) || checks.some((use) => use.kind !== 'compared' && isOf(overwrite, use, column));
     const differs = [...write.assigned].some(([name, hash]) => !isDateHash(hash) && (other.assigned.get(name) ?? hash) !== hash);
-    return { ...race, isProven: isExact && differs && read.command.service !== 'Redis' };
+    return { ...race, isProven: isExact && differs };
   }
   return undefined;
 }
@@ -104,6 +114,7 @@ function checksOf(overwrite: Overwrite, column: string): readonly Use[] {
   const turnsTruth = isFlag || row.get(column) === nullHash || other.assigned.get(column) === nullHash;
   return uses.filter((use) => {
     if (use.kind !== 'tested') return isCondition(use) && isOf(overwrite, use, column);
+    if (other.statement.verb === 'delete') return use.column === undefined;
     return wasMissing ? !isRelative : turnsTruth && use.column === column;
   });
 }

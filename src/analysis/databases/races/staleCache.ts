@@ -18,7 +18,9 @@ export function staleCache(history: History, write: CalledAccess): RowRace | und
     if (read.command.service === 'Redis' || read.table === write.table) continue;
     const other = history
       .rivalsOf(reliance, read.table, read.keys)
-      .find((each) => history.precedes(read, each) && changesCachedValue(history, reliance, each) && wasClearedBefore(history, each, write));
+      .find(
+        (each) => history.precedes(read, each) && changesCachedValue(history, reliance, each) && wasClearedBefore(history, each, write),
+      );
     if (other !== undefined) return { ...reliance, kind: 'staleCache', other, column: '', isProven: true };
   }
   return undefined;
@@ -31,7 +33,9 @@ function changesCachedValue(history: History, reliance: Reliance, other: RowAcce
   const row = rowOf(reliance.read, other);
   if (row === undefined) return false;
   if (other.statement.verb === 'delete') return true;
-  const changed = [...other.statement.assigned.keys()].filter((column) => row.has(column) && other.assigned.get(column) !== row.get(column));
+  const changed = [...other.statement.assigned.keys()].filter(
+    (column) => row.has(column) && other.assigned.get(column) !== row.get(column),
+  );
   return changed.some((column) => cached.some((use) => (use.column ?? column) === column));
 }
 

@@ -1,6 +1,6 @@
-// Reads the shape of a SQL statement. Of a join, only the first table counts.
+// Reads the shape of a SQL statement.
 
-import type { Expr, InsertStatement, SelectFromStatement, SetStatement, Statement as Tree } from 'pgsql-ast-parser';
+import type { Expr, FromTable, InsertStatement, SelectFromStatement, SetStatement, Statement as Tree } from 'pgsql-ast-parser';
 import { attempt } from '../../../model/attempt.ts';
 import { toParsedDialect } from './sqlDialects.ts';
 import { parseSql } from './sqlParser.cjs';
@@ -8,6 +8,7 @@ import { createStatement, type Operand, operandOf, type Reading, type Statement 
 
 const usesData = /(?:^|;)[\s(]*(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL|DO|EXECUTE)\b/i;
 const tableLock = /^LOCK (?:TABLES? )?(?:ONLY )?(?:[\w"]+\.)?"?(\w+)/i;
+const ofCatalog = /\bFROM "?(?:pg_|information_schema|sqlite_)/i;
 const replaces = /^\s*(?:INSERT OR )?REPLACE\b/i;
 const aggregates: ReadonlySet<string> = new Set(['count', 'sum', 'min', 'max', 'avg', 'total']);
 
@@ -16,7 +17,7 @@ export function readSql(shape: string): Reading {
   const locked = tableLock.exec(sql)?.[1];
   if (locked !== undefined) return createStatement({ verb: 'lock', table: locked.toLowerCase() });
   const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(sql);
-  if (isMigration || !usesData.test(sql)) return 'no data';
+  if (isMigration || ofCatalog.test(sql) || !usesData.test(sql)) return 'no data';
   const trees = attempt(() => parseSql(sql));
   return trees?.length === 1 ? readTree(trees[0], replaces.test(shape)) : 'not understood';
 }
@@ -36,15 +37,22 @@ function readTree(tree: Tree, isReplacing: boolean): Reading {
   }
 }
 
-function readSelect({ from, columns, where, for: locking }: SelectFromStatement): Reading {
-  const [source] = from ?? [];
+function readSelect(select: SelectFromStatement): Reading {
+  const { from, columns } = select;
   const isAggregate = nodesIn(columns).some((node) => node.type === 'call' && aggregates.has(nameOf(node.function)));
-  if (source?.type !== 'table') {
-    // As in `SELECT EXISTS (SELECT …)` and `SELECT count(*) FROM (SELECT …)`.
-    const inner = nodesIn([source, columns]).find((node) => node.type === 'select');
-    const read = inner === undefined ? 'no data' : readSelect(inner);
-    return typeof read === 'string' ? read : { ...read, isAggregate: isAggregate || source === undefined };
+  if (from?.[0]?.type === 'table') {
+    const [first, ...joined] = from.flatMap((source) => (source.type === 'table' ? readTable(select, source, isAggregate) : []));
+    return { ...first, joined };
   }
+  // As in `SELECT EXISTS (SELECT …)` and `SELECT count(*) FROM (SELECT …)`.
+  const inner = nodesIn([from, columns]).find((node) => node.type === 'select');
+  const read = inner === undefined ? 'no data' : readSelect(inner);
+  return typeof read === 'string' ? read : { ...read, isAggregate: isAggregate || !from?.length };
+}
+
+function readTable({ columns, where: filter, for: locking }: SelectFromStatement, source: FromTable, isAggregate: boolean): Statement {
+  const on = source.join?.on;
+  const where: typeof filter = on && filter ? { type: 'binary', op: 'AND', left: on, right: filter } : (on ?? filter);
   const table = source.name.alias ?? source.name.name;
   const aliases = new Map<string, string>();
   for (const { alias, expr } of columns ?? []) {

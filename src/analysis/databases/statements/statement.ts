@@ -24,6 +24,8 @@ export interface Statement {
   readonly lock: 'none' | 'shared' | 'exclusive';
   /** Whether the server decides by further data if it writes, as for `SET … NX`, or for a subquery in the condition. */
   readonly isConditional: boolean;
+  /** The same read for each further table of a join. */
+  readonly joined?: readonly Statement[];
 }
 
 /** `no data`: such as `BEGIN`, `PING` or `CREATE TABLE`. */

@@ -58,7 +58,9 @@ export const deadlock: Rule = {
     const cycles = findDeadlocks(graph);
     const listed = new NodeSet(graph, cycles.flat());
     return mergeAlike(
-      cycles.map((cycle) => describeCycle(graph, cycle, listed)).concat(describeLastSleepers(graph), findNestedAcquisitions(trace), findServerDeadlocks(trace)),
+      cycles
+        .map((cycle) => describeCycle(graph, cycle, listed))
+        .concat(describeLastSleepers(graph), findNestedAcquisitions(trace), findServerDeadlocks(trace)),
     );
   },
 };

@@ -6,19 +6,22 @@ import type { RowRace } from '../../databases/races/rowRace.ts';
 /** `read` and `write`: the names of the statements. */
 export function messageOf(race: RowRace, read: string, write: string): TranslatableText {
   const { table } = race.read.statement;
-  const subject = table === '' ? translatableText('a key of Redis') : `${table}.${race.column}`;
+  const subject = table === '' ? translatableText('a value in Redis') : `${table}.${race.column}`;
   switch (race.kind) {
     case 'lostUpdate':
       return translatableText('An update of {0} was lost: another call changed it between this call’s {1} and {2}.', subject, read, write);
-    case 'staleCheck': {
-      const passed = translatableText(
+    case 'staleCheck':
+      return translatableText(
         'A check of {0} was out of date: another call changed it between this call’s {1} and {2}.',
         subject,
         read,
         write,
       );
-      return race.isProven ? passed : translatableText('{0} That order can be intended.', passed);
-    }
+    case 'filledTwice':
+      return translatableText('Several calls found the same key missing with {0}, and each then did the work and set it.', read);
+    case 'takenTwice':
+    case 'usedTwice':
+      return translatableText('Two calls acted on the same result of {0}, although only one {1} had an effect.', read, write);
     case 'insertedTwice':
       return translatableText('Two calls passed the check of {0} before either had inserted its row, and both rows were inserted.', read);
     case 'refusedInsert':
@@ -33,10 +36,13 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
         'Write skew: two calls passed the check of {0} at once, and then each changed another row that it covers.',
         read,
       );
-    case 'usedTwice':
-      return translatableText('Two calls acted on the same result of {0}, although only one {1} had an effect.', read, write);
     case 'staleCache':
-      if (race.write.command.service !== 'Redis') return translatableText('{1} stored a stale result of {0}: another call had changed those rows, and had stored its newer result.', read, write);
+      if (race.write.command.service !== 'Redis')
+        return translatableText(
+          '{1} stored a stale result of {0}: another call had changed those rows, and had stored its newer result.',
+          read,
+          write,
+        );
       return translatableText(
         'A stale value was put into the cache: after this call’s {0}, another call changed the row and cleared the key.',
         read,
@@ -47,8 +53,13 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
 export function adviceFor({ kind, read, write }: RowRace): TranslatableText {
   const { service } = write.command;
   const hasRowLocks = service === 'Postgres' || service === 'MySQL';
-  if (kind === 'staleCache' && service === 'Redis') return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
-  if (kind === 'usedTwice') return translatableText('Make this change first, and go on only if it has had an effect.');
+  if (kind === 'staleCache' && service === 'Redis')
+    return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
+  if (kind === 'filledTwice') return translatableText('If only one call should do that work, let it claim a key with SET NX first.');
+  if (kind === 'lostUpdate' && service === 'Redis')
+    return translatableText('Change it with one atomic command, such as INCR, HSET or RPUSH. Otherwise use WATCH or a script.');
+  if (kind === 'usedTwice' || kind === 'takenTwice')
+    return translatableText('Make this change first, and go on only if it has had an effect.');
   if (service === 'Redis')
     return translatableText('Use one atomic command, such as INCR or SET NX, and check its reply. Otherwise use WATCH or a script.');
   if (kind === 'nextNumber')

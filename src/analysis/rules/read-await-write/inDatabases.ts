@@ -15,6 +15,8 @@ import type { Race } from '../../races/raceFindings.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
 
+const maxNamed = 3;
+
 export function racesInDatabases(trace: Trace): readonly Race[] {
   if (trace.commands === undefined) return [];
   noteUnreadStatements(trace);
@@ -25,9 +27,16 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
 function noteUnreadStatements(trace: Trace): void {
   const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
   if (unread.length === 0) return;
-  const location = lineOfCommand(trace, unread[0]);
-  const example = nameOf(trace, unread[0]) + (location === null ? '' : ` at ${shortLocation(location)}`);
-  noteUnchecked(trace, `Some statements were not understood, and so were not checked for races. The first is ${example}.`);
+  const names = unread.map((command) => {
+    const location = lineOfCommand(trace, command);
+    return nameOf(trace, command) + (location === null ? '' : ` at ${shortLocation(location)}`);
+  });
+  const distinct = [...new Set(names)];
+  const rest = distinct.length > maxNamed ? `, and ${distinct.length - maxNamed} more` : '';
+  noteUnchecked(
+    trace,
+    `These statements were not understood, and so not checked for races: ${distinct.slice(0, maxNamed).join(', ')}${rest}.`,
+  );
 }
 
 function describe(trace: Trace, race: ToldRace): Race {
@@ -41,10 +50,11 @@ function describe(trace: Trace, race: ToldRace): Race {
     return { ...own, location: (caller && sourceLocation(trace, trace.waits.source[caller.wait])) ?? own.location };
   };
   const rival = (other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]) ?? other.callers[0]).task;
+  const message = messageOf(race, statementName(trace, read.command), statementName(trace, write.command));
   const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
   return {
     severity: race.isProven ? 'warning' : 'information',
-    message: messageOf(race, statementName(trace, read.command), statementName(trace, write.command)),
+    message: race.isProven ? message : translatableText('{0} That order can be intended.', message),
     suggestion: adviceFor(race),
     subject: read.statement.table,
     location: inCall(write, call).location,

@@ -1,6 +1,5 @@
 // The rule `read-await-write`: a call relied on shared state across an `await`, while another call changed it.
 
-import { callsThatSaveRows } from '../../databases/races/findRowRaces.ts';
 import type { AccessKind } from '../../../model/kinds/accessKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { StringIndex } from '../../../model/trace/indexes.ts';
@@ -11,6 +10,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
 import { descendsFrom } from '../../ancestors.ts';
 import { limited } from '../../cutSearches.ts';
+import { callsThatSaveRows } from '../../databases/races/findRowRaces.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';

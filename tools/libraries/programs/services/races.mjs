@@ -81,12 +81,12 @@ await runCases({
     await overlap(async (n, both) => {
       const list = JSON.parse((await redis.get('list')) ?? '[]');
       await both();
-      await redis.set('list', JSON.stringify([...list, n])); // redis warning: An update of a key of Redis was lost
+      await redis.set('list', JSON.stringify([...list, n])); // redis warning: An update of a value in Redis was lost
     });
     await overlap(async (_, both) => {
       if (Number(await redis.get('used')) >= 1) return;
       await both();
-      await redis.incr('used'); // redis warning: A check of a key of Redis
+      await redis.incr('used'); // redis warning: A check of a value in Redis
     });
     await overlap(async (n, both) => {
       while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis has expired
@@ -96,6 +96,31 @@ await runCases({
     await overlap(async (n) => {
       while (!(await redis.set('longLease', n, 'EX', 600, 'NX'))) await sleep(10);
       await redis.del('longLease');
+    });
+    await overlap(async (_, both) => {
+      if (Number(await redis.get('hits')) >= 1) return;
+      await both();
+      const [[, hits]] = await redis.multi().incr('hits').exec();
+      return hits <= 1;
+    });
+    await overlap(async (n, both) => {
+      if (await redis.get('page')) return;
+      await both();
+      await redis.set('page', n); // redis information: Several calls found the same key missing
+    });
+    await overlap(async (_, both) => {
+      const page = await redis.get('page');
+      await both();
+      await redis.del('page'); // redis information: Two calls acted
+      return page;
+    });
+    const removed = Promise.withResolvers();
+    await overlap(async (n, both) => {
+      const hits = await redis.get('hits');
+      await both();
+      if (n === 2) return removed.resolve(await redis.del('hits'));
+      await removed.promise;
+      await redis.set('hits', hits); // redis warning: An update of a value in Redis was lost
     });
     const cleared = Promise.withResolvers();
     async function show(both) {
