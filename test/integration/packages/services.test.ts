@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
-import { checkContents, checkContents } from '../../support/commandContents.ts';
-import { checkEarlyError, checkMappers, checkMappers } from '../../support/mapperCases.ts';
+import { checkContents } from '../../support/commandContents.ts';
+import { checkEarlyError, checkMappers } from '../../support/mapperCases.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 
@@ -19,11 +19,6 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
 
   it('gives each command to its call, and records no secret', () => checkClients(['pgPool', 'postgresJs', 'ioredis'], options));
 
-  it.each(['pg', 'postgresJs', 'ioredis'])('records shapes and hashes, and no value, with %s', (name) => checkContents(name, options));
-
-  it('gives each command of a mapper its line, its wait and its request', { timeout: 180_000 }, () =>
-    checkMappers(['prisma', 'drizzle', 'knex', 'kysely', 'sequelize', 'typeorm', 'pg'], options.services),
-  );
   it('gives each command of a mapper its line, its wait and its request', { timeout: 180_000 }, () =>
     checkMappers(['prisma', 'drizzle', 'knex', 'kysely', 'sequelize', 'typeorm', 'pg'], options.services),
   );

@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkContents, checkContents, contentsOfCase, contentsOfCase } from '../../support/commandContents.ts';
-import { checkRaces, checkRaces } from '../../support/databaseRaces.ts';
-import { checkMappers, checkMappers } from '../../support/mapperCases.ts';
+import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
+import { checkRaces } from '../../support/databaseRaces.ts';
+import { checkMappers } from '../../support/mapperCases.ts';
 import {
   checkBroker,
   checkClients,
@@ -82,9 +82,6 @@ async function* checkAll(
   for (const [name, clients] of Object.entries(variants))
     for (const client of clients)
       yield await attempt(`${name} ${JSON.stringify(client)}`, () => checkClients([name], { services, folder, client }));
-  for (const name of Object.keys(contentsOfCase))
-    yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
-  yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
   yield await attempt('mongoose', () => checkMappers(['mongoose'], services));
   for (const name of Object.keys(contentsOfCase))
     yield await attempt(`contents of ${name}`, () => checkContents(name, { services, folder }));
