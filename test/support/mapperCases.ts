@@ -43,7 +43,10 @@ export async function checkEarlyError(services: object): Promise<void> {
   const failed = commandsOf(trace).find((command) => hasFailed(trace, command))!;
   const { wait } = allCallsOf(trace, failed)[0]!;
   assert.equal(trace.sources.line[trace.waits.source[wait]!], 7);
-  assert.ok([...criticalPath(trace)].some(({ chain }) => chain?.wait === wait), 'the critical path lacks the failed statement');
+  assert.ok(
+    [...criticalPath(trace)].some(({ chain }) => chain?.wait === wait),
+    'the critical path lacks the failed statement',
+  );
 }
 
 /** The id of a request is in each of its commands that has values. */

@@ -2,8 +2,8 @@
 
 import { afterAll, beforeAll, describe, it } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
-import { checkEarlyError, checkMappers } from '../../support/mapperCases.ts';
 import { checkContents } from '../../support/commandContents.ts';
+import { checkEarlyError, checkMappers } from '../../support/mapperCases.ts';
 import { type CaseOptions, checkBroker, checkClients, checkExplanation, checkFindings } from '../../support/serviceCases.ts';
 import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 

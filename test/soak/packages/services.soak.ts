@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { checkMappers } from '../../support/mapperCases.ts';
 import { checkContents, contentsOfCase } from '../../support/commandContents.ts';
 import { checkRaces } from '../../support/databaseRaces.ts';
+import { checkMappers } from '../../support/mapperCases.ts';
 import {
   checkBroker,
   checkClients,

@@ -2,12 +2,10 @@
 
 import type { ValueHash } from '../../../../model/trace/commandContent.ts';
 import type { Method } from '../../../base/patch.ts';
-import type { SqlShaper } from '../content/sqlShaper.ts';
+import type { SqlShape } from '../content/draft.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { readStatement } from '../sqlStatements.ts';
 import { backtick, doubleQuote, SqlWords } from '../sqlWords.ts';
-
-export type SqlShape = ReturnType<SqlShaper['ofText']>;
 
 /** What differs between the libraries. None of these functions runs code of the program. */
 export interface Driver {

@@ -4,9 +4,18 @@ import { unknownHash, type ValueHash } from '../../../../model/trace/commandCont
 import { apply, getPrototypeOf, isProxy } from '../../../base/intrinsics.ts';
 import { util } from '../../../base/nodeUtil.ts';
 import { dataProperty, getterOf, isObject } from '../../../base/properties.ts';
-import { type ContentTools, createDraft, type Draft, isIdentifier, maxColumns, maxInputs, maxRows } from '../content/draft.ts';
+import {
+  type ContentTools,
+  createDraft,
+  type Draft,
+  isIdentifier,
+  maxColumns,
+  maxInputs,
+  maxRows,
+  type SqlShape,
+} from '../content/draft.ts';
 import type { ValueHasher } from '../content/valueHasher.ts';
-import type { Execution, Query, SqlShape } from './query.ts';
+import type { Execution, Query } from './query.ts';
 
 const maxBlobBytes = 8192;
 // Captured at startup, because the program may replace them.
