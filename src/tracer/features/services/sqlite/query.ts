@@ -1,22 +1,11 @@
 // A statement of SQLite and its connection, whichever library has them.
 
 import type { ValueHash } from '../../../../model/trace/commandContent.ts';
-import type { Method } from '../../../base/patch.ts';
+import type { Driver } from '../../../sources/sqlite.ts';
 import type { SqlShape } from '../content/draft.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { readStatement } from '../sqlStatements.ts';
 import { backtick, doubleQuote, SqlWords } from '../sqlWords.ts';
-
-/** What differs between the libraries. None of these functions runs code of the program. */
-export interface Driver {
-  isOpen(database: object): boolean;
-  /** Only for an open one. */
-  isInTransaction(database: object): boolean;
-  /** Empty for a database in memory, or a temporary one. */
-  fileOf(database: object): string;
-  /** The original method of a prepared statement. */
-  readonly columns: Method;
-}
 
 export interface Connection {
   readonly driver: Driver;

@@ -14,11 +14,12 @@ import { guarded } from '../../../base/guard.ts';
 import { realpathSync } from '../../../base/originalFs.ts';
 import { Shares } from '../../../resources/stackBudget.ts';
 import type { Tracer } from '../../../sources/feature.ts';
+import type { Driver } from '../../../sources/sqlite.ts';
 import { RequestBudget } from '../../requests/requestBudget.ts';
 import { slowNs } from '../commandRecorder.ts';
 import { contentsOf } from '../content/contentRecorder.ts';
 import { unnamed } from '../decoder.ts';
-import { type Connection, type Driver, type Execution, nameQuery, pragma, type Query } from './query.ts';
+import { type Connection, type Execution, nameQuery, pragma, type Query } from './query.ts';
 import { addResult, draftOf, rowsOf } from './queryContent.ts';
 
 export interface Call {

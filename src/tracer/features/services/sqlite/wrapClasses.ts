@@ -1,27 +1,15 @@
 // Wraps the native classes of a SQLite library. Both libraries name their methods alike.
 
-import { guarded } from '../../../base/guard.ts';
-import { apply, getPrototypeOf, SafeWeakMap } from '../../../base/intrinsics.ts';
-import { substitute } from '../../../base/patch.ts';
-import { dataProperty, isObject } from '../../../base/properties.ts';
-import { lowerLimit, raiseLimit } from '../../../base/stackTraceLimit.ts';
-import { thrownInWrappers } from '../../../loading/fatalExcerpt.ts';
+import { getPrototypeOf, SafeWeakMap } from '../../../base/intrinsics.ts';
+import { dataProperty } from '../../../base/properties.ts';
+import { type Driver, type Hooks, wrapMethod } from '../../../sources/sqlite.ts';
 import { codeOfError } from './errorCodes.ts';
-import type { Connection, Driver, Query } from './query.ts';
+import type { Connection, Query } from './query.ts';
 import type { Call, QueryRecorder } from './queryRecorder.ts';
 
 type Arguments = readonly unknown[];
 /** A query with the values for its parameters. */
 type BoundQuery = Pick<Call, 'query' | 'args'>;
-
-interface Hooks {
-  /** For a method that runs a statement. */
-  readonly start?: (self: object, args: Arguments) => Call | undefined;
-  /** It is not called if the method throws. */
-  readonly after?: (self: object, args: Arguments, result: object) => unknown;
-}
-
-const part = 'SQLite';
 
 export class SqliteClasses {
   readonly #recorder: QueryRecorder;
@@ -120,33 +108,11 @@ export class SqliteClasses {
     this.#connections.delete(database);
   }
 
-  #wrap(prototype: object, name: PropertyKey, { start, after }: Hooks): void {
-    const succeed = (call: Call, result: unknown): void => this.#recorder.end(call, result, '');
-    const noteError = (call: Call | undefined, error: unknown): void => {
-      if (isObject(error)) thrownInWrappers.add(error);
-      if (call !== undefined) this.#recorder.end(call, undefined, codeOfError(error));
-    };
-    substitute(prototype, name, (original) => {
-      // Like the original, a method can't be called with `new`.
-      const { method } = {
-        method(this: unknown, ...args: unknown[]): unknown {
-          const call = start && guarded(part, start, this as object, args);
-          const limit = raiseLimit();
-          let result: unknown;
-          try {
-            result = apply(original, this, args);
-          } catch (error) {
-            guarded(part, noteError, call, error);
-            throw error;
-          } finally {
-            lowerLimit(limit);
-          }
-          if (call !== undefined) guarded(part, succeed, call, result);
-          if (after !== undefined) guarded(part, after, this as object, args, result as object);
-          return result;
-        },
-      };
-      return method;
+  #wrap(prototype: object, name: PropertyKey, hooks: Pick<Hooks<Call>, 'start' | 'after'>): void {
+    wrapMethod(prototype, name, {
+      ...hooks,
+      succeed: (call, result) => this.#recorder.end(call, result, ''),
+      fail: (call, error) => this.#recorder.end(call, undefined, codeOfError(error)),
     });
   }
 }
