@@ -41,5 +41,7 @@ it.each([
 it.each([
   [{ find: 'items', filter: { _id: '$1', n: { $gt: '$2' } } }, 'read items _id==1'],
   [{ update: 'items', updates: [{ q: { _id: '$1' }, u: { $inc: { n: '$2' }, $addToSet: { tags: '$3' } } }] }, 'update items _id==1 n+='],
+  [{ find: 'items', filter: {}, autocommit: '$1' }, 'not understood'],
+  [{ find: 'items', filter: { '?1': '$2' } }, 'not understood'],
   [{ findAndModify: 'items', query: { _id: '$1' }, remove: '$2' }, 'delete items _id==1'],
 ])('reads the command %j of MongoDB', (shape, expected) => expect(summary(readMongo(JSON.stringify(shape)))).toBe(expected));

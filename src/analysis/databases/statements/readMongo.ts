@@ -11,7 +11,8 @@ const idempotent: ReadonlySet<string> = new Set(['$setOnInsert', '$addToSet', '$
 export function readMongo(shape: string): Reading {
   const command = documentOf(attempt(() => JSON.parse(shape)));
   const [name] = Object.keys(command);
-  if (name === undefined) return 'not understood';
+  // The end of a transaction is not followed, and a field whose name may be data has no name in the shape.
+  if (name === undefined || 'autocommit' in command || /"\?\d+":/.test(shape)) return 'not understood';
   const table = String(command[name]);
   switch (name) {
     case 'find':

@@ -17,7 +17,7 @@ import type { ValueHasher } from './valueHasher.ts';
 type Part = 'options' | 'query' | 'stored';
 
 const sessionFields: ReadonlySet<string> = new Set(
-  `$db lsid txnNumber startTransaction autocommit $clusterTime $readPreference readConcern writeConcern comment maxTimeMS \
+  `$db lsid txnNumber startTransaction $clusterTime $readPreference readConcern writeConcern comment maxTimeMS \
 apiVersion apiStrict apiDeprecationErrors`.split(' '),
 );
 const maxDepth = 20;
