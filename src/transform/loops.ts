@@ -11,13 +11,16 @@ import { is, isFunction, type Node, unwrap } from './syntax.ts';
 import type { Walk } from './walk.ts';
 
 const comparison = /^(?:[<>]=?|[!=]==?)$/;
+/** By loop. Each `await` within it asks again. */
+const verdicts = new WeakMap<Node, boolean>();
 
 /** Whether its function has loops around it, and all of them are counted. */
 export function isInCountedLoop(node: Node, walk: Walk): boolean {
   let hasLoop = false;
   for (let at = walk.tree.pathOf(node); at !== undefined && !isFunction(at.node); at = at.parent) {
     if (!isLoop(at.node)) continue;
-    if (!isCounted(at.node, walk)) return false;
+    if (!verdicts.has(at.node)) verdicts.set(at.node, isCounted(at.node, walk));
+    if (!verdicts.get(at.node)) return false;
     hasLoop = true;
   }
   return hasLoop;

@@ -4,6 +4,7 @@
 //     const next = rows[0].stock - 1;       adds `stock`, and the operator makes it `computed`
 //     await save({ stock: next });          a call gets it: that is a use
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller, type UseKind } from '../../model/facts/resultUses.ts';
 import { changingMethods } from '../../model/facts/spots.ts';
 import { closest, contains, exitOf } from '../paths.ts';
@@ -109,8 +110,9 @@ class Follower {
     const block =
       at.type === 'AssignmentExpression' ? undefined : closest(at, ({ type }) => type === 'BlockStatement' || type.startsWith('For'));
     const from = is(at.node, 'ForOfStatement') ? at.node.body.start : at.node.end;
-    for (const use of this.#body.identifiers(target.name))
-      if (use.node.start >= from && (block === undefined || contains(block.node, use.node))) this.follow(use, flow);
+    const uses = this.#body.identifiers(target.name);
+    const first = countBefore(uses.length, (each) => uses[each]!.node.start < from);
+    for (const use of uses.slice(first, first + maxSteps)) if (block === undefined || contains(block.node, use.node)) this.follow(use, flow);
   }
 
   /** If one branch leaves, the code after the statement belongs to the other one. */
