@@ -1,8 +1,8 @@
 // The story of a run or of a time range: its headline, findings, critical path and messages.
 
-import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
+import type { RowSubject } from '../layout/rows/rowLayout.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { OffCpu, Timed } from '../model/trace/offCpu.ts';

@@ -35,3 +35,11 @@ it('draws both reads of a lost update before both writes', async () => {
   const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
   expect(stdout.match(/SELECT|UPDATE/g)).toEqual(['SELECT', 'SELECT', 'UPDATE', 'UPDATE']);
 });
+
+it('says that a hot loop has left commands unchecked @variant', async () => {
+  const source = `const one = new (require('node:sqlite').DatabaseSync)(':memory:').prepare('SELECT 1');
+    for (let count = 0; count < 100_000; count++) one.get();`;
+  const { cwd, trace } = await recordSource('main.cjs', source, ['--level=full']);
+  const { missing } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  expect(missing).toContainEqual(expect.stringContaining('too many commands of databases'));
+});

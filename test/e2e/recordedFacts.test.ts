@@ -75,6 +75,7 @@ const inOtherFacts = [
 /** By test file: the kinds that need more than a program, and whose results it asserts. */
 const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
+  'e2e/databaseRaces.test.ts': ['commandsOmitted'],
   'e2e/inProgressAtError.test.ts': ['moduleRead'],
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],

@@ -1,8 +1,8 @@
 // Turns races into findings, whatever their calls share: a variable, a row or a key.
 
-import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { type Access, type Finding, findingId } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';

@@ -55,7 +55,14 @@ function* partsOf(trace: Trace): Generator<Output> {
   for (const { text, isLast, task, source, timeNs } of observationsOf(trace, 'linePart')) {
     if (text === '' && isLast) continue;
     const isInTask = pointOfTask(trace, task, timeNs)?.atNs === timeNs;
-    yield { form: 'part', text: text || unrecordedOutput, thread: trace.tasks.thread[task], task: isInTask ? task : -1, source, atNs: timeNs };
+    yield {
+      form: 'part',
+      text: text || unrecordedOutput,
+      thread: trace.tasks.thread[task],
+      task: isInTask ? task : -1,
+      source,
+      atNs: timeNs,
+    };
   }
 }
 

@@ -1,7 +1,5 @@
 // `trace-concurrency steps`: says in which order the calls of a program have run, and from which queues.
 
-import { notesOfFinding } from '../../viewmodel/own/notesOfFinding.ts';
-import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
@@ -9,6 +7,7 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { stepsSvg } from '../../interchange/stepsSvg.ts';
 import type { ChosenRows } from '../../layout/rows/ownRows.ts';
+import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import { defaultRowOptions } from '../../layout/rows.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
@@ -17,6 +16,7 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { involvedRows } from '../../viewmodel/own/involvedRows.ts';
+import { notesOfFinding } from '../../viewmodel/own/notesOfFinding.ts';
 import { involvedTasksOf } from '../../viewmodel/run/numberFindings.ts';
 import { wholeScope } from '../../viewmodel/statistics/scope.ts';
 import { layoutOnAxis } from '../../viewmodel/swimLanes/chooseAxis.ts';

@@ -515,6 +515,8 @@ const rows = {
     inputs: 'number',
     hashes: 'numbers',
   },
+  /** A command has had no record for lack of budget. It is repeated at most every five seconds. */
+  commandsOmitted: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -112,7 +112,8 @@ class Follower {
     const from = is(at.node, 'ForOfStatement') ? at.node.body.start : at.node.end;
     const uses = this.#body.identifiers(target.name);
     const first = countBefore(uses.length, (each) => uses[each]!.node.start < from);
-    for (const use of uses.slice(first, first + maxSteps)) if (block === undefined || contains(block.node, use.node)) this.follow(use, flow);
+    for (const use of uses.slice(first, first + maxSteps))
+      if (block === undefined || contains(block.node, use.node)) this.follow(use, flow);
   }
 
   /** If one branch leaves, the code after the statement belongs to the other one. */

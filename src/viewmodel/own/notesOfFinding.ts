@@ -8,5 +8,7 @@ import { translateText } from '../../text/translate.ts';
 const maxNotes = 100;
 
 export function notesOfFinding({ accesses }: Finding): RowSubject['notes'] {
-  return accesses?.slice(0, maxNotes).map(({ deed, ...access }) => ({ ...access, text: typeof deed === 'string' ? deed : translateText(deed) }));
+  return accesses
+    ?.slice(0, maxNotes)
+    .map(({ deed, ...access }) => ({ ...access, text: typeof deed === 'string' ? deed : translateText(deed) }));
 }

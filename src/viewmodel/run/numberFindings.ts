@@ -1,6 +1,5 @@
 // Numbers the findings of a run and places their flags.
 
-import { notesOfFinding } from '../own/notesOfFinding.ts';
 import { timeOfEvidence } from '../../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
@@ -14,6 +13,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';
 import { lanesOfThreads } from '../causes/lanePoint.ts';
+import { notesOfFinding } from '../own/notesOfFinding.ts';
 
 /** A flag has room for two digits. */
 const maxFindings = 99;
@@ -35,7 +35,10 @@ export function numberFindings(
     const flagged = ruleOf(all[at]).timedRow?.(evidence) ?? evidence[0];
     const flagOf = (row: Evidence, timed = row) => ({ ...flaggedTime(trace, timed), rowKeys: rowKeysOf(trace, row) });
     const others = ruleOf(all[at]).flagsAllEvidence && { otherFlags: evidence.slice(1).map((row) => flagOf(row)) };
-    const involved = (ruleOf(all[at]).isAboutOrder || all[at].accesses) && { involved: involvedTasksOf(trace, all[at]), notes: notesOfFinding(all[at]) };
+    const involved = (ruleOf(all[at]).isAboutOrder || all[at].accesses) && {
+      involved: involvedTasksOf(trace, all[at]),
+      notes: notesOfFinding(all[at]),
+    };
     return { ...all[at], ...involved, evidence, number: at + 1, flag: flagOf(evidence[0], flagged), ...others };
   });
   return { findings, findingCount: inRange.length };

@@ -1,10 +1,9 @@
 // Puts steps onto the rows of the swim-lanes, with the waits and arrows between them.
 
-import { unrecordedOutput } from '../../analysis/steps/printedOutput.ts';
-import { textLimit } from '../../model/contract/launch.ts';
 import { blockOf } from '../../analysis/blocks/blocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { outputOf, type Step } from '../../analysis/steps/findSteps.ts';
+import { unrecordedOutput } from '../../analysis/steps/printedOutput.ts';
 import { isJobQueue, macrotaskOf, queueOf } from '../../analysis/steps/queues.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
 import type { RowLayout } from '../../layout/rows.ts';
@@ -12,6 +11,7 @@ import type { StepContent } from '../../layout/steps/placeSteps.ts';
 import type { ShownArrow, ShownStep } from '../../layout/steps/stepPicture.ts';
 import { captionsOf } from '../../layout/threads/gatherMessages.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { textLimit } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { nameOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';

@@ -31,7 +31,7 @@ interface Member {
   readonly wants: Command;
 }
 
-const deadlockErrors: Partial<Record<Command['service'], string>> = { Postgres: '40P01', MySQL: '1213' };
+const deadlockErrors: Partial<Record<Command['service'], string>> = { Postgres: '40P01', MySQL: 'error 1213' };
 const maxLines = 10;
 const maxMembers = 8;
 

@@ -10,7 +10,7 @@ import { addsUp, assignSame, rowOf, wouldReturn } from './rowMatches.ts';
 import type { RowRace, RowRaceKind } from './rowRace.ts';
 
 /** The errors of Postgres, MySQL, MongoDB and SQLite for a value that a unique index has already. */
-const duplicateKey = /^(?:23505|1062|11000|2067|1555|SQLITE_CONSTRAINT\w*)$/;
+const duplicateKey = /^(?:23505|error 1062|error 11000|SQLITE_CONSTRAINT)$/;
 
 export function raceOnResult(history: History, write: CalledAccess): RowRace | undefined {
   for (const reliance of history.reliancesOf(write)) {

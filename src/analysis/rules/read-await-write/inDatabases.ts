@@ -4,13 +4,15 @@ import { translatableText } from '../../../model/texts/translatableText.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
-import { noteUnchecked } from '../../cutSearches.ts';
+import { detailOf, recordedGaps } from '../../coverage.ts';
+import { noteCutSearch, noteUnchecked } from '../../cutSearches.ts';
 import { accessOfCommand, lineOfCommand, statementName, transactionLimitsOf } from '../../databases/describeCommands.ts';
 import { type ExpiredLock, findExpiredLocks } from '../../databases/locks/expiredLocks.ts';
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { findRowRaces, type ToldRace } from '../../databases/races/findRowRaces.ts';
 import { readingOf } from '../../databases/rowAccesses.ts';
 import type { Access } from '../../findings/finding.ts';
+import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
@@ -21,7 +23,17 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
   if (trace.commands === undefined) return [];
   noteUnreadStatements(trace);
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
-  return [...expired, ...findRowRaces(trace).map((race) => describe(trace, race))];
+  const races = [...expired, ...findRowRaces(trace).map((race) => describe(trace, race))];
+  const omittedFromNs = observationsOf(trace, 'commandsOmitted').reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
+  if (omittedFromNs < Infinity) noteCutSearch(trace, 'commands of databases');
+  return races.filter((race) => race.write.atNs < omittedFromNs && hasAllRecords(trace, race));
+}
+
+/** A missing command can be the second read that makes a call correct. */
+function hasAllRecords(trace: Trace, { read, write }: Race): boolean {
+  const thread = trace.tasks.thread[write.task];
+  const hasGap = recordedGaps(trace, thread).some(({ fromNs, toNs }) => fromNs < write.atNs && toNs > read.atNs);
+  return !hasGap && detailOf(trace, thread, read.atNs, write.atNs) === 'full';
 }
 
 function noteUnreadStatements(trace: Trace): void {

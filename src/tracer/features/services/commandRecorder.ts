@@ -52,6 +52,11 @@ export interface Address {
   peerId: number;
 }
 
+export function noteOmitted(recorder: Recorder, note: string): void {
+  recorder.note(note);
+  recorder.observe('commandsOmitted', 0, {}, true);
+}
+
 export class CommandRecorder {
   readonly #tracer: Tracer;
   #contents: ContentRecorder | undefined;
@@ -75,7 +80,7 @@ export class CommandRecorder {
     this.#recordsNames = contract.recordsNames === true;
     this.#currentSite = stacks.currentSite;
     const note = 'Under load, the lanes of services show only slow or failed commands, transactions, and samples of the others.';
-    this.#budget = new RequestBudget(() => recorder.note(note), { perSecond: 1000, burst: 100_000 });
+    this.#budget = new RequestBudget(() => noteOmitted(recorder, note), { perSecond: 1000, burst: 100_000 });
     this.#lateBudget = new RequestBudget(() => recorder.note('Some slow or failed commands are missing from the lanes of services.'));
   }
 

@@ -16,7 +16,7 @@ import { Shares } from '../../../resources/stackBudget.ts';
 import type { Tracer } from '../../../sources/feature.ts';
 import type { Driver } from '../../../sources/sqlite.ts';
 import { RequestBudget } from '../../requests/requestBudget.ts';
-import { slowNs } from '../commandRecorder.ts';
+import { noteOmitted, slowNs } from '../commandRecorder.ts';
 import { contentsOf } from '../content/contentRecorder.ts';
 import { unnamed } from '../decoder.ts';
 import { type Connection, type Execution, nameQuery, pragma, type Query } from './query.ts';
@@ -42,7 +42,8 @@ export class QueryRecorder {
   #lastId = firstId;
 
   constructor(tracer: Tracer) {
-    const note = (): void => tracer.recorder.note('Under load, the lanes of SQLite show only samples of its statements and transactions.');
+    const note = (): void =>
+      noteOmitted(tracer.recorder, 'Under load, the lanes of SQLite show only samples of its statements and transactions.');
     this.#tracer = tracer;
     this.#budget = new RequestBudget(note, { perSecond: 1000, burst: 10_000 });
     this.#notableBudget = new RequestBudget(note, { perSecond: 100, burst: 1000 });
