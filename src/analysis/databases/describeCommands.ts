@@ -64,7 +64,7 @@ function timeInCall(trace: Trace, command: Command, wait: WaitIndex): number {
       .byWait.get(wait)
       ?.find(({ role }) => role !== 'connect') ?? command;
   const isEarly = command === first || command.role === 'read' || command.role === 'begin' || Number.isNaN(endNs.at(wait));
-  return isEarly ? Math.min(sentAt(trace, command), startNs.at(wait) - 1) : endNs.at(wait) + 1;
+  return isEarly ? startNs.at(wait) - 1 : endNs.at(wait);
 }
 
 /** The commands that begin and end the transactions of these. */

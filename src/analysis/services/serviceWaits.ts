@@ -61,8 +61,9 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   // A call that sends several commands, such as a whole transaction, was queued only before the first.
   const isOwn = own.includes(command);
   const start = own.find(({ role }) => role !== 'connect') ?? command;
-  // A wait for other functions ends with their last command, which may be a small part of it.
-  if (!isOwn && 2 * (endNs - sentNs) < toNs - fromNs) return null;
+  // A wait for other functions ends with their last command, which may be a small part of it. So does one for a whole transaction.
+  const endsTransaction = start !== command && (command.role === 'commit' || command.role === 'rollback');
+  if ((!isOwn || endsTransaction) && 2 * (endNs - sentNs) < toNs - fromNs) return null;
   // A function of another name that returns the library's promise has used the time until its end.
   const callee = detailOf(trace, threadOf(trace, command), fromNs, toNs) === 'full' ? undefined : lastCalleesOf(trace).get(wait);
   const returnedNs = callee === undefined ? fromNs : within(trace.tasks.settledNs.at(callee));

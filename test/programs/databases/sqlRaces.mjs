@@ -32,6 +32,12 @@ export async function runRaces(query) {
       await both();
       await store(1, sum); // information: An update of accounts.balance
     },
+    async rowInCallee(n, both) {
+      const add = async (account) => void (await store(1, account.balance + n));
+      const account = await find(1);
+      await both();
+      await add(account); // information: An update of accounts.balance
+    },
     async wholeRow(n, both) {
       const account = await find(1);
       await both();

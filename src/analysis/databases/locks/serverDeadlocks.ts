@@ -32,6 +32,7 @@ interface Member {
 }
 
 const deadlockErrors: Partial<Record<Command['service'], string>> = { Postgres: '40P01', MySQL: 'error 1213' };
+const sameOrder = translatableText('Lock rows and tables in the same order in every transaction, for example by sorting their keys.');
 const maxLines = 10;
 const maxMembers = 8;
 
@@ -80,7 +81,7 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
   const [victim] = victims;
   const proven = cycleOf(trace, victim);
   const members = proven ?? presumedCycleOf(trace, victim);
-  const commands = members.flatMap(({ holds, wants }) => (holds === undefined ? [wants] : [holds, wants]));
+  const commands = members.flatMap(({ holds, wants }) => [...(holds === undefined ? earlierOf(trace, wants) : [holds]), wants]);
   const location = lineOfCommand(trace, victim);
   const task = taskOfCommand(trace, victim);
   const evidence = members.map(({ wants }) => evidenceOf(trace, wants));
@@ -92,13 +93,19 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
     location,
     count: victims.length,
     message: messageOf(trace, members, proven !== undefined),
-    suggestion: translatableText('Lock rows and tables in the same order in every transaction, for example by sorting their keys.'),
+    suggestion: proven === undefined ? translatableText('{0} A foreign key also locks the row that it refers to.', sameOrder) : sameOrder,
     ...(members.length > 1 && { cycle: members.map((_, at) => partyOf(trace, members, at)) }),
     related: [],
     evidence,
     explains: members.flatMap(({ wants }) => waitsFor(trace, wants)),
     accesses: [...commands, ...transactionLimitsOf(trace, commands)].map((each) => accessOfCommand(trace, each)),
   };
+}
+
+/** The last statements of a transaction before this one. Any of them can have taken the lock. */
+function earlierOf(trace: Trace, command: Command): readonly Command[] {
+  const all = transactionsByCommand(trace).get(command)?.commands ?? [];
+  return all.slice(0, Math.max(0, all.indexOf(command))).slice(-maxMembers);
 }
 
 /** Whether the same statement with the same values has later succeeded in the thread, as it does after a retry. */

@@ -9,13 +9,12 @@
 // The hashes give the first proof. They can't give the second, because two users who each type a new number send the same commands.
 // That comes from the facts of the source: see model/facts/resultUses.ts.
 
-import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { hasChanged } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
 import { History } from './reliances.ts';
-import { rowOf } from './rowMatches.ts';
 import type { RowRace } from './rowRace.ts';
 import { raceOnResult } from './sameResult.ts';
 import { raceOnRow } from './sameRow.ts';
@@ -47,13 +46,14 @@ function otherAccessesOf(history: History, { kind, read, write, other }: RowRace
   return reliance === undefined ? [] : [reliance.read];
 }
 
-/** The calls that have saved a row as they had read it, with some new fields. The hashes alone show whether that has lost anything. */
-export const callsThatSaveRows: (trace: Trace) => ReadonlySet<TaskIndex> = oncePerTrace((trace) => {
+const judgedLinesOf = oncePerTrace((trace): ReadonlySet<string> => {
   const history = historyOf(trace);
-  const ofOneRow = history.writes.flatMap((write) => history.reliancesOf(write).filter(({ read }) => rowOf(read, write) !== undefined));
-  const saving = ofOneRow.filter((reliance) => {
-    const kinds = history.usesFor(reliance).map(({ kind }) => kind);
-    return kinds.includes('merged') && !kinds.includes('computed');
-  });
-  return new Set(saving.map(({ call }) => call));
+  const afterRead = history.writes.filter((write) => history.reliancesOf(write).some(({ read }) => read.table === write.table));
+  const callers = afterRead.flatMap((write) => write.callers);
+  return new Set(callers.map(({ task, wait }) => `${task} ${trace.sources.line[trace.waits.source[wait]]}`));
 });
+
+/** Whether a call has written at this line to a table that it had read. Its statements then say more than the names of its methods. */
+export function isJudgedByStatements(trace: Trace, task: TaskIndex, source: SourceIndex): boolean {
+  return judgedLinesOf(trace).has(`${task} ${trace.sources.line[source]}`);
+}

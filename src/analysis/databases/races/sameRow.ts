@@ -79,8 +79,11 @@ function lostUpdate(overwrite: Overwrite): RowRace | undefined {
 
 /** As in `account.withdraw(sum)`: a function has got the whole row, and which columns it computes with is unknown. */
 function possibleLostUpdate(overwrite: Overwrite): RowRace | undefined {
-  const { write, row, columns, uses } = overwrite;
-  if (!uses.some(({ kind, column }) => kind === 'computed' && column === undefined)) return undefined;
+  const { write, row, columns, uses, call } = overwrite;
+  const isInCallee = write.callers[0].task !== call;
+  const handsOverRow = ({ kind, column }: Use): boolean =>
+    column === undefined && (kind === 'computed' || (kind === 'copied' && isInCallee));
+  if (!uses.some(handsOverRow)) return undefined;
   const column = columns.find((each) => row.has(each) && write.assigned.has(each) && !isDateHash(write.assigned.get(each)!));
   return column === undefined ? undefined : { ...overwrite, kind: 'lostUpdate', column, isProven: false };
 }

@@ -10,7 +10,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { eventKinds, markKinds } from '../../../model/vocabulary.ts';
 import { descendsFrom } from '../../ancestors.ts';
 import { limited } from '../../cutSearches.ts';
-import { callsThatSaveRows } from '../../databases/races/findRowRaces.ts';
+import { isJudgedByStatements } from '../../databases/races/findRowRaces.ts';
 import { runLengthOfFinding } from '../../findings/evidenceTime.ts';
 import type { Rule } from '../../findings/rule.ts';
 import { observationsOf } from '../../observations.ts';
@@ -57,8 +57,13 @@ export const readAwaitWrite: Rule = {
 
 function* withinThreads(trace: Trace): Generator<Occurrence, void> {
   for (const conflict of conflictsOf(trace, ...(Object.keys(textsByKind) as AccessKind[])))
-    if (!isOwnWrite(trace, conflict) && !(conflict.kind === 'storeUpdate' && callsThatSaveRows(trace).has(conflict.second.task)))
+    if (!isOwnWrite(trace, conflict) && !isInDatabase(trace, conflict))
       yield occurrenceOf(conflict, textsByKind[conflict.kind]!(nameOfSource(trace, conflict.second.source)));
+}
+
+function isInDatabase(trace: Trace, { kind, second }: Conflict): boolean {
+  const isOfStore = kind === 'storeUpdate' || (kind === 'act' && nameOfSource(trace, second.source).endsWith(')'));
+  return isOfStore && isJudgedByStatements(trace, second.task, second.source);
 }
 
 function betweenThreads(trace: Trace): readonly Occurrence[] {

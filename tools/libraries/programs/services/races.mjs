@@ -114,6 +114,13 @@ await runCases({
       await redis.del('page'); // redis information: Two calls acted
       return page;
     });
+    const store = { get: (key) => redis.hgetall(key), set: (key, fields) => redis.hset(key, fields) };
+    await overlap(async (n, both) => {
+      const all = await store.get('options');
+      await both();
+      if (all[n] === String(n)) return;
+      await store.set('options', { [n]: n });
+    });
     const removed = Promise.withResolvers();
     await overlap(async (n, both) => {
       const hits = await redis.get('hits');
