@@ -59,6 +59,7 @@ export function accessOfCommand(
 /** A library sends while the call waits. The step before the wait gets its first command and its reads, and the step after it the rest. */
 function timeInCall(trace: Trace, command: Command, wait: WaitIndex): number {
   const { startNs, endNs } = trace.waits;
+  if (sentAt(trace, command) <= startNs.at(wait)) return sentAt(trace, command);
   const first =
     callsOf(trace)
       .byWait.get(wait)
