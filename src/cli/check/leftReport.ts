@@ -74,7 +74,7 @@ function overlapOfTable(trace: Trace): Overlap | null {
   const [readAt, writeAt] = [sourceOfCommand(trace, read), sourceOfCommand(trace, write)];
   if (readAt === 0 || writeAt === 0) return null;
   return {
-    message: `Two calls read the table ${tableOf(trace, read)} (${placeOf(trace, readAt)}) before either wrote to it (${placeOf(trace, writeAt)}). A trace has no keys, so they may have used different rows.`,
+    message: `Two calls read the table ${tableOf(trace, read)} (${placeOf(trace, readAt)}) before either wrote to it (${placeOf(trace, writeAt)}). This trace has no keys, so they may have used different rows.`,
     place: sourceLocation(trace, writeAt),
   };
 }

@@ -25,6 +25,7 @@ it.each([
   ['INSERT INTO items (id, n) VALUES ($1, $2) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'update items id==1 n=2'],
   ['INSERT OR REPLACE INTO items (id, n) VALUES ($1, $2)', 'update items id==1 id=1 n=2'],
   ['INSERT OR IGNORE INTO items (id) VALUES ($1)', 'insert items id=1'],
+  ['UPDATE items SET n = greatest(n, $1)', 'update items n+= conditional'],
   ['lock table items in exclusive mode', 'lock items'],
   ['SELECT pg_sleep($1)', 'no data'],
   ['BEGIN', 'no data'],

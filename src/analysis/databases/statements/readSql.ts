@@ -28,8 +28,11 @@ function readTree(tree: Tree, isReplacing: boolean): Reading {
       return readSelect(tree);
     case 'insert':
       return readInsert(tree, isReplacing);
-    case 'update':
-      return createStatement({ verb: 'update', table: nameOf(tree.table), ...readCondition(tree.where), ...readSets(tree.sets) });
+    case 'update': {
+      const condition = readCondition(tree.where);
+      const isConditional = condition.isConditional || tree.sets.some(isChosenByServer);
+      return createStatement({ verb: 'update', table: nameOf(tree.table), ...condition, ...readSets(tree.sets), isConditional });
+    }
     case 'delete':
       return createStatement({ verb: 'delete', table: nameOf(tree.from), ...readCondition(tree.where) });
     default:
@@ -76,7 +79,12 @@ function readInsert({ into, columns, insert, onConflict }: InsertStatement, isRe
   const unique = onConflict?.on?.type === 'on expr' ? columnsIn(onConflict.on) : [...assigned.keys()].slice(0, 1);
   const keys = new Map(unique.map((name) => [name, assigned.get(name) ?? 'server']));
   const changes = sets === undefined ? { assigned } : readSets(sets, assigned);
-  return createStatement({ verb: 'update', table, keys, ...changes, isConditional: Boolean(onConflict?.where) });
+  return createStatement({ verb: 'update', table, keys, ...changes, isConditional: Boolean(onConflict?.where || sets?.some(isChosenByServer)) });
+}
+
+/** As in `high = greatest(high, $1)`, which can keep the old value. */
+function isChosenByServer({ column, value }: SetStatement): boolean {
+  return (value.type === 'call' || value.type === 'case') && columnsIn(value).includes(nameOf(column));
 }
 
 /** `excluded`: the row that an upsert would have inserted. */
