@@ -77,7 +77,10 @@ function kindOfDeletes(history: History, own: Reliance, twin: Reliance): RowRace
   const hasLost = write.commit !== null && write.content.count === 0 && hasChanged(twin.write);
   const isSameRow = read.content.count > 0 && rowOf(read, write) !== undefined && contains(write.keys, twin.write.keys);
   if (!hasLost || !isSameRow || history.usesOf(write).some(isCondition)) return undefined;
-  if (commonEffectsOf(history, own, twin).length > 0) return 'usedTwice';
+  // Two calls that read through a cache and then clear it send the same commands as two that redeem one token.
+  const mayBeCache = write.command.service === 'Redis';
+  if (mayBeCache && read.callers[0].task !== write.callers[0].task) return undefined;
+  if (commonEffectsOf(history, own, twin).length > 0) return mayBeCache ? 'takenTwice' : 'usedTwice';
   // Within one call of a package, the user's code has not seen the row.
   if (read.callers[0].isWaiting && read.callers[0].wait === write.callers[0].wait) return undefined;
   const isTaken = history.usesOf(read).some(({ task, first, kind }) => task === own.call && (first === toCaller || kind === 'matched'));

@@ -121,6 +121,13 @@ await runCases({
       if (all[n] === String(n)) return;
       await store.set('options', { [n]: n });
     });
+    const cached = async (key) => await redis.get(key);
+    await overlap(async (n, both) => {
+      if (!(await cached('list'))) return;
+      await both();
+      await pool.query('INSERT INTO prices (id) VALUES ($1)', [10 + n]);
+      await redis.del('list');
+    });
     const removed = Promise.withResolvers();
     await overlap(async (n, both) => {
       const hits = await redis.get('hits');
@@ -143,6 +150,7 @@ await runCases({
       cleared.resolve();
     }
     await overlap((n, both) => (n === 1 ? show(both) : change(both)));
+    await new Promise((done) => pool.query('DELETE FROM prices', () => setImmediate(done)));
     await redis.quit();
   },
 
