@@ -11,6 +11,8 @@ const buildPackages = [
   'typescript6',
   'get-tsconfig',
   'resolve-pkg-maps',
+  'minimatch',
+  'pgsql-ast-parser',
   'chart.js',
   'cross-spawn',
   '@vscode/debugadapter',
