@@ -15,6 +15,7 @@ const { version } = JSON.parse(await readFile('package.json', 'utf8'));
 const bundles = {
   cli: 'src/cli/start.ts',
   commandLine: 'src/cli/main.ts',
+  library: 'src/cli/library/main.ts',
   codeCache: 'src/tracer/loading/codeCache.ts',
   mcpServer: 'src/cli/tools/mcpServer.ts',
   formats: 'src/cli/formats/bundle.ts',
@@ -53,6 +54,7 @@ const withShortNames = [
   'formats',
   'helperMain',
   'holders',
+  'library',
   'mcpServer',
   'store',
   'terminalMain',
@@ -137,6 +139,7 @@ if (!isDevelopment) {
   await Promise.all(['dist/commandLine.cjs', 'dist/transform.cjs'].map(escapeToAscii));
 }
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
+await copyFile('src/cli/library/api.ts', 'dist/library.d.cts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));
 await buildTimeline();
 await buildTimelineForEditor();

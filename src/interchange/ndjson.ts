@@ -99,7 +99,7 @@ function* laneLines(trace: Trace): Generator<string, void> {
   }
 }
 
-function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
+export function* taskLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { tasks } = trace;
   for (let task = 0; task < tasks.count; task++) {
     const outcome = outcomes[tasks.outcome[task]];
@@ -143,7 +143,7 @@ function aggregateFields({ aggregates }: Trace, row: number, text: NdjsonText): 
   return `,"mode":"${aggregateModes[mode[row]]}","members":[${list.join(',')}]`;
 }
 
-function* eventLines(trace: Trace, text: NdjsonText): Generator<string, void> {
+export function* eventLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { events } = trace;
   for (const { event, clock } of eventsByTime(trace)) {
     yield `{"type":"event","id":${text.event(event)},"thread":${text.laneOfEvent(event)},"seq":${text.sequence(event)}` +
@@ -171,7 +171,7 @@ function detail(trace: Trace, event: EventIndex): string {
   }
 }
 
-function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> {
+export function* messageLines(trace: Trace, text: NdjsonText): Generator<string, void> {
   const { messages } = trace;
   for (let message = 0; message < messages.count; message++) {
     const bytes = messages.bytes[message];

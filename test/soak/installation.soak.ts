@@ -1,5 +1,6 @@
 // Installs the last commit as a user does, with a real Node.js 20 and the npm that has started this test, and downloads a real Node.js.
 
+import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -100,6 +101,7 @@ export const soak: Soak = async function* () {
     yield await attempt('two commands download Node.js at once', downloadTwiceAtOnce);
     yield await attempt('a global installation from Git traces a command', installGlobally);
     yield await attempt('a local installation from Git traces a program', installLocally);
+    for (const project of ['packed', 'local']) yield await attempt(`the examples of the library run in ${project}`, () => checkLibraryExamples(inFolder(project)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -6,12 +6,13 @@
 // a precedes c, because (1,0) ≤ (2,3) in each entry. d and c are concurrent. The entries of other threads change only where a message
 // arrives, so only the clock of `receive` is stored: c takes it, and puts in its own position.
 
+import { oncePerTrace } from '../oncePerTrace.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { type CrossThreadEdges, edgesUpTo, findCrossThreadEdges } from './crossThreadEdges.ts';
 
-/** Precomputed data for vector clock queries. Build it once per trace. */
+/** Precomputed data for vector clock queries. */
 export interface ClockIndex {
   readonly trace: Trace;
   readonly edges: CrossThreadEdges;
@@ -22,8 +23,10 @@ export interface ClockIndex {
 /** Maximum number of clock entries: 64 MB. Above it, clocks are computed on demand. */
 const maxEntries = 16 * 1024 * 1024;
 
-/** O(events + edges × threads). */
-export function indexClocks(trace: Trace): ClockIndex {
+/** O(events + edges × threads) once per trace. */
+export const indexClocks: (trace: Trace) => ClockIndex = oncePerTrace(buildIndex);
+
+function buildIndex(trace: Trace): ClockIndex {
   const edges = findCrossThreadEdges(trace);
   return { trace, edges, edgeClocks: edgeClocks(trace, edges) };
 }

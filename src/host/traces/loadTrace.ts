@@ -109,6 +109,6 @@ export function loadTotals(path: string, ofTrace: (trace: Trace) => RunTotals): 
   return { totals: ofTrace(trace), trace, format, damage: run.damage };
 }
 
-function isLive(path: string, { ended }: RunManifest): boolean {
+export function isLive(path: string, { ended }: RunManifest): boolean {
   return ended === undefined && statSync(path).isDirectory() && liveWriters(path).length > 0;
 }

@@ -1,0 +1,111 @@
+// The types of the package's main export. The build ships this file as its declarations, so it imports nothing.
+// Later releases only add to it. The rows have the fields of `export --format ndjson`, `steps --json` and `check --json`.
+
+/** Runs a program as `trace-concurrency run` does, at level `full`. It also resolves if the program fails. */
+export declare function record(command: readonly string[], options?: RecordOptions): Promise<Recording>;
+
+/** `path`: a `.ctrace` file, or the folder of a run. */
+export declare function openTrace(path: string): Promise<Trace>;
+
+export interface RecordOptions {
+  readonly cwd?: string;
+  /** Replaces the environment of this process. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** Keeps the trace in this file, relative to `cwd`. */
+  readonly out?: string;
+  /** Also records values, as `--variables` does. */
+  readonly variables?: boolean;
+  /** Stops the program with SIGTERM after this time. Its trace is still complete. */
+  readonly timeoutMs?: number;
+}
+
+export interface Trace {
+  /** The most important first. */
+  findings(): Finding[];
+  /** What the trace lacks or what was not checked, one sentence each. */
+  missing(): string[];
+  tasks(): IterableIterator<Task>;
+  /** In order of time. */
+  events(): IterableIterator<TraceEvent>;
+  messages(): IterableIterator<Message>;
+  /** In the order of their starts. */
+  steps(): IterableIterator<Step>;
+  /** For the ids of two events: whether `a` precedes `b` in its thread, or a chain of recorded messages leads from `a` to `b`. */
+  happensBefore(a: string, b: string): boolean;
+}
+
+export interface Recording extends Trace {
+  /** Null if a signal has ended the program. */
+  readonly exitCode: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface Place {
+  readonly file: string;
+  readonly line: number;
+  readonly column: number;
+}
+
+export interface Finding {
+  readonly rule: string;
+  readonly severity: 'error' | 'warning' | 'information';
+  readonly message: string;
+  readonly place: Place | null;
+  readonly related: readonly { readonly message: string; readonly place: Place }[];
+  readonly count: number;
+  readonly startNs: number;
+  readonly endNs: number | null;
+  readonly evidence: readonly string[];
+  readonly suggestion: string | null;
+}
+
+/** One call of an async function, or one callback. */
+export interface Task {
+  readonly id: string;
+  readonly thread: string;
+  readonly parent: string | null;
+  readonly kind: string;
+  readonly name: string;
+  readonly source: Place | null;
+  readonly createdNs: number;
+  readonly settledNs: number | null;
+  /** Null if unknown. */
+  readonly outcome: string | null;
+}
+
+export interface TraceEvent {
+  readonly id: string;
+  readonly thread: string;
+  readonly timeNs: number;
+  readonly kind: string;
+  readonly mark?: string;
+  readonly transport?: string;
+  readonly task: string | null;
+  readonly name: string;
+  readonly source: Place | null;
+  readonly cause: string | null;
+  /** Its vector clock, by thread. */
+  readonly clock: Readonly<Record<string, number>> | null;
+}
+
+export interface Message {
+  readonly id: string;
+  readonly transport: string;
+  readonly name: string;
+  /** The ids of its events. Null for an end that was not traced. */
+  readonly send: string | null;
+  readonly receive: string | null;
+  readonly bytes: number | null;
+  /** Of an HTTP response. */
+  readonly status?: number;
+}
+
+export interface Step {
+  readonly task: string;
+  readonly name: string;
+  readonly thread: string;
+  readonly source: Place | null;
+  readonly queue: 'script' | 'nextTick' | 'microtasks' | 'timers' | 'io' | 'immediates' | 'unknown';
+  readonly output: readonly string[];
+}

@@ -1,0 +1,62 @@
+// The main export of the package. The soak test `installation` runs its examples from the packed file and from Git.
+
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { checkLibraryExamples } from '../support/libraryExamples.ts';
+import { makeFolder } from '../unit/cli/commandLine.ts';
+import { lazily } from './support/inTurn.ts';
+import { runCliHere } from './support/runCliHere.ts';
+import { root } from './support/runs.ts';
+
+const { record, openTrace } = createRequire(import.meta.url)('trace-concurrency');
+
+const app = `const { port1, port2 } = new MessageChannel();
+  port2.once('message', async () => { console.log('got'); throw new Error('no'); });
+  port1.postMessage(1);`;
+const recorded = lazily(async () => {
+  const cwd = makeFolder({ 'app.cjs': app });
+  return { cwd, trace: await record(['app.cjs'], { cwd, out: 'a.ctrace' }) };
+});
+
+it('has the rows of the exports, and the ending of a program that fails', async () => {
+  const { cwd, trace } = await recorded();
+  expect(trace).toMatchObject({ exitCode: 1, stdout: 'got\n' });
+  await runCliHere(cwd, 'export', 'a.ctrace', '--format=ndjson', '-o', 'a.ndjson');
+  const lines = readFileSync(join(cwd, 'a.ndjson'), 'utf8').trim().split('\n');
+  const rows = Object.groupBy(lines.map(JSON.parse), ({ type }) => type);
+  expect([[...trace.tasks()], [...trace.events()], [...trace.messages()]]).toEqual([rows.task, rows.event, rows.message]);
+  const json = async (command) => JSON.parse((await runCliHere(cwd, command, '--json', 'a.ctrace')).stdout);
+  expect([...trace.steps()]).toEqual((await json('steps')).steps);
+  expect(trace.findings()).toEqual((await json('check')).findings);
+});
+
+it('orders a send before its receive, and refuses an unknown id', async () => {
+  const trace = await openTrace(join((await recorded()).cwd, 'a.ctrace'));
+  const [{ send, receive }] = trace.messages();
+  expect([trace.happensBefore(send, receive), trace.happensBefore(receive, send)]).toEqual([true, false]);
+  expect(() => trace.happensBefore(send, `${receive}0000`)).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));
+});
+
+it.each([
+  ['INVALID_ARGUMENT', () => record('app.cjs')],
+  ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeout: 5 })],
+  ['RECORDING_FAILED', (cwd) => record(['missing.ts'], { cwd, out: 'a.ctrace' })],
+  ['INPUT_MISSING', (cwd) => openTrace(join(cwd, 'missing.ctrace'))],
+  ['TRACE_NOT_A_TRACE', (cwd) => openTrace(join(cwd, 'app.cjs'))],
+])('rejects bad input with %s (%#)', async (code, call) => await expect(call((await recorded()).cwd)).rejects.toMatchObject({ code }));
+
+it('changes no global and adds no listener when it is imported', () => {
+  const state = '[Reflect.ownKeys(globalThis).length, process.eventNames().length, Error.stackTraceLimit, Promise.prototype.then, setTimeout]';
+  const script = `const before = ${state}; require('trace-concurrency'); ${state}.every((each, at) => each === before[at])`;
+  expect(execFileSync(process.execPath, ['-p', `String(eval(${JSON.stringify(script)}))`], { cwd: root, encoding: 'utf8' })).toBe('true\n');
+});
+
+it('has examples that pass a strict compiler, and that fail only for a faulty program @variant', async () => {
+  const cwd = makeFolder({ 'package.json': '{ "type": "module" }' });
+  mkdirSync(join(cwd, 'node_modules'));
+  symlinkSync(root, join(cwd, 'node_modules/trace-concurrency'), 'junction');
+  await checkLibraryExamples(cwd);
+});
