@@ -2,9 +2,11 @@
 
 import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
-import type { ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
+import type { DecidingEvent, ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
+import { aimCommands, type CommandAim, planOfAim } from './commands/aimCommands.ts';
+import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { aimTicks, withNewSecond } from './newSecond.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner, saysNoTestHasRun } from './run.ts';
@@ -31,6 +33,15 @@ export interface ExplainedFailure {
   readonly failing: Run;
   readonly passing: Run;
   readonly story: FailureExplanation;
+  /** The two events in the passing run, if they are other steps there. */
+  readonly passingOrder?: readonly DecidingEvent[];
+}
+
+/** A run that differs from the baseline in passing or failing. */
+interface ChangedRun {
+  readonly seed: number;
+  readonly run: Run;
+  readonly commandAim: CommandAim | undefined;
 }
 
 /** A command that fails in the baseline run and in this many others is not flaky. */
@@ -65,6 +76,7 @@ export class Exploration {
   readonly #orders = new Set<number>();
   #runsAlone = false;
   #aims: Delay[] = [];
+  #commandAims: CommandAim[] = [];
   #seedCount = 0;
   #unshrinkable = 0;
   #hasFailed = false;
@@ -95,10 +107,12 @@ export class Exploration {
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
     this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
+    this.#commandAims = [...aimCommands(this.baseline!)];
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found === undefined) continue;
       if (await this.#isDataSpoiled(this.baseline!)) return;
+      if (await this.#explainByCommands(found)) return;
       if (await this.#investigate(found.seed, found.run, this.baseline!)) return;
     }
   }
@@ -135,16 +149,18 @@ export class Exploration {
   }
 
   /** Returns the first run that differs from the baseline in passing or failing. No run is pending afterwards. */
-  async #search(baseline: Run): Promise<{ readonly seed: number; readonly run: Run } | undefined> {
-    const changed: { readonly seed: number; readonly run: Run }[] = [];
+  async #search(baseline: Run): Promise<ChangedRun | undefined> {
+    const changed: ChangedRun[] = [];
     const errors: unknown[] = [];
     let started = this.runs;
     const work = async (job: number): Promise<void> => {
       while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const aim = started++ % 2 === 1 ? this.#aims.shift() : undefined;
-        const seed = this.#options.seed + (aim ? 0 : ++this.#seedCount);
-        const run = this.#count(await this.#run(aim ? planOf(seed, [aim]) : planFor(seed, baseline.schedule), { usesSourceMaps: false }));
-        if (differInPassing(run, baseline)) changed.push({ seed, run });
+        const commandAim = this.#commandAims.shift();
+        const aim = started++ % 2 === 1 && !commandAim ? this.#aims.shift() : undefined;
+        const seed = this.#options.seed + (aim || commandAim ? 0 : ++this.#seedCount);
+        const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
+        const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
+        if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
         if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) continue;
         const recorded = await this.#runner.findVariables?.(baseline);
         if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
@@ -153,6 +169,20 @@ export class Exploration {
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
     if (errors.length > 0) throw errors[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
+  }
+
+  /** Returns whether the order of two commands explains the failure. */
+  async #explainByCommands({ seed, run, commandAim: aim }: ChangedRun): Promise<boolean> {
+    if (aim === undefined) return false;
+    const earlier = this.failure;
+    let runs = 0;
+    const explained = await findDecidingCommands(aim, run, (plan) => {
+      this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
+      return this.#run(plan);
+    });
+    const isKept = explained !== null && (await this.#keepIfRepeatable({ seed, ...explained }));
+    if (!isKept) this.failure = earlier;
+    return isKept;
   }
 
   /** Returns whether the failure is explained. It must happen again while no other run could disturb it. */

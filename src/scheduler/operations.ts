@@ -23,6 +23,8 @@ export interface Operation {
   hasEnded?: boolean;
   /** Of a stream that reads into a buffer of the program. No step has more bytes than fit into it. */
   userBuffer?: Uint8Array | undefined;
+  /** Of a stream: gets its bytes when they arrive, which is before their step. */
+  onBytes?: (bytes: Uint8Array) => void;
   /** Of a file operation that is called with a path. */
   path?: string;
   /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
@@ -60,6 +62,8 @@ export interface Arrival {
   /** Of a file operation that has yet to take place: the native function, and whether it changes a file. */
   readonly call?: string;
   readonly isChange?: boolean;
+  /** Of a command: whether it has to wait for others. */
+  readonly isBlocked?: (isDue: boolean) => boolean;
   readonly run: (bytes: Uint8Array | undefined) => void;
   /** Called instead of `run` if its handle is closed before its turn. */
   readonly discard?: () => void;
@@ -117,6 +121,7 @@ export class Operations {
     // While the end is held, the program may start to read again. Whether the system then reports a second end is a matter of chance.
     if (arrival.isEnd && operation.hasEnded && !this.endingAgain.has(id)) return;
     if (arrival.isEnd) operation.hasEnded = true;
+    if (arrival.bytes !== undefined) operation.onBytes?.(arrival.bytes);
     if (operation.isExternal || arrival.kind === 'message' || arrival.kind === 'connection') this.#time.endWait();
     const latencyMs = arrival.latencyMs ?? this.#delays.latencyOf(operation, stepCount + held.length, arrival);
     held.push({ ...arrival, dueMs: Math.max(held.at(-1)?.dueMs ?? 0, this.#time.nowMs + latencyMs) });
@@ -125,9 +130,10 @@ export class Operations {
     this.#onArrival();
   }
 
-  /** Returns the next callback, unless its stream is paused or messages must come first. */
+  /** Returns the next callback, unless its stream is paused or messages or commands must come first. */
   peek({ held, handle, ports }: Operation): Callback | undefined {
     if (ports?.some((port) => port.held.length > 0)) return undefined;
+    if (held[0]?.isBlocked?.(held[0].dueMs <= this.#time.nowMs)) return undefined;
     return held[0]?.kind === 'data' && handle?.reading === false ? undefined : held[0];
   }
 

@@ -27,6 +27,9 @@ import { replaceRequestTimeouts } from './otherClocks/requestTimeouts.ts';
 import type { Project } from './project.ts';
 import { createDateReader, createMonotonicLogger } from './readings.ts';
 import type { Scripts } from './scripts.ts';
+import { CommandOrder } from './servers/commandOrder.ts';
+import { HeldWrites } from './servers/heldWrites.ts';
+import { Turns } from './servers/turns.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
 import { FileTimes } from './sources/fileTimes.ts';
@@ -75,6 +78,8 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
 
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
+  const writes = createHeldWrites(thread, { ...parts, sites, log }, replay, recorded);
+  if (recorded === undefined || recorded.turns !== undefined) writes.install(resources);
   if (replay === undefined) watchSocketUses(resources, steps);
   if (replay === undefined && contract.usesSourceMaps) logAwaitingLines(resources, sites, log);
   holdUserBuffers(internals, resources, () => {
@@ -116,13 +121,25 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
       const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
       if (wait !== undefined) return wait;
       sockets.findExternal();
-      return poolWait.decide() ?? (replay ?? phases).decide(hasWaited);
+      return poolWait.decide() ?? writes.limitWait((replay ?? phases).decide(hasWaited));
     },
     resumeImmediates: timers.runImmediates,
     afterStep() {
       steps.running = undefined;
     },
   });
+}
+
+function createHeldWrites(
+  { internals, folder, contract }: Thread,
+  parts: LoopParts & { readonly sites: Sites; readonly log: ThreadLog },
+  replay: Replay | undefined,
+  recorded: ThreadSchedule | undefined,
+): HeldWrites {
+  const turns = new Turns(internals, folder);
+  const isDebugged = contract.debuggedThread !== null;
+  const order = new CommandOrder({ turns, plan: contract.plan, log: parts.log, isDebugged, replay, recorded: recorded?.turns });
+  return new HeldWrites(internals, { ...parts, turns, order });
 }
 
 function watchFilesAndChildren({ internals, contract, inheritance }: Thread, logLimit: LogLimit, actsForUser: () => boolean): void {

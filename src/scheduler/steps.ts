@@ -39,11 +39,17 @@ export class Steps {
 
   /** Creates an operation at the site of the current stack. */
   startOperation(type: string): Operation {
-    const { sites, operations, time, marks } = this.#parts;
+    const { sites, operations, time } = this.#parts;
     if (this.running === undefined) time.restartWait();
     const operation = operations.create(sites.current(type, this.running?.site), this.running);
-    if (marks.has(operation.lineage)) performance.mark(marks.get(operation.lineage)!, { startTime: 0 });
+    this.mark(operation.lineage);
     return operation;
+  }
+
+  /** Marks the running code, if the launcher has asked for that. */
+  mark(lineage: string): void {
+    const text = this.#parts.marks.get(lineage);
+    if (text !== undefined) performance.mark(text, { startTime: 0 });
   }
 
   /** Call this before the code of the operation's next step runs. */

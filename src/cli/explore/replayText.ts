@@ -13,7 +13,8 @@ import { printable } from '../terminal/printable.ts';
 export function describeReplay(file: ScheduleFile, run: Run, servers: readonly OutsideServer[]): string {
   const { failure } = run;
   const divergence = findDivergence(file, run.schedule);
-  const uncontrolled = listUncontrolled(run, servers);
+  const keptTurns = countKeptTurns(file, run);
+  const uncontrolled = listUncontrolled(run, servers, keptTurns);
   const hadPassed = file.failure.signature === noFailure.signature;
   const isSame = failure !== null && isSavedAs(file.failure.signature, failure.signature);
   if (uncontrolled.length === 0) {
@@ -22,15 +23,27 @@ export function describeReplay(file: ScheduleFile, run: Run, servers: readonly O
     if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
   }
   const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
-  const lines = [outcome, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
+  const commands = keptTurns > 1 ? [`${formatCount(keptTurns)} commands were sent in their recorded order.`] : [];
+  const lines = [outcome, ...commands, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
   return lines.map(printable).join('\n');
 }
 
-function listUncontrolled({ schedule, uncontrolled = [] }: Run, servers: readonly OutsideServer[]): readonly string[] {
+/** 0 unless each recorded command has had its turn, and has overlapped the one before it only if it did then. */
+function countKeptTurns(file: ScheduleFile, { schedule }: Run): number {
+  const areKept = file.threads.flatMap(({ name, turns = {} }) => {
+    const replayed = schedule.threads.find((thread) => thread.name === name)?.turns ?? {};
+    return Object.entries(turns).map(
+      ([id, { number, overlaps }]) => replayed[id]?.number === number && (overlaps || !replayed[id].overlaps),
+    );
+  });
+  return areKept.includes(false) ? 0 : areKept.length;
+}
+
+function listUncontrolled({ schedule, uncontrolled = [] }: Run, servers: readonly OutsideServer[], keptTurns: number): readonly string[] {
   const isCut = schedule.threads.some(({ steps }) => steps.length >= maxSteps);
   return [
-    ...servers.map(({ address }) => `the data and the order of commands in ${address}`),
+    ...servers.map(({ address }) => `the data and the order of ${keptTurns > 1 ? 'other ' : ''}commands in ${address}`),
     ...uncontrolled.map((name) => `the callbacks of ${name}`),
     ...(isCut ? [`the callbacks after the first ${formatCount(maxSteps)}`] : []),
   ];

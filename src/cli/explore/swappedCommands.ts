@@ -1,4 +1,4 @@
-// Adds to the explanation of a failure which commands of a database have changed places. The scheduler sees only their connections.
+// Adds to the explanation of a failure which commands of a database have changed places.
 
 import { describeFailingOrder, findCommandSwaps } from '../../analysis/diff/compareCommands.ts';
 import { unknownOrder, unprovenOrder } from '../../explore/explainFailure.ts';
@@ -8,12 +8,15 @@ import type { FailureExplanation, FoundFailure } from '../../model/schedule/repo
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { withLocatedCommands } from './locatedCommands.ts';
 
 export function withSwappedCommands(story: FailureExplanation, timelines: FoundFailure['timelines']): FailureExplanation {
-  if (timelines === null || timelines.passing === null) return story;
+  if (timelines === null) return story;
   const load = (path: string): Trace => replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords));
   const failing = load(timelines.failing);
   if (failing.commands === undefined) return story;
+  const located = withLocatedCommands(story, failing);
+  if (located !== null || timelines.passing === null) return located ?? story;
   const [swap] = findCommandSwaps({ name: 'A', trace: load(timelines.passing) }, { name: 'B', trace: failing });
   return swap === undefined ? story : withSwap(story, describeFailingOrder(swap));
 }

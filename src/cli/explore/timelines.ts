@@ -6,7 +6,8 @@ import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
-import { type DecidingEvent, type FoundFailure, orderMarks, startMarks } from '../../model/schedule/report.ts';
+import { commandMarks, type DecidingEvent, type FoundFailure, orderMarks, startMarks } from '../../model/schedule/report.ts';
+import { beforeStart } from '../../model/schedule/schedule.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
@@ -30,7 +31,7 @@ interface Recorder {
 /** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
 export async function recordTimelines(
   recorder: Recorder,
-  { failing, passing, story }: ExplainedFailure,
+  { failing, passing, story, passingOrder }: ExplainedFailure,
   path: string,
   installation: Installation,
 ): Promise<FoundFailure['timelines']> {
@@ -39,7 +40,7 @@ export async function recordTimelines(
   const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
-  const passingTrace = await record(passing, story.order?.toReversed() ?? [], `${stem}-passing.ctrace`);
+  const passingTrace = await record(passing, passingOrder ?? story.order?.toReversed() ?? [], `${stem}-passing.ctrace`);
   await writeOutput(html, pageAtOrder(installation, failingTrace, passingTrace), 0o600);
   return { failing: failingTrace, passing: passingTrace, html };
 }
@@ -72,6 +73,7 @@ async function recordIfSame(
   if (signal.aborted) return null;
   const marks = order.flatMap(({ thread, lineage, text }, index) => [
     { thread, lineage: lineage.split('#')[0]!, text: startMarks[index]! },
+    { thread, lineage: lineage + beforeStart, text: commandMarks[index]! },
     { thread, lineage, text: `${orderMarks[index]}${translateText(text)}` },
   ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);

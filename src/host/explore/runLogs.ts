@@ -12,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Origin, Step, ThreadSchedule, Touch } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Origin, Step, ThreadSchedule, Touch, Turn } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError, reportAsUnwritable } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -33,15 +33,20 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
 }
 
 /** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled, or OUTPUT_UNWRITABLE */
-export function readLogs(folder: string): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean } {
+export function readLogs(
+  folder: string,
+  recordsNames = true,
+): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean } {
   const unsupported = join(folder, unsupportedFileName);
   if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
   const facts: RunFacts = { touches: new Map(), uncontrolled: new Set() };
-  const threads = logs.sort().map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts));
-  return { threads, ...facts, isEndless: existsSync(join(folder, endlessFileName)) };
+  const threads = logs
+    .sort()
+    .map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts, recordsNames));
+  return { threads: withoutUnusedTurns(threads), ...facts, isEndless: existsSync(join(folder, endlessFileName)) };
 }
 
 /** Returns what the threads of a run have appended to this file so far. */
@@ -51,7 +56,7 @@ export function readSharedLog<Entry>(path: string): readonly Entry[] {
   return lines.map((line) => valueOrNull(() => JSON.parse(line) as Entry)).filter((entry) => entry !== null);
 }
 
-function parseLog(name: string, text: string, { touches, uncontrolled }: RunFacts): ThreadSchedule {
+function parseLog(name: string, text: string, { touches, uncontrolled }: RunFacts, recordsNames: boolean): ThreadSchedule {
   const thread = {
     name,
     epochMs: 0,
@@ -60,6 +65,7 @@ function parseLog(name: string, text: string, { touches, uncontrolled }: RunFact
     steps: [] as Step[],
     delays: {} as Record<string, number>,
   };
+  const turns: Record<string, Turn> = {};
   let holdsUserBuffers = false;
   // Without the last line, which is empty or incomplete.
   for (const json of text.split('\n').slice(0, -1)) {
@@ -71,7 +77,20 @@ function parseLog(name: string, text: string, { touches, uncontrolled }: RunFact
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
-    else thread.steps.push(line[1]);
+    else if (line[0] === 'command') {
+      turns[line[1]] = line[2];
+      thread.origins[line[1]] = { command: recordsNames ? line[3] : { ...line[3], name: 'command' } };
+    } else thread.steps.push(line[1]);
   }
-  return holdsUserBuffers ? { ...thread, holdsUserBuffers } : thread;
+  return { ...thread, ...(holdsUserBuffers && { holdsUserBuffers }), ...(Object.keys(turns).length > 0 && { turns }) };
+}
+
+/** Numbers the turns anew, because a replay would wait for one that was reserved in vain. */
+function withoutUnusedTurns(threads: readonly ThreadSchedule[]): ThreadSchedule[] {
+  const used = threads.flatMap(({ turns = {} }) => Object.values(turns)).sort((a, b) => a.number - b.number);
+  const renumbered = new Map(used.map((turn, at) => [turn, { ...turn, number: at + 1 }]));
+  return threads.map((thread) => {
+    if (thread.turns === undefined) return thread;
+    return { ...thread, turns: Object.fromEntries(Object.entries(thread.turns).map(([id, turn]) => [id, renumbered.get(turn)!])) };
+  });
 }

@@ -125,7 +125,7 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs);
+      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs, this.#request.recordsNames);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),

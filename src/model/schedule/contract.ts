@@ -1,7 +1,7 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
 import type { WritableFolders } from './lockstep.ts';
-import type { Delays, OperationSite, Origin, Step, Touch } from './schedule.ts';
+import type { CommandFacts, Delays, OperationSite, Origin, Step, Touch, Turn } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -24,6 +24,18 @@ export interface Plan {
   readonly random?: { readonly share: number; readonly minMs: number; readonly maxMs: number };
   /** The date of this thread reaches a whole second at this virtual time. */
   readonly newSecond?: { readonly thread: string; readonly atMs: number };
+  readonly overtaking?: Overtaking;
+}
+
+/** Holds the command of one step until `count` others, of any thread, have reached their servers. */
+export interface Overtaking {
+  readonly thread: string;
+  readonly id: string;
+  readonly count: number;
+  /** It is held for at least this time, and further commands stay behind it. */
+  readonly minMs: number;
+  /** After this time, it no longer waits for the others. */
+  readonly maxMs: number;
 }
 
 export interface SchedulerContract {
@@ -70,5 +82,6 @@ export type LogLine =
   | readonly ['origin', operation: string, origin: Origin]
   | readonly ['delay', id: string, ms: number]
   | readonly ['userBuffer']
+  | readonly ['command', step: string, turn: Turn, facts: CommandFacts]
   | readonly ['uncontrolled', name: string]
   | readonly ['step', step: Step];

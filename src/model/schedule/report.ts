@@ -12,6 +12,8 @@ export const defaultRuns = 100;
 export const orderMarks = ['First: ', 'Second: '] as const;
 /** These marks are in the code that has started their operations. */
 export const startMarks = ['start of the first event', 'start of the second event'] as const;
+/** If an event is a command of a database, such a mark follows its write. */
+export const commandMarks = ['the first command is written', 'the second command is written'] as const;
 
 export interface DecidingEvent {
   readonly thread: string;

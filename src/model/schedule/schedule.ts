@@ -60,6 +60,32 @@ export interface ThreadSchedule {
   readonly delays: Delays;
   /** Set if the reads of sockets with the option `onread` are among its steps. */
   readonly holdsUserBuffers?: boolean;
+  /** Of its steps of the kind `command`. Without them, a replay holds no command. */
+  readonly turns?: Readonly<Record<StepId, Turn>>;
+}
+
+/** The place of a command among those of all threads. */
+export interface Turn {
+  /** From 1. */
+  readonly number: number;
+  /** Whether the command before it had no answer yet, as when that waits for a lock. */
+  readonly overlaps: boolean;
+}
+
+/** What one write sends to a database. */
+export interface CommandFacts {
+  /** Such as `UPDATE stock`. */
+  readonly name: string;
+  /** A Redis server counts as one table. */
+  readonly tables: readonly string[];
+  readonly onlyReads: boolean;
+  /** The operation of its connection. */
+  readonly socket: string;
+  /** Whether callers usually share its connection, instead of borrowing one from a pool. */
+  readonly isShared: boolean;
+  /** How many turns were taken when it was written. */
+  readonly turnsBefore: number;
+  readonly writtenIn: StepId | undefined;
 }
 
 export type LoggedThread = ThreadSchedule & { readonly origins?: Readonly<Record<string, Origin>> };
@@ -74,6 +100,8 @@ export interface Origin {
   readonly caller?: SourceLocation | null;
   /** The user's line whose promise has started it. */
   readonly userCode?: SourceLocation;
+  /** Of a step of the kind `command`, which has an origin of its own. */
+  readonly command?: CommandFacts;
 }
 
 export interface Schedule {

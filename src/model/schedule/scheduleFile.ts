@@ -93,6 +93,7 @@ const thread = shape({
   steps: listOf(step),
   delays: recordOf(isAmount),
   holdsUserBuffers: optional(isBoolean),
+  turns: optional(recordOf(shape({ number: isAmount, overlaps: isBoolean }))),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
 const failure = shape({ error: isText, signature: isText });
@@ -167,7 +168,7 @@ export function versionFor(schedule: Schedule | Pick<ClusterScheduleFile, 'rules
 }
 
 function versionForThreads({ threads }: Schedule): number {
-  if (threads.some(({ holdsUserBuffers }) => holdsUserBuffers)) return scheduleFileVersion;
+  if (threads.some(({ holdsUserBuffers, turns }) => holdsUserBuffers || turns !== undefined)) return scheduleFileVersion;
   const hasTicks = threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick));
   return hasTicks ? 8 : 1;
 }

@@ -1,7 +1,7 @@
 // Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
 
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
-import { isBackground, type Step, type ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { isBackground, type Step, type StepId, type ThreadSchedule } from '../../model/schedule/schedule.ts';
 import { crc32 } from '../../model/stored/crc32.ts';
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
@@ -47,6 +47,11 @@ export class Replay implements Order {
   get returnMs(): number | undefined {
     const step = this.#recorded.steps[this.#position];
     return step?.kind === 'return' ? step.atMs : undefined;
+  }
+
+  /** Of user code. Undefined after the last one, and after the run has diverged. */
+  get nextStep(): StepId | undefined {
+    return this.#candidates().at(-1)?.id;
   }
 
   decide(hasWaited: boolean): Decision {

@@ -3,14 +3,18 @@
 //     [deposit calls readFile: mark "start of the first event"] … [mark "First: readFile reads the file"] [callback of the file]
 //
 // The scheduler marks a callback just before it runs. The event belongs to the call that this callback runs or resumes, or else to the
-// call that has started its operation.
+// call that has started its operation. A command of a database belongs to the step that gets its answer, because it was written earlier.
 
 import { findAncestor } from '../../analysis/ancestors.ts';
+import { callsOf } from '../../analysis/attribution/commandCalls.ts';
+import { commandsOf, sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { blockOf, pointOfTask } from '../../analysis/blocks/blocks.ts';
+import { lineOfCommand, statementName } from '../../analysis/databases/describeCommands.ts';
 import { type Effect, effectsOf } from '../../analysis/steps/effects.ts';
 import { macrotaskOf } from '../../analysis/steps/queues.ts';
 import type { RowSubject } from '../../layout/rows/rowLayout.ts';
-import { orderMarks, startMarks } from '../../model/schedule/report.ts';
+import { commandMarks, orderMarks, startMarks } from '../../model/schedule/report.ts';
+import type { Command } from '../../model/trace/commands.ts';
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserCall, isUserTask } from '../../model/userCode.ts';
@@ -23,6 +27,14 @@ export function decidingOrderOf(trace: Trace): RowSubject | null {
   const notes = orderMarks.flatMap((prefix, at) => {
     const mark = findMark(trace, prefix);
     if (mark === undefined) return [];
+    const command = markedCommand(trace, at);
+    const call = command && callsOf(trace).byCommand.get(command);
+    if (command !== undefined && call !== undefined) {
+      const resumedNs = call.wait < 0 ? Number.NaN : trace.waits.endNs.at(call.wait) + 1;
+      return [
+        { task: call.task, atNs: resumedNs || mark.atNs, text: statementName(trace, command), location: lineOfCommand(trace, command) },
+      ];
+    }
     const block = callbackOf(trace, mark);
     const atNs = Math.max(mark.atNs, trace.slices.startNs.at(block) + 1);
     const starter = findMark(trace, startMarks[at])?.task ?? trace.slices.task[block];
@@ -31,6 +43,16 @@ export function decidingOrderOf(trace: Trace): RowSubject | null {
   });
   if (notes.length === 0) return null;
   return { kind: 'task', index: notes[0].task, notes, calls: notes.map(({ task }) => ({ name: '', tasks: withCallers(trace, task) })) };
+}
+
+/** The command that is the first or the second event. Undefined if the event is something else, such as a write of different commands. */
+export function markedCommand(trace: Trace, event: number): Command | undefined {
+  const written = findMark(trace, commandMarks[event]);
+  if (written === undefined) return undefined;
+  const thread = trace.tasks.thread[written.task];
+  const command = commandsOf(trace).findLast((each) => threadOf(trace, each) === thread && sentAt(trace, each) <= written.atNs);
+  const isNamed = command !== undefined && findMark(trace, orderMarks[event])?.text === orderMarks[event] + statementName(trace, command);
+  return isNamed ? command : undefined;
 }
 
 /** The mark of a timer is within its callback, and that of I/O is a block of its own. */

@@ -1,0 +1,80 @@
+// Chooses which commands to hold until a conflicting one has overtaken them.
+//
+// One request sends SELECT stock and UPDATE stock. Later, another sends BEGIN and SELECT stock. That SELECT conflicts with the UPDATE and
+// does not follow from its answer, so the UPDATE is held while two commands pass. A wrong guess only costs a run.
+// Nothing overtakes on one connection, so there the step that leads to the write is late instead.
+
+import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import { type Delay, planOf } from '../shrink.ts';
+import { findEffects, findSlowCause } from './causes.ts';
+import { conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+
+export interface LateWrite {
+  readonly delay: Delay;
+  /** In the run without delays. */
+  readonly command: OrderedCommand;
+}
+
+export type CommandAim = Overtaking | LateWrite;
+
+const max = { aims: 10, examined: 200, gapMs: 1000 };
+/** The rival may come later than it did, as when it has to open a connection. */
+const slackMs = 500;
+const marginMs = 100;
+
+export function planOfAim(seed: number, aim: CommandAim): Plan {
+  return 'delay' in aim ? planOf(seed, [aim.delay]) : { seed, delays: {}, overtaking: aim };
+}
+
+/** The most promising first: writes before reads, and the nearest rival before the farthest. */
+export function aimCommands(run: ScheduledRun): readonly CommandAim[] {
+  const commands = orderedCommands(run.schedule);
+  const aims = new Map<string, { readonly rank: number; readonly distance: number; readonly aim: CommandAim }>();
+  for (const held of representatives(commands)) {
+    const passing = findIndependent(held, commands, run);
+    const rivals = passing.filter((other) => conflict(held, other));
+    if (rivals.length === 0) continue;
+    for (const rival of new Set([rivals[0]!, rivals.at(-1)!])) {
+      const aim = aimAt(held, rival, passing.indexOf(rival) + 1);
+      const rank = Number(held.onlyReads) + (rival === rivals[0] ? 0 : 2);
+      const key = `${kindOf(held, commands)} ${rival.name} ${rank}`;
+      if (aim !== undefined && !aims.has(key)) aims.set(key, { rank, distance: rival.turn - held.turn, aim });
+    }
+  }
+  const sorted = [...aims.values()].sort((a, b) => a.rank - b.rank || a.distance - b.distance);
+  return sorted.slice(0, max.aims).map(({ aim }) => aim);
+}
+
+function aimAt(held: OrderedCommand, rival: OrderedCommand, count: number): CommandAim | undefined {
+  const thread = held.thread.name;
+  const canOvertake = !held.isShared || held.thread !== rival.thread || held.socket !== rival.socket;
+  if (canOvertake) return { thread, id: held.step.id, count, minMs: 0, maxMs: gapMs(held, rival) + slackMs };
+  const id = findSlowCause(held);
+  return id === undefined ? undefined : { delay: { thread, id, ms: gapMs(held, rival) + marginMs }, command: held };
+}
+
+/** Each name gets its share, so that a long preparation leaves room for the rest. */
+function representatives(commands: readonly OrderedCommand[]): readonly OrderedCommand[] {
+  const byName = Map.groupBy(commands, ({ name }) => name);
+  const share = Math.ceil(max.examined / byName.size);
+  return [...byName.values()].flatMap((alike) => alike.slice(0, share)).slice(0, max.examined);
+}
+
+/** The command before it tells the second UPDATE of a transaction from the first. */
+function kindOf({ name, thread, socket, turn }: OrderedCommand, commands: readonly OrderedCommand[]): string {
+  const previous = commands.findLast((other) => other.turn < turn && other.thread === thread && other.socket === socket);
+  return `${previous?.name} ${name}`;
+}
+
+function gapMs(earlier: OrderedCommand, later: OrderedCommand): number {
+  if (earlier.thread === later.thread) return later.step.atMs - earlier.step.atMs;
+  return Math.max(0, (later.step.dateMs ?? 0) - (earlier.step.dateMs ?? 0));
+}
+
+/** The later commands that could be sent while this one is held. */
+function findIndependent(held: OrderedCommand, commands: readonly OrderedCommand[], run: ScheduledRun): readonly OrderedCommand[] {
+  const effects = findEffects(held.thread, held.step.id, run);
+  const later = commands.filter((other) => other.turn > held.turn && gapMs(held, other) < max.gapMs);
+  return later.filter(({ thread, step }) => (thread === held.thread ? !effects.has(step.id) : thread.epochMs < (held.step.dateMs ?? 0)));
+}

@@ -1,0 +1,111 @@
+// Finds the two commands whose order decides.
+//
+// A run fails if a SELECT and an INSERT overtake an UPDATE of their table, and also if only the SELECT does. The reason could still be the
+// time for which the UPDATE was held. So a control run holds it for as long, and keeps the SELECT behind it. That run must pass.
+
+import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
+import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
+import { haveSameOutcome, type Run } from '../run.ts';
+import { type Delay, planOf } from '../shrink.ts';
+import { type CommandAim, type LateWrite, planOfAim } from './aimCommands.ts';
+import { findEffects, findSlowCause } from './causes.ts';
+import { conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+
+interface DecidingCommands {
+  readonly failing: Run;
+  readonly passing: Run;
+  readonly story: FailureExplanation;
+  readonly passingOrder: readonly DecidingEvent[];
+}
+
+/** A run, and the two commands in the order that it should have. */
+interface Side {
+  readonly run: Run;
+  readonly first: OrderedCommand | undefined;
+  readonly second: OrderedCommand | undefined;
+}
+
+type RunPlan = (plan: Plan) => Promise<Run>;
+
+/** The rival is late in the control, or it would race with what follows the held command, such as its COMMIT. */
+const headStartMs = 300;
+
+/** @param found - the run with `aim`, which differs from the baseline in passing. @returns null if no pair withstands its control */
+export async function findDecidingCommands(aim: CommandAim, found: Run, run: RunPlan): Promise<DecidingCommands | null> {
+  const sides = await ('delay' in aim ? controlLateWrite(aim, found, run) : controlOvertaking(aim, found, run));
+  const ordered = sides.filter(({ first, second }) => first && second && first.turn < second.turn);
+  const failing = ordered.find((side) => side.run.failure !== null);
+  const passing = ordered.find((side) => side.run.failure === null);
+  if (failing === undefined || passing === undefined) return null;
+  return {
+    failing: failing.run,
+    passing: passing.run,
+    story: explainCommands(eventOf(failing.first!), eventOf(failing.second!)),
+    passingOrder: [eventOf(passing.first!), eventOf(passing.second!)],
+  };
+}
+
+export function explainCommands(first: DecidingEvent, second: DecidingEvent): FailureExplanation {
+  const sentence = translatableText('It fails when {0} reaches the server before {1}.', first.text, second.text);
+  return { sentence, order: [first, second], delays: [] };
+}
+
+/** Bisects the conflicting commands that have overtaken the held one, for the first that changes the outcome. */
+async function controlOvertaking(aim: Overtaking, found: Run, run: RunPlan): Promise<readonly Side[]> {
+  const { seed } = found.schedule;
+  const commands = orderedCommands(found.schedule);
+  const held = commands.find(({ thread, step }) => thread.name === aim.thread && step.id === aim.id);
+  if (held === undefined) return [];
+  const countUpTo = (other: OrderedCommand): number => other.turn - held.turnsBefore;
+  let rivals = commands.filter((other) => countUpTo(other) > 0 && other.turn < held.turn && conflict(held, other));
+  let changed = found;
+  while (rivals.length > 1) {
+    const half = rivals.slice(0, rivals.length >> 1);
+    const tried = await run(planOfAim(seed, { ...aim, count: countUpTo(half.at(-1)!) }));
+    if (haveSameOutcome(tried, found)) changed = tried;
+    rivals = changed === tried ? half : rivals.slice(half.length);
+  }
+  const [rival] = rivals;
+  const minMs = findTwin(changed, held)?.thread.delays[aim.id];
+  if (rival === undefined || minMs === undefined) return [];
+  const late = { thread: rival.thread.name, id: rival.step.id, ms: headStartMs };
+  const control = await run({ ...planOf(seed, [late]), overtaking: { ...aim, count: countUpTo(rival) - 1, minMs } });
+  return [
+    { run: changed, first: findTwin(changed, rival), second: findTwin(changed, held) },
+    { run: control, first: findTwin(control, held), second: findTwin(control, rival) },
+  ];
+}
+
+/** The rival is the last conflicting command before the late one. Both swap their ids with their order, so their causes identify them. */
+async function controlLateWrite({ delay, command }: LateWrite, found: Run, run: RunPlan): Promise<readonly Side[]> {
+  const held = findCaused(found, delay, command);
+  if (held === undefined) return [];
+  const effects = findEffects(held.thread, delay.id, found);
+  const earlier = orderedCommands(found.schedule).filter(({ thread, turn }) => thread === held.thread && turn < held.turn);
+  const rival = earlier.findLast((other) => conflict(held, other) && !effects.has(other.step.id));
+  const id = rival && findSlowCause(rival);
+  if (rival === undefined || id === undefined) return [];
+  const late = { thread: delay.thread, id, ms: held.step.atMs - rival.step.atMs + headStartMs };
+  const control = await run(planOf(found.schedule.seed, [delay, late]));
+  return [
+    { run: found, first: rival, second: held },
+    { run: control, first: findCaused(control, delay, held), second: findCaused(control, late, rival) },
+  ];
+}
+
+function findTwin({ schedule }: Run, { thread, step, name }: OrderedCommand): OrderedCommand | undefined {
+  return orderedCommands(schedule).find((each) => each.thread.name === thread.name && each.step.id === step.id && each.name === name);
+}
+
+/** The first command that follows from a late step, has the name of `model`, and is written in a callback of the same site. */
+function findCaused({ schedule }: Run, delay: Delay, model: OrderedCommand): OrderedCommand | undefined {
+  const writerOf = ({ writtenIn }: OrderedCommand): string | undefined => writtenIn?.split('.')[0];
+  const alike = orderedCommands(schedule).filter((each) => each.name === model.name && writerOf(each) === writerOf(model));
+  return alike.find((each) => each.thread.name === delay.thread && findSlowCause(each) === delay.id);
+}
+
+/** Only a trace knows its line. */
+function eventOf({ thread, step, name }: OrderedCommand): DecidingEvent {
+  return { thread: thread.name, lineage: step.lineage, text: translatableText('{0}', name), place: null };
+}

@@ -1,0 +1,118 @@
+// Decides when a held command may leave for its server.
+//
+// A has locked a row, and the UPDATE of B gets turn 5. The COMMIT of A waits for its answer, which can't come. No server tells a client
+// that it waits for a lock, so the COMMIT takes turn 6 after a while, and is logged as overlapping. A replay gives each command its
+// recorded turn, and goes on without an answer only where the recording did. Timers and other callbacks run meanwhile.
+
+import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
+import type { StepId, ThreadSchedule } from '../../model/schedule/schedule.ts';
+import type { Replay } from '../loop/followSchedule.ts';
+import type { ThreadLog } from '../threadLog.ts';
+import { realMs } from '../virtualTime.ts';
+import type { Turns } from './turns.ts';
+
+/** How long a command waits for the answer to the one before it. Once it is that late, it waits less, so that slow queries still overlap. */
+const patienceMs = { usual: 100, whenLate: 10 };
+/** After this time, a replay gives up the recorded turns. */
+const maxReplayWaitMs = 4000;
+
+export interface Ticket {
+  isBlocked(isDue: boolean): boolean;
+  /** Returns the number of its turn. */
+  take(): number;
+  /** The command leaves without a turn. */
+  cancel(): void;
+}
+
+interface OrderParts {
+  readonly turns: Turns;
+  readonly plan: Plan;
+  readonly log: ThreadLog;
+  readonly isDebugged: boolean;
+  readonly replay: Replay | undefined;
+  readonly recorded: ThreadSchedule['turns'];
+}
+
+export class CommandOrder {
+  readonly #parts: OrderParts;
+  /** The turn that this thread has taken for a step that has yet to run. */
+  #claim: { readonly id: StepId; readonly turn: number } | undefined;
+  #hasGivenUp = false;
+  #awaited: { readonly id: StepId; readonly sinceMs: number } | undefined;
+
+  constructor(parts: OrderParts) {
+    this.#parts = parts;
+  }
+
+  ticketFor(id: StepId): Ticket {
+    const { plan, log } = this.#parts;
+    const { overtaking } = plan;
+    return overtaking?.thread === log.name && overtaking.id === id ? this.#reserve(overtaking) : this.#queue(id);
+  }
+
+  #queue(id: StepId): Ticket {
+    const { turns, plan, replay } = this.#parts;
+    let dueSinceMs: number | undefined;
+    return {
+      isBlocked: (isDue) => {
+        if (replay?.nextStep !== undefined) return replay.nextStep !== id || this.#awaitsRecorded(id);
+        if (this.#claim !== undefined) return this.#claim.id !== id;
+        if (!isDue) return false;
+        dueSinceMs ??= realMs();
+        const ownMs = realMs() - dueSinceMs < patienceMs.usual ? patienceMs.usual : patienceMs.whenLate;
+        const { last } = turns;
+        // The last turn can be a reserved one, which first waits for the one before it.
+        const reservedMs = plan.overtaking !== undefined && turns.isReserved(last) ? plan.overtaking.minMs + 2 * patienceMs.usual : 0;
+        if (!turns.isOver(last, ownMs + reservedMs) || !turns.tryToTake(last + 1)) return true;
+        this.#claim = { id, turn: last + 1 };
+        return false;
+      },
+      take: () => this.#takeClaim(id) ?? turns.take(turns.last + 1),
+      cancel: () => {
+        const turn = this.#takeClaim(id);
+        if (turn !== undefined) turns.end(turn);
+      },
+    };
+  }
+
+  #takeClaim(id: StepId): number | undefined {
+    const claim = this.#claim;
+    if (claim?.id !== id) return undefined;
+    this.#claim = undefined;
+    return claim.turn;
+  }
+
+  #awaitsRecorded(id: StepId): boolean {
+    const { turns, isDebugged, recorded } = this.#parts;
+    const turn = recorded?.[id];
+    if (turn === undefined || this.#hasGivenUp) return !turns.isOver(turns.last, patienceMs.usual);
+    if (turns.isOver(turn.number - 1, turn.overlaps ? patienceMs.usual : Number.POSITIVE_INFINITY)) return false;
+    if (this.#awaited?.id !== id) this.#awaited = { id, sinceMs: realMs() };
+    this.#hasGivenUp = !isDebugged && realMs() - this.#awaited.sinceMs > maxReplayWaitMs;
+    return true;
+  }
+
+  #reserve({ id, count, minMs, maxMs }: Overtaking): Ticket {
+    const { turns, log } = this.#parts;
+    const sinceMs = realMs();
+    const reserved = turns.reserve(turns.last + count + 1);
+    /** Set if too few commands have come. */
+    let queued: Ticket | undefined;
+    return {
+      isBlocked: (isDue) => {
+        if (queued !== undefined) return queued.isBlocked(isDue);
+        const waitedMs = realMs() - sinceMs;
+        if (turns.last === reserved) return waitedMs < minMs || this.#claim !== undefined || !turns.isOver(reserved - 1, patienceMs.usual);
+        if (waitedMs < maxMs) return true;
+        turns.end(reserved);
+        queued = this.#queue(id);
+        return true;
+      },
+      take() {
+        log.write(['delay', id, realMs() - sinceMs]);
+        return queued?.take() ?? reserved;
+      },
+      cancel: () => (queued === undefined ? turns.end(reserved) : queued.cancel()),
+    };
+  }
+}

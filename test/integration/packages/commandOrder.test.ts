@@ -1,0 +1,88 @@
+// Searches and replays that order the statements of a real Postgres server.
+
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
+import { replayRun } from '../../../src/host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { decidingOrderOf } from '../../../src/viewmodel/own/decidingOrder.ts';
+import { launchHere } from '../../e2e/support/launchHere.ts';
+import { withScheduledCommand } from '../../support/scheduledRuns.ts';
+import { serviceFolder } from '../../support/serviceCases.ts';
+import { findProgram, host, startPostgres } from '../../support/serviceServers.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+
+const sell = `module.exports = async function sell(client) {
+  const { rows } = await client.query('SELECT count FROM stock');
+  await client.query('UPDATE stock SET count = $1', [rows[0].count - 1]);
+};`;
+
+describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
+  let server;
+  beforeAll(async () => {
+    server = await startPostgres();
+  }, 120_000);
+  afterAll(() => server.stop());
+
+  const createProject = (sellTwice) =>
+    makeFolder({
+      'sell.js': sell,
+      'open.js': `const { Client } = require('node:module').createRequire(${JSON.stringify(join(serviceFolder, 'setup.mjs'))})('pg');
+        module.exports = async () => {
+          const client = new Client({ host: '${host}', port: ${server.port}, user: 'postgres' });
+          await client.connect();
+          return client;
+        };`,
+      'child.js': `require('./open.js')().then((client) => require('./sell.js')(client).then(() => client.end()));`,
+      'app.mjs': `import { fork } from 'node:child_process';
+        import { once } from 'node:events';
+        import { createServer, get } from 'node:http';
+        import { setTimeout as sleep } from 'node:timers/promises';
+        import open from './open.js';
+        import sell from './sell.js';
+        const clients = [await open(), await open()];
+        await clients[0].query('DROP TABLE IF EXISTS stock; CREATE TABLE stock AS SELECT 2 AS count');
+        ${sellTwice}
+        const { rows } = await clients[0].query('SELECT count FROM stock');
+        for (const client of clients) await client.end();
+        process.exitCode = rows[0].count;`,
+    });
+
+  it('names the statements of a hidden race with their lines and requests, and replays them', { timeout: 300_000 }, async () => {
+    const cwd = createProject(`const server = createServer(async (request, response) => response.end(await sell(clients[request.url[1]])));
+      await once(server.listen(0, '${host}'), 'listening');
+      const ask = async (path) => (await once(get({ host: '${host}', port: server.address().port, path, agent: false }), 'response'))[0].resume();
+      await Promise.all([ask('/0'), sleep(600).then(() => ask('/1'))]);
+      server.close();`);
+    const { stdout } = await launchHere(cwd, ['explore', '--json', '--runs=5', '--timeout=60s', '--out=a.schedule.json', 'app.mjs']);
+    const { story, timelines } = JSON.parse(stdout).failure;
+    expect(translateText(story.sentence)).toBe(
+      'It fails when SELECT stock (sell.js:2) of the second request reaches the server before UPDATE stock (sell.js:3) of the first request.',
+    );
+    const linesIn = (path) => decidingOrderOf(replayRun(path, readRecordedRun(path))).notes.map(({ location }) => location.line);
+    expect(linesIn(timelines.failing)).toEqual([2, 3]);
+    expect(linesIn(timelines.passing)).toEqual([3, 2]);
+    expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('6 commands were sent in their recorded order.');
+  });
+
+  it('lets the statement of another process overtake, also in a replay', () => {
+    const cwd = createProject(`const { rows: [{ count }] } = await clients[0].query('SELECT count FROM stock');
+      await Promise.all([clients[0].query('UPDATE stock SET count = $1', [count - 1]), once(fork('child.js'), 'exit')]);`);
+    return withScheduledCommand({ command: [process.execPath, 'app.mjs'], cwd }, async (command) => {
+      const usual = await command.run({ seed: 0, delays: {} }, false);
+      const commands = orderedCommands(usual.schedule);
+      const { thread, step } = commands.find((each) => each.name === 'UPDATE stock' && each.thread === commands[0].thread);
+      const overtaking = { thread: thread.name, id: step.id, count: 1, minMs: 0, maxMs: 60_000 };
+      const found = await command.run({ seed: 0, delays: {}, overtaking }, false);
+      // Without its times, only the turns keep the parent behind the child.
+      const threads = found.schedule.threads.map((each) => ({ ...each, steps: each.steps.map((one) => ({ ...one, atMs: 0 })) }));
+      for (const { schedule } of [found, await command.replay({ seed: 0, threads })])
+        expect(
+          orderedCommands(schedule)
+            .map(({ name }) => name[0])
+            .join(''),
+        ).toBe('DSSUUS');
+    });
+  });
+});
