@@ -30,13 +30,15 @@ async function withProgram(code, use, node = process.execPath) {
         }
       }),
   );
+  // The program waits for this greeting, so that its commands are read in the order of their arrival.
+  server.on('connection', (socket) => socket.write('+'));
   onTestFinished(() => void server.close());
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const program = String.raw`import { once } from 'node:events';
     import { connect } from 'node:net';
     async function open() {
       const socket = connect(${server.address().port}, '127.0.0.1');
-      await once(socket, 'connect');
+      await once(socket, 'data');
       return socket;
     }
     async function send(socket, name) {

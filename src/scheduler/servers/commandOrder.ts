@@ -13,8 +13,10 @@ import type { Turns } from './turns.ts';
 
 /** How long a command waits for the answer to the one before it. Once it is that late, it waits less, so that slow queries still overlap. */
 const patienceMs = { usual: 100, whenLate: 10 };
+/** A held command waits longer for the one that has overtaken it, because the run is about their order. */
+const heldPatienceMs = 500;
 /** After this time, a replay gives up the recorded turns. */
-const maxReplayWaitMs = 4000;
+const maxReplayWaitMs = 8000;
 
 export interface Ticket {
   isBlocked(isDue: boolean): boolean;
@@ -62,7 +64,7 @@ export class CommandOrder {
         const ownMs = realMs() - dueSinceMs < patienceMs.usual ? patienceMs.usual : patienceMs.whenLate;
         const { last } = turns;
         // The last turn can be a reserved one, which first waits for the one before it.
-        const reservedMs = plan.overtaking !== undefined && turns.isReserved(last) ? plan.overtaking.minMs + 2 * patienceMs.usual : 0;
+        const reservedMs = plan.overtaking !== undefined && turns.isReserved(last) ? plan.overtaking.minMs + 2 * heldPatienceMs : 0;
         if (!turns.isOver(last, ownMs + reservedMs) || !turns.tryToTake(last + 1)) return true;
         this.#claim = { id, turn: last + 1 };
         return false;
@@ -102,7 +104,7 @@ export class CommandOrder {
       isBlocked: (isDue) => {
         if (queued !== undefined) return queued.isBlocked(isDue);
         const waitedMs = realMs() - sinceMs;
-        if (turns.last === reserved) return waitedMs < minMs || this.#claim !== undefined || !turns.isOver(reserved - 1, patienceMs.usual);
+        if (turns.last === reserved) return waitedMs < minMs || this.#claim !== undefined || !turns.isOver(reserved - 1, heldPatienceMs);
         if (waitedMs < maxMs) return true;
         turns.end(reserved);
         queued = this.#queue(id);

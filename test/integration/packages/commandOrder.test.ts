@@ -10,7 +10,7 @@ import { decidingOrderOf } from '../../../src/viewmodel/own/decidingOrder.ts';
 import { launchHere } from '../../e2e/support/launchHere.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { serviceFolder } from '../../support/serviceCases.ts';
-import { findProgram, host, startPostgres } from '../../support/serviceServers.ts';
+import { findProgram, host, type ServiceServer, startPostgres } from '../../support/serviceServers.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
 const sell = `module.exports = async function sell(client) {
@@ -19,7 +19,7 @@ const sell = `module.exports = async function sell(client) {
 };`;
 
 describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
-  let server;
+  let server: ServiceServer;
   beforeAll(async () => {
     server = await startPostgres();
   }, 120_000);
