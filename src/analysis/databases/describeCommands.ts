@@ -59,12 +59,13 @@ export function accessOfCommand(
 /** A library sends while the call waits. The step before the wait gets its first command and its reads, and the step after it the rest. */
 function timeInCall(trace: Trace, command: Command, wait: WaitIndex): number {
   const { startNs, endNs } = trace.waits;
+  if (sentAt(trace, command) <= startNs.at(wait)) return sentAt(trace, command);
   const first =
     callsOf(trace)
       .byWait.get(wait)
       ?.find(({ role }) => role !== 'connect') ?? command;
   const isEarly = command === first || command.role === 'read' || command.role === 'begin' || Number.isNaN(endNs.at(wait));
-  return isEarly ? Math.min(sentAt(trace, command), startNs.at(wait) - 1) : endNs.at(wait) + 1;
+  return isEarly ? startNs.at(wait) - 1 : endNs.at(wait);
 }
 
 /** The commands that begin and end the transactions of these. */
