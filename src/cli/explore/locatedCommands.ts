@@ -3,7 +3,7 @@
 import { sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { ownerAt } from '../../analysis/attribution/owners.ts';
 import { lineOfCommand, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
-import { explainCommands } from '../../explore/commands/decidingCommands.ts';
+import { explainCommands, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
@@ -29,10 +29,10 @@ export function withLocatedCommands({ order }: FailureExplanation, trace: Trace)
 function withSender(text: TranslatableText, trace: Trace, command: Command, other: Command): TranslatableText {
   const ownNs = startOfRequest(trace, command);
   const otherNs = startOfRequest(trace, other);
-  if (ownNs < otherNs) return translatableText('{0} of the first request', text);
-  if (ownNs > otherNs) return translatableText('{0} of the second request', text);
+  if (ownNs < otherNs) return senders.firstRequest(text);
+  if (ownNs > otherNs) return senders.secondRequest(text);
   const isElsewhere = threadOf(trace, command) !== threadOf(trace, other) && command === markedCommand(trace, 1);
-  return isElsewhere ? translatableText('{0} of another process or thread', text) : text;
+  return isElsewhere ? senders.otherThread(text) : text;
 }
 
 /** NaN if it belongs to none. */

@@ -5,7 +5,7 @@
 
 import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
-import { translatableText } from '../../model/texts/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { haveSameOutcome, type Run } from '../run.ts';
 import { type Delay, planOf } from '../shrink.ts';
 import { type CommandAim, type LateWrite, planOfAim } from './aimCommands.ts';
@@ -45,6 +45,13 @@ export async function findDecidingCommands(aim: CommandAim, found: Run, run: Run
     passingOrder: [eventOf(passing.first!), eventOf(passing.second!)],
   };
 }
+
+/** Each adds to a command who has sent it. */
+export const senders = {
+  firstRequest: (command: TranslatableText): TranslatableText => translatableText('{0} of the first request', command),
+  secondRequest: (command: TranslatableText): TranslatableText => translatableText('{0} of the second request', command),
+  otherThread: (command: TranslatableText): TranslatableText => translatableText('{0} of another process or thread', command),
+};
 
 export function explainCommands(first: DecidingEvent, second: DecidingEvent): FailureExplanation {
   const sentence = translatableText('It fails when {0} reaches the server before {1}.', first.text, second.text);
