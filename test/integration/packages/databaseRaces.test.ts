@@ -1,8 +1,8 @@
 // Races and locks in real Postgres and Redis servers. The soak test `services` has MySQL and MongoDB.
 
-import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
+import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
 import { withLockHolder } from '../../../src/analysis/databases/locks/rowLocks.ts';
 import { historiesAtLine } from '../../../src/analysis/left/describeHistory.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
@@ -31,7 +31,16 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const trace = await checkRaces('redis', options);
     const { location } = collectFindings(trace).find(({ message }) => message.english.includes('An update'));
     const [{ steps }] = historiesAtLine(trace, ({ line }) => line === location.line).things;
-    expect(steps.map(({ message }) => translateText(message).split(' ')[1])).toEqual(['GET', 'GET', 'SET', 'SET', 'GET', 'GET', 'DEL', 'DEL']);
+    expect(steps.map(({ message }) => translateText(message).split(' ')[1])).toEqual([
+      'GET',
+      'GET',
+      'SET',
+      'SET',
+      'GET',
+      'GET',
+      'DEL',
+      'DEL',
+    ]);
     expect(describeCutSearches(trace)).toEqual([expect.stringContaining('no known call')]);
   });
 

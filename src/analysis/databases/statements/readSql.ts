@@ -79,7 +79,13 @@ function readInsert({ into, columns, insert, onConflict }: InsertStatement, isRe
   const unique = onConflict?.on?.type === 'on expr' ? columnsIn(onConflict.on) : [...assigned.keys()].slice(0, 1);
   const keys = new Map(unique.map((name) => [name, assigned.get(name) ?? 'server']));
   const changes = sets === undefined ? { assigned } : readSets(sets, assigned);
-  return createStatement({ verb: 'update', table, keys, ...changes, isConditional: Boolean(onConflict?.where || sets?.some(isChosenByServer)) });
+  return createStatement({
+    verb: 'update',
+    table,
+    keys,
+    ...changes,
+    isConditional: Boolean(onConflict?.where || sets?.some(isChosenByServer)),
+  });
 }
 
 /** As in `high = greatest(high, $1)`, which can keep the old value. */

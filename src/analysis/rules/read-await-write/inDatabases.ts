@@ -23,7 +23,8 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
   if (trace.commands === undefined) return [];
   noteUnreadStatements(trace);
   const hasUnknownCall = rowAccessesOf(trace).some((access) => hasChanged(access) && taskOfCommand(trace, access.command) < 0);
-  if (hasUnknownCall) noteUnchecked(trace, 'Some writes to a database belong to no known call of your code, and were not checked for races.');
+  if (hasUnknownCall)
+    noteUnchecked(trace, 'Some writes to a database belong to no known call of your code, and were not checked for races.');
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
   const races = [...expired, ...findRowRaces(trace).map((race) => describe(trace, race))];
   const omittedFromNs = observationsOf(trace, 'commandsOmitted').reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
