@@ -7,6 +7,7 @@ import { createUiFixture, isNear, pixelRow, themeColor, timeoutMs, type UiFixtur
 let fixture: UiFixture;
 let page: Page;
 
+const hues: Record<string, string> = { 'reader 1': 'hue-2', 'reader 2': 'hue-3' };
 const headline = '[data-page=selection] .headline';
 const currentStep = '.chain [aria-current] b';
 const textOf = async (selector: string): Promise<string> => (await page.locator(selector).allTextContents()).join('\n');
@@ -24,7 +25,7 @@ async function middleOfStrip(thread: string): Promise<number> {
 /** A place where a worker runs user code, after a `fraction` of all such places. */
 async function runningIn(thread: string, fraction: number): Promise<{ x: number; y: number }> {
   const y = await middleOfStrip(thread);
-  const fill = await themeColor(page, 'hue-2');
+  const fill = await themeColor(page, hues[thread]);
   const width = await page.locator('.timeline').evaluate(({ clientWidth }) => clientWidth);
   const find = async (): Promise<number[]> => {
     const isFilled = (await pixelRow(page, 0, y, 0, width)).map((color) => isNear(color, fill));

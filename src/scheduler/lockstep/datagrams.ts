@@ -74,8 +74,9 @@ class Socket implements Endpoint {
     const [world, caller] = [this.#world, this.callers.shift()];
     if (bytes.length > maxBytes) return world.errorOf('EMSGSIZE');
     if (to.host === '255.255.255.255' && !this.canBroadcast) return world.errorOf('EACCES');
-    const datagram = { id: this.id, to, sentNs: this.#nowNs, isConnected: this.peer !== undefined, text: bytes.toString('latin1') };
-    world.send(nameDatagram(bytes), (sent) => world.line.tell({ kind: 'datagram', ...datagram, sent }), caller);
+    const datagram = { id: this.id, to, isConnected: this.peer !== undefined, text: bytes.toString('latin1') };
+    // Stamped last: the record of a send is no earlier than those that are written during its call.
+    world.send(nameDatagram(bytes), (sent) => world.line.tell({ kind: 'datagram', ...datagram, sentNs: this.#nowNs, sent }), caller);
     return bytes.length + 1;
   }
 

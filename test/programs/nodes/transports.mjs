@@ -7,7 +7,7 @@ import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 
 if (!isMainThread) {
   const [message] = await once(parentPort, 'message');
-  parentPort.postMessage(['done', message.secret]);
+  parentPort.postMessage(['done', message.word]);
 } else if (process.send) {
   const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.write('{"kind":"voteReply"}\n')));
   await once(server.listen(Number(process.argv[2]), '127.0.0.1'), 'listening');
@@ -25,7 +25,7 @@ if (!isMainThread) {
     await once(child, 'exit');
   }
   const worker = new Worker(import.meta.filename, { name: 'helper' });
-  worker.postMessage({ op: 'add', secret: 'hunter' });
+  worker.postMessage({ op: 'add', word: 'hunter' });
   await once(worker, 'message');
   performance.mark('the end');
   const trace = channel('trace-concurrency');
