@@ -69,9 +69,9 @@ export class Fields {
     return into;
   }
 
-  /** Returns only the fields that are set. */
-  decodeSparse(stored: readonly StoredValue[], ids: Ids): object {
-    const fields: Record<string, unknown> = {};
+  /** Adds only the fields that are set. */
+  decodeSparse(stored: readonly StoredValue[], ids: Ids, into: object = {}): object {
+    const fields = into as Record<string, unknown>;
     for (let at = 0; at < stored.length && at < this.names.length; at++) {
       const value = stored[at] && decodeValue(this.types[at]!, stored[at], ids);
       if (value) fields[this.names[at]!] = value;
@@ -90,7 +90,7 @@ export function codeIn(names: readonly string[], name: unknown): number {
   return 0;
 }
 
-function numberOf(stored: StoredValue | undefined): number {
+export function numberOf(stored: StoredValue | undefined): number {
   return typeof stored === 'number' ? stored : 0;
 }
 

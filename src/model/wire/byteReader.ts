@@ -1,8 +1,7 @@
 // Decodes the integers and texts of records.
 
 import { TraceFormatError } from '../errors.ts';
-import { cleanText } from '../texts/cleanText.ts';
-import { decodeUtf8 } from './utf8.ts';
+import { textAt } from './recentTexts.ts';
 
 /** The inverse of `ByteWriter`. Its methods throw a TraceFormatError TRACE_DAMAGED if a value extends past the end of `bytes`. */
 export class ByteReader {
@@ -43,24 +42,12 @@ export class ByteReader {
     return value % 2 === 1 ? -(value + 1) / 2 : value / 2;
   }
 
-  /** Without control characters, see {@link cleanText}. */
+  /** Without control characters. */
   text(): string {
     const length = this.unsigned();
     if (this.at + length > this.bytes.length) this.#fail();
-    const text = this.#shortAscii(length) ?? cleanText(decodeUtf8(this.bytes.subarray(this.at, this.at + length)));
+    const text = textAt(this.bytes, this.at, length);
     this.at += length;
-    return text;
-  }
-
-  /** Several times faster than a decoder, for the names in annotations. Longer texts would be joined lazily, and take more memory. */
-  #shortAscii(length: number): string | undefined {
-    if (length > 12) return undefined;
-    let text = '';
-    for (let at = this.at; at < this.at + length; at++) {
-      const byte = this.bytes[at]!;
-      if (byte < 0x20 || byte > 0x7e) return undefined;
-      text += String.fromCharCode(byte);
-    }
     return text;
   }
 

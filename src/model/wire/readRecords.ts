@@ -135,6 +135,8 @@ export class RecordReader {
         const asyncId = this.#readAsyncId(input);
         return into.asyncInit(time, asyncId, input.unsigned(), asyncId - input.signed());
       }
+      case op.observation:
+        return into.observation(this.#readTime(input), input.unsigned(), input.unsigned(), readValues(input));
       case op.asyncBefore:
         return into.asyncBefore(this.#readTime(input), this.#readAsyncId(input));
       case op.asyncAfter:

@@ -83,6 +83,7 @@ const hintsCode = observationTypes.sourceHints.code;
 const sendSiteCode = observationTypes.sendSite.code;
 const stopCode = observationTypes.processStopped.code;
 const leftOutCode = observationTypes.valueLeftOut.code;
+const spotCode = observationTypes.spot.code;
 const valueCode = observationTypes.value.code;
 const annotationCode = observationTypes.annotation.code;
 /** Shorter work of the tracer would only clutter the timeline. */
@@ -721,6 +722,7 @@ export class ThreadReplay implements Records {
     this.state.nowNs = time;
     // Not decoded like the others, because there are some for each message.
     if (kind === valueCode) return this.values.add(this.#ids.sourceOf(site), values);
+    if (kind === spotCode) return this.values.define(this.#observedIds.site(site), values);
     if (kind === leftOutCode) return;
     if (kind === nameCode)
       return void this.messages.name(this.#sendName(values[0], values[2], values[3]), Number(values[1]) || 0, Number(values[4]) || 0);

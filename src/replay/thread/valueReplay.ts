@@ -2,11 +2,12 @@
 
 import { eventCode, markCode, shapeCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { StoredValue } from '../../model/facts/fields.ts';
+import { numberOf, type StoredValue } from '../../model/facts/fields.ts';
 import type { Observation } from '../../model/facts/observations.ts';
 import { valueShapes } from '../../model/facts/spots.ts';
 import type { Spot } from '../../model/trace/values.ts';
 import type { ValueRows } from '../rows/valueRows.ts';
+import { decodeSpot } from './decodeSpot.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 interface FunctionSpots {
@@ -36,7 +37,6 @@ export class ValueReplay {
   take(observation: Observation): boolean {
     if (observation.kind === 'memoryStep') this.#place(observation);
     if (observation.kind === 'valueFile') this.#rows?.files.set(observation.path, observation.key);
-    else if (observation.kind === 'spot') this.#define(observation);
     else if (observation.kind !== 'variablesRecorded') return false;
     this.isRecorded = true;
     return true;
@@ -50,13 +50,17 @@ export class ValueReplay {
     Object.assign(step, { event, subject: step.step === 'view' ? (this.#lookups?.ownerOf(step.subject) ?? 0) : step.subject });
   }
 
-  #define({ kind: _kind, timeNs: _timeNs, task: _task, source, ...facts }: Observation<'spot'>): void {
+  /** Takes the fields of the observation `spot`. */
+  define(source: number, fields: readonly StoredValue[]): void {
+    if (this.#thread.stack.task < 0 && this.#thread.root < 0) return;
+    this.isRecorded = true;
     if (this.#rows === undefined) return;
     this.#lookups ??= new Lookups(this.#rows);
     const { siblings, positions } = entryOf(this.#lookups.functions, source, () => ({ siblings: [], positions: [] }));
     // A checkpoint repeats the spots.
-    if (facts.index !== siblings.length) return;
-    const spot: Spot = { ...facts, file: facts.file || this.#thread.texts.fileOf(source), siblings };
+    if (numberOf(fields[0]) !== siblings.length) return;
+    const spot = decodeSpot(fields, this.#thread.texts.fileOf(source), siblings);
+    if (spot === undefined) return;
     siblings.push(spot);
     positions.push(this.#rows.spots.push(spot) - 1);
     this.size += rowsPerSpot;
@@ -64,13 +68,17 @@ export class ValueReplay {
 
   /** Takes the fields of the observation `value` undecoded, because there are millions. */
   add(source: number, fields: readonly StoredValue[]): void {
-    const [rows, lookups, { stack, root, events, nowNs }] = [this.#rows, this.#lookups, this.#thread];
-    const position = lookups?.functions.get(source)?.positions[Number(fields[0] ?? 0)];
-    const shape = Number(fields[2] || 1) - 1;
+    const rows = this.#rows;
+    const lookups = this.#lookups;
+    const { stack, root, events, nowNs } = this.#thread;
+    const position = lookups?.functions.get(source)?.positions[numberOf(fields[0])];
+    const shape = (numberOf(fields[2]) || 1) - 1;
     this.isRecorded = true;
     if (rows === undefined || lookups === undefined || position === undefined || valueShapes[shape] === undefined) return;
     const { role, use } = rows.spots[position];
-    const [id, scope, identity] = [Number(fields[1]) || 0, Number(fields[3]) || 0, Number(fields[4]) || 0];
+    const id = numberOf(fields[1]);
+    const scope = numberOf(fields[3]);
+    const identity = numberOf(fields[4]);
     const running = this.#runningFrame(rows, lookups.stack);
     const isMissed = shape === shapeCode.missed;
     const frame = isMissed ? running : lookups.frameOf(id, role === 'enter' ? running : -1, role === 'enter' ? scope : 0);
