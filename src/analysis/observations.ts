@@ -1,16 +1,17 @@
 // Selects observations by kind.
 
+import { oncePerTrace } from './oncePerTrace.ts';
 import type { Observation, ObservationKind } from '../model/facts/observations.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 
-/** Those of one thread are in order of time. O(observations). */
-export function observationsOf<Kind extends ObservationKind>(
-  { observations }: Trace,
-  ...kinds: readonly Kind[]
-): readonly Observation<Kind>[] {
-  const wanted: ReadonlySet<string> = new Set(kinds);
-  return observations.filter(({ kind }) => wanted.has(kind)) as Observation<Kind>[];
+const positionsByKind = oncePerTrace(({ observations }) => Map.groupBy(observations.keys(), (at) => observations[at].kind));
+
+/** Those of one thread are in order of time. The first call takes O(observations), and later ones depend only on their result. */
+export function observationsOf<Kind extends ObservationKind>(trace: Trace, ...kinds: readonly Kind[]): readonly Observation<Kind>[] {
+  const positions = [...new Set(kinds)].flatMap((kind) => positionsByKind(trace).get(kind) ?? []);
+  if (kinds.length > 1) positions.sort((a, b) => a - b);
+  return positions.map((at) => trace.observations[at] as Observation<Kind>);
 }
 
 export function byThread<Each extends Pick<Observation, 'task'>>(

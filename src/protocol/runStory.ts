@@ -29,7 +29,7 @@ export interface RunStory extends RangeStory {
   /** Whether the trace shows that a run without findings had no problems: it is complete, and has ended without a failure. */
   readonly isAllClear: boolean;
   readonly hasValues?: true;
-  /** False if the program is running, so that a newer story will follow. */
+  /** False if a newer story will follow: the program is running, or only the findings are known. */
   readonly isFinal: boolean;
   readonly routes: Routes;
   /** Empty unless the program is running. */

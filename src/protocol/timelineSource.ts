@@ -123,6 +123,8 @@ export interface TimelineSource extends SteppingSource {
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
   runStory(): Promise<RunStory>;
+  /** A story that has only the findings. Null if there are none, or if the trace is small or live. */
+  earlyStory(): Promise<RunStory | null>;
   /** What is still there at a moment. That of the end is a part of the story. */
   leftAt(atNs: Nanoseconds): Promise<LeftList>;
   /** What has happened to the things that a line has made or used. */
@@ -204,6 +206,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   siteTimings: [],
   findings: [],
   runStory: [],
+  earlyStory: [],
   leftAt: [isNumber],
   histories: [text(), isIndex],
   callValues: [isValueSubject],

@@ -1,5 +1,6 @@
 // The timeline source of one view of a recorded run. Changes to the whole trace when it is loaded, and to other excerpts of a long run.
 
+import { earlyStoryOf } from './run/earlyStory.ts';
 import { defaultRowOptions } from '../layout/rows.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 
@@ -46,6 +47,11 @@ export function createRunSource(ranges: readonly TimeRange[], load: (part: numbe
   return {
     ...source,
     whenComplete: () => shown.complete,
+    async earlyStory() {
+      if (!(await shown.complete)) return null;
+      const { findings } = await analyze('findings');
+      return earlyStoryOf(shown.loaded.trace.index.trace, findings.list());
+    },
     async load(atNs) {
       const part = ranges.findIndex(({ toNs }) => atNs < toNs);
       if (part === shown.part) return null;

@@ -7,12 +7,20 @@ import type { Store, ViewState } from './viewState.ts';
 /** Returns a function to call after each change of the trace. `live`: more changes may follow. */
 export function createStoryLoader(
   store: Store<ViewState>,
-  source: Pick<TimelineSource, 'runStory'>,
+  source: Pick<TimelineSource, 'runStory' | 'earlyStory'>,
   onError: (error: unknown) => void,
 ): (live: boolean) => void {
   let isLive = false;
+  const showFindings = async (): Promise<void> => {
+    const story = await source.earlyStory();
+    if (story !== null) store.update({ story, isStoryOutdated: true });
+  };
   const load = createPacedLoader(
-    async () => ({ wasLive: isLive, story: await source.runStory() }),
+    async () => {
+      const wasLive = isLive;
+      if (!wasLive && store.get().story === null) await showFindings();
+      return { wasLive, story: await source.runStory() };
+    },
     ({ wasLive, story }) => store.update({ story, isStoryOutdated: wasLive && !isLive }),
     onError,
   );

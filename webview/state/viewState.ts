@@ -39,7 +39,7 @@ export interface ViewState {
   readonly pair: PairOrder | null;
   /** Null until the trace has been analyzed. */
   readonly story: RunStory | null;
-  /** Whether the program has ended since the story was loaded. */
+  /** Whether the times of the story are yet to come: it has only the findings, or the program has ended since it was loaded. */
   readonly isStoryOutdated: boolean;
   /** The id of the finding that the user went to last. */
   readonly visitedFinding: string | null;

@@ -1,7 +1,7 @@
 // Arrivals: the events at which a thread receives a message, accepts a connection of a known client, or learns that another thread has ended.
 
 import { eventCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import { createFingerSearch } from '../../model/columns/binarySearch.ts';
 import type { EventIndex, SliceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { boundOf } from '../../model/trace/timeBounds.ts';
@@ -43,22 +43,32 @@ export function originOf(trace: Trace, arrival: EventIndex): Point | null {
   return point !== null && boundOf(trace, cause) === 'earliest' ? { ...point, atNs: trace.events.timeNs.at(arrival) } : point;
 }
 
+const countArrivals = createFingerSearch();
+
 const arrivalsByThread = oncePerMatching((trace) => {
-  const { kind, ranges } = trace.events;
   const arrivals = trace.threads.map((): EventIndex[] => []);
-  for (const { first, end, thread } of ranges)
-    for (let event = first; event < end; event++)
-      if (kind[event] === eventCode.receive || kind[event] === eventCode.join || isAccept(trace, event) || isHandover(trace, event))
-        arrivals[thread].push(event);
+  for (const { first, end, thread } of trace.events.ranges) addArrivals(trace, first, end, arrivals[thread]);
   return arrivals;
 });
+
+/** It visits every event of a trace, so it looks at the kind before it calls anything. */
+function addArrivals(trace: Trace, first: EventIndex, end: EventIndex, arrivals: EventIndex[]): void {
+  const { receive, join, wake, acquire } = eventCode;
+  const kinds = trace.events.kind;
+  for (let event = first; event < end; event++) {
+    const kind = kinds[event];
+    if (kind === receive || kind === join) arrivals.push(event);
+    else if (kind === wake && isAccept(trace, event)) arrivals.push(event);
+    else if (kind === acquire && isHandover(trace, event)) arrivals.push(event);
+  }
+}
 
 /** The last arrivals in a block before `toNs`, in order of time. */
 export function arrivalsIn(trace: Trace, block: SliceIndex, toNs: Nanoseconds = trace.slices.endNs.at(block)): readonly EventIndex[] {
   const startNs = trace.slices.startNs.at(block);
   const own = arrivalsByThread(trace)[threadOfSlice(trace, block)];
   if (own.length === 0) return own;
-  const countUntil = (atNs: Nanoseconds): number => countBefore(own.length, (at) => trace.events.timeNs.at(own[at]) < atNs);
+  const countUntil = (atNs: Nanoseconds): number => countArrivals(own.length, (at) => trace.events.timeNs.at(own[at]) < atNs);
   const end = countUntil(Math.max(toNs, startNs + 1));
   return own.slice(Math.max(countUntil(startNs), end - maxArrivals), end);
 }

@@ -16,7 +16,7 @@ export const maxBreakNs: Nanoseconds = 1e6;
 
 const [countBlocksUpTo, countBlocksBefore] = [createFingerSearch(), createFingerSearch()];
 
-const countSlicesBefore = createFingerSearch();
+const countEarlierBlocks = createFingerSearch();
 
 /** A moment within a block. */
 export interface Point {
@@ -90,13 +90,14 @@ export function yieldEndedIn(trace: Trace, block: SliceIndex): WaitIndex {
 
 /** The block that its task starts at the end of a wait; −1 if there is none. It is fastest for waits in order of time. */
 export function blockAfter(trace: Trace, wait: WaitIndex): SliceIndex {
-  const { slices, waits } = trace;
+  const { slices, waits, tasks } = trace;
   const endNs = waits.endNs.at(wait);
-  let slice = countSlicesBefore(slices.count, (at) => slices.startNs.at(at) < endNs);
-  if (slices.task[slice] === waits.task[wait] && slices.startNs.at(slice) === endNs && slices.endNs.at(slice) > endNs)
-    return slices.depth[slice] === 0 ? slice : -1;
-  // Several slices start at this time, or those of a live trace are not in order.
-  slice = pointOfTask(trace, waits.task[wait], endNs)?.block ?? -1;
+  const own = blocksOf(trace)[tasks.thread[waits.task[wait]]];
+  const next = own[countEarlierBlocks(own.length, (at) => slices.startNs.at(own[at]) < endNs)];
+  if (next === undefined || slices.startNs.at(next) !== endNs) return -1;
+  if (slices.task[next] === waits.task[wait] && slices.endNs.at(next) > endNs) return next;
+  // Several slices start at this time.
+  const slice = pointOfTask(trace, waits.task[wait], endNs)?.block ?? -1;
   return slice >= 0 && waitBefore(trace, slice) === wait ? slice : -1;
 }
 

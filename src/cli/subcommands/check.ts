@@ -1,5 +1,7 @@
 // `trace-concurrency check`: reports the problems that a trace shows, as text or for other tools.
 
+import { asShortWork } from '../../host/system/shortWork.ts';
+import { countRecords } from '../../model/stored/recordedRun.ts';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { pidsWithLongWaits } from '../../analysis/left/findLeft.ts';
@@ -34,6 +36,9 @@ import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage, warnOfExcerpt } from '../terminal/warnings.ts';
 
 type Format = (report: CheckReport, trace: Trace, installation: Installation) => string;
+
+/** With more, the optimizing compiler pays off. */
+const maxShortRecords = 2_000_000;
 
 /** By option. */
 const formats: Readonly<Record<string, Format>> = {
@@ -72,7 +77,8 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   const invariants = invariantsOption(parsed.values.get('invariants'));
   const chosen = choosePart(readRunUntilNow(path), range);
   const run = format === 'sarif' || format === 'markdown' ? runToShare(chosen, parsed) : chosen;
-  const { report: whole, trace } = checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
+  const work = (): ReturnType<typeof checkRun> => checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
+  const { report: whole, trace } = countRecords(run) <= maxShortRecords ? asShortWork(work) : work();
   const broken = whole.invariants?.find(({ result }) => result === 'broken');
   if (broken !== undefined) throw new UsageError(printable(`--invariants: ${broken.message}`));
   const line = parsed.values.get('what-if');

@@ -1,5 +1,6 @@
 // `trace-concurrency run`: records a program, prints a summary, and exits like the program.
 
+import type { EarlyReplay } from '../summary/earlyReplay.ts';
 import { accessSync, constants } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
@@ -54,20 +55,32 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   if (killed?.isRunning === false)
     printNotice(`${request.out}: its last run ended without writing it; those records stay in ${killed.folder}`);
   if (!isQuiet && request.variablesIn !== undefined) noteValuesLeftOut(parsed);
+  let early: EarlyReplay | undefined;
   const onStart = (paths: RunPaths): void => {
     stopProgress?.started(paths);
+    if (isQuiet) return;
     // Loaded while the program runs.
-    if (!isQuiet) void import('../summary/runReport.ts');
+    void import('../summary/runReport.ts').then(({ startEarlyReplay }) => {
+      if (canReplayEarly(request, parsed)) early = startEarlyReplay(paths.folder);
+    });
   };
-  const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart });
+  const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart, onEnd: () => early?.stop() });
   stopProgress?.stop();
   // Later errors are printed, but do not change the exit code.
   if (result.failure !== null) printNotice(result.failure);
   if (trace !== null) {
     const page = html === undefined ? null : await tryExportPage(html, trace, installation);
-    if (!isQuiet) await tryReport({ ...result, trace, found }, page, parsed);
+    if (!isQuiet) await tryReport({ ...result, trace, found, early }, page, parsed);
   }
   exitLike(result.ended);
+}
+
+function canReplayEarly({ level, variablesIn }: RunRequest, { flags }: ParsedOptions): boolean {
+  // A live replay mixes the rows of threads, and the ids in JSON must be those of the exports.
+  if (flags.has('json')) return false;
+  // Secrets among the values are masked only at the end.
+  if (variablesIn !== undefined) return false;
+  return level !== 'watch';
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {

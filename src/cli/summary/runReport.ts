@@ -1,5 +1,7 @@
 // The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
 
+import { EarlyReplay } from './earlyReplay.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { statSync } from 'node:fs';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
@@ -43,7 +45,11 @@ const maxMissing = 2;
 const maxFailedRoutes = 2;
 const maxComputed = 3;
 
-export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined };
+export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined; readonly early?: EarlyReplay | undefined };
+
+export function startEarlyReplay(folder: string): EarlyReplay {
+  return new EarlyReplay(folder, maxRecords);
+}
 
 /**
  * Writes the report as text, or the summary as one line of JSON.
@@ -59,7 +65,8 @@ export function reportRun(
 ): void {
   const [maxWhole, maxEnd] = options?.flags.has('deep') ? [maxLoadedRecords, maxLoadedRecords] : [maxRecords, maxEndRecords];
   const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxWhole ? run : endOfRun(run, maxEnd));
-  const { trace, damage } = loadTrace(result.trace, choosePart);
+  const early = result.failure === null ? result.early?.finish(readRecordedRun(result.trace)) : undefined;
+  const { trace, damage } = early ? { trace: early, damage: null } : loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage, { isBrief: true });
   const { header } = trace;
   const gaps = [

@@ -54,10 +54,11 @@ const presentIntervalMs = 250;
 
 /**
  * Reports the contents of the folder and everything that is added until the run ends. Never throws; errors are reported as updates.
+ * @param minDelayMs - between two polls, unless the first has left records unread
  * @returns a function that stops following
  */
-export function tailRun(folder: string, onUpdate: (update: RunUpdate) => void): () => void {
-  const tail = new RunTail(folder, onUpdate);
+export function tailRun(folder: string, onUpdate: (update: RunUpdate) => void, minDelayMs: number = minPollDelayMs): () => void {
+  const tail = new RunTail(folder, onUpdate, minDelayMs);
   tail.start();
   return () => tail.stop();
 }
@@ -71,6 +72,7 @@ function threadOf(segment: string): string {
 class RunTail {
   readonly #folder: string;
   readonly #onUpdate: (update: RunUpdate) => void;
+  readonly #minDelayMs: number;
   readonly #segments = new Map<string, SegmentTail | null>();
   #manifest: RunManifest | null = null;
   #manifestState = '';
@@ -86,14 +88,15 @@ class RunTail {
   #isLocal = false;
   #stopped = false;
 
-  constructor(folder: string, onUpdate: (update: RunUpdate) => void) {
+  constructor(folder: string, onUpdate: (update: RunUpdate) => void, minDelayMs: number) {
     this.#folder = folder;
+    this.#minDelayMs = minDelayMs;
     this.#onUpdate = onUpdate;
   }
 
   start(): void {
     try {
-      this.#watcher = watch(this.#folder, { persistent: false }, () => this.#schedulePoll(minPollDelayMs));
+      this.#watcher = watch(this.#folder, { persistent: false }, () => this.#schedulePoll(this.#minDelayMs));
       // If watching fails, polling continues.
       this.#watcher.on('error', () => this.#watcher?.close());
     } catch {
@@ -142,7 +145,8 @@ class RunTail {
     if (this.#manifest.ended !== undefined) this.#end('ended');
     else if (gone) this.#end('gone');
     else if (this.#isAbandoned()) this.#end('abandoned');
-    else this.#schedulePoll(performance.now() - this.#lastWriteMs < pollIntervalMs ? minPollDelayMs : pollIntervalMs);
+    else if (performance.now() - this.#lastWriteMs < pollIntervalMs) this.#schedulePoll(this.#minDelayMs);
+    else this.#schedulePoll(Math.max(this.#minDelayMs, pollIntervalMs));
   }
 
   /** To be called before the segments are read. Null unless an update is due. */

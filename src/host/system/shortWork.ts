@@ -1,4 +1,4 @@
-// Runs work of about a second without TurboFan, the optimizing compiler of V8.
+// Runs work of a few seconds without TurboFan, the optimizing compiler of V8.
 //
 // In the report of a run, TurboFan's threads use a third of the CPU time, and most of their code is ready when it is no longer needed.
 // Maglev, the tier below it, compiles much faster.

@@ -12,14 +12,28 @@ export function countBefore(length: number, isBefore: (index: number) => boolean
   return low;
 }
 
-/** Returns a {@link countBefore} for searches that mostly follow a list step by step. It first tries its last result and the ones beside it. */
+/** Returns a {@link countBefore} for searches that mostly follow a list in order. It starts at its last result: O(log distance). */
 export function createFingerSearch(): typeof countBefore {
   let finger = 0;
   return (length, isBefore) => {
-    if (finger >= length) finger = length;
-    if (finger > 0 && !isBefore(finger - 1)) finger = finger === 1 || isBefore(finger - 2) ? finger - 1 : countBefore(length, isBefore);
-    else if (finger < length && isBefore(finger))
-      finger = finger + 1 === length || !isBefore(finger + 1) ? finger + 1 : countBefore(length, isBefore);
+    let low = Math.min(finger, length);
+    let high = low;
+    // The stride doubles until the result lies between the two.
+    for (let stride = 1; low > 0 && !isBefore(low - 1); stride *= 2) {
+      high = low - 1;
+      low = Math.max(0, low - stride);
+    }
+    const hasGoneBack = high < Math.min(finger, length);
+    for (let stride = 1; !hasGoneBack && high < length && isBefore(high); stride *= 2) {
+      low = high + 1;
+      high = Math.min(length, high + stride);
+    }
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (isBefore(middle)) low = middle + 1;
+      else high = middle;
+    }
+    finger = low;
     return finger;
   };
 }

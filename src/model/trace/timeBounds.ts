@@ -15,6 +15,7 @@ export function hasRealTimes({ header }: Pick<Trace, 'header'>): boolean {
 
 /** Whether both ends of the message are known and were measured. Only then the time between them is its latency. */
 export function hasLatency(trace: Trace, message: MessageIndex): boolean {
-  const [send, receive] = [trace.messages.send[message]!, trace.messages.receive[message]!];
+  const send = trace.messages.send[message]!;
+  const receive = trace.messages.receive[message]!;
   return hasRealTimes(trace) && send >= 0 && receive >= 0 && boundOf(trace, send) === undefined && boundOf(trace, receive) === undefined;
 }

@@ -176,9 +176,18 @@ function orderOfTime({ length, send, receive }: MessageRows, timeNs: Float64Arra
 /** Returns a copy, and frees `column`. */
 function inOrder<Column extends TypedArray>(column: Column, order: Uint32Array): Column {
   const result = column.slice(0, order.length) as Column;
-  for (let row = 0; row < order.length; row++) if (order[row] !== row) result[row] = column[order[row]];
+  const from = bitsOf(column);
+  const to = bitsOf(result);
+  for (let row = 0; row < order.length; row++) to[row] = from[order[row]];
   freeColumn(column);
   return result;
+}
+
+/** One type for each width. A loop that meets more than four types of array is many times slower. */
+function bitsOf({ BYTES_PER_ELEMENT: width, buffer, byteOffset, length }: TypedArray): TypedArray {
+  if (width === 1) return new Uint8Array(buffer, byteOffset, length);
+  if (width === 2) return new Uint16Array(buffer, byteOffset, length);
+  return width === 4 ? new Int32Array(buffer, byteOffset, length) : new Float64Array(buffer, byteOffset, length);
 }
 
 /** A broadcast has several receives, a write and a read can have several messages, and either side may be recorded later. */

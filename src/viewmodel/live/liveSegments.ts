@@ -109,9 +109,11 @@ function hasTailOf({ segment, lastBytes }: LiveSegment, frames: readonly Frame[]
 /** A frame of a mapped file can have been read in several parts. */
 function skipBytes(frames: readonly Frame[], bytes: number): readonly Pick<Frame, 'payload'>[] {
   let left = bytes;
-  return frames.flatMap(({ payload }) => {
-    const rest = payload.subarray(left);
-    left -= payload.length - rest.length;
-    return rest.length === 0 ? [] : [{ payload: rest }];
+  return frames.flatMap((frame) => {
+    // Reading the payload unpacks it.
+    const size = frame.payloadBytes ?? frame.payload.length;
+    const skipped = Math.min(left, size);
+    left -= skipped;
+    return skipped === size ? [] : [{ payload: frame.payload.subarray(skipped) }];
   });
 }

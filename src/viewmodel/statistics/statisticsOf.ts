@@ -4,13 +4,13 @@ import { readyFrom, readyLength } from '../../analysis/account/readiness.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
-import type { LaneIndex, MessageIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { LaneIndex, MessageIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import { hasLatency } from '../../model/trace/timeBounds.ts';
 import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
-import { laneTimes } from './laneTimes.ts';
+import { allTime, laneTimes } from './laneTimes.ts';
 import { functionKey, lanePhrase, sumOf } from './rankings.ts';
 import { caveatOf, type Scope, threadsOf } from './scope.ts';
 import { visitOverlapping } from './visitOverlapping.ts';
@@ -27,6 +27,10 @@ export function statisticsOf(index: TraceIndex, scope: Scope): Statistics {
     eventLoopDelay: readyTimes(index, scope),
     transports: transportStatistics(index, messages),
   };
+}
+
+function isAllTime({ fromNs, toNs }: Scope): boolean {
+  return fromNs === allTime.fromNs && toNs === allTime.toNs;
 }
 
 /** The messages that start in the time range, from or to one of the threads. */
@@ -55,13 +59,15 @@ function readyTimes(index: TraceIndex, scope: Scope): Distribution {
   const { waits, tasks } = index.trace;
   const delays: number[] = [];
   const found = new IntegerColumn();
-  visitOverlapping(index.waits, waits.count, scope, (wait) => {
+  const add = (wait: WaitIndex): void => {
     if (!(waits.endNs.at(wait) <= scope.toNs) || !scope.lanes.has(tasks.lane[waits.task[wait]])) return;
     const readyNs = readyFrom(index.trace, wait);
     if (Number.isNaN(readyNs)) return;
     found.push(wait);
     delays.push(readyLength(index.trace, wait, readyNs));
-  });
+  };
+  if (isAllTime(scope)) for (let wait = 0; wait < waits.count; wait++) add(wait);
+  else visitOverlapping(index.waits, waits.count, scope, add);
   return distributionOf(new Float64Array(delays), (at) => ({ kind: 'wait', index: found.at(at) }));
 }
 
@@ -83,7 +89,10 @@ function functionStatistics(index: TraceIndex, scope: Scope): Pick<Statistics, '
   const waitingNs = new Float64Array(trace.lanes.length);
   for (const { lane, ns } of sites) waitingNs[lane] += ns;
   const overlaps = (task: TaskIndex): boolean => trace.tasks.createdNs.at(task) <= scope.toNs && taskEnd(trace, task) >= scope.fromNs;
-  const callsOf = (lane: LaneIndex): number => sumOf(index.groups.get(lane)?.tasks ?? [], (task) => Number(overlaps(task)));
+  const callsOf = (lane: LaneIndex): number => {
+    const calls = index.groups.get(lane)?.tasks ?? [];
+    return isAllTime(scope) ? calls.length : sumOf(calls, (task) => Number(overlaps(task)));
+  };
   const active = [...scope.lanes].filter((lane) => runningNs[lane] + waitingNs[lane] > 0).sort((a, b) => runningNs[b] - runningNs[a]);
   const functions = Array.from(Map.groupBy(active, (lane) => functionKey(trace, lane)).values(), (lanes) => ({
     name: lanePhrase(trace, lanes[0]),

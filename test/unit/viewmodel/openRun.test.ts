@@ -1,5 +1,6 @@
 // Loading a large trace: the first part, then everything; of a long run, one excerpt at a time.
 
+import { markCode } from '../../../src/model/codes.ts';
 import { describe, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
@@ -32,6 +33,17 @@ describe('openRun', () => {
     await pause();
     expect(await Promise.race([story, source.detail({ kind: 'task', index: 1 })])).toHaveProperty('facts');
     expect(await story).toHaveProperty('headline');
+  });
+
+  it('has the findings of a large recording before its critical path', async () => {
+    const payload = recordedBytes({ threadId: 1 }, (records) => {
+      records.mark(20, markCode.uncaughtException, 'Error: disk full');
+      records.end(30, 1, 0);
+    });
+    const run = longRun(120);
+    const source = openRun({ ...run, threads: [...run.threads, { frames: [{ records: 6, payload }], cutBytes: 0 }] }, pause)();
+    const early = await source.earlyStory();
+    expect(early).toMatchObject({ path: [], isFinal: false, findings: (await source.runStory()).findings });
   });
 
   it('says how busy a thread was only when the whole recording is loaded', async () => {

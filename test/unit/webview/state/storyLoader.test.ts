@@ -20,3 +20,15 @@ it('a story that was requested while the program ran stays outdated, even if it 
   for (const step of steps) outdated.push(await after(step));
   expect(outdated).toEqual([false, true, true, false]);
 });
+
+it('shows the findings of a finished trace before it asks for the rest', async () => {
+  const store = createStore({ story: null, isStoryOutdated: false });
+  const shownBefore = [];
+  const runStory = async () => {
+    shownBefore.push(store.get());
+    return 'whole';
+  };
+  createStoryLoader(store, { earlyStory: async () => 'findings', runStory }, expect.unreachable)(false);
+  await vi.waitFor(() => expect(store.get()).toEqual({ story: 'whole', isStoryOutdated: false }));
+  expect(shownBefore).toEqual([{ story: 'findings', isStoryOutdated: true }]);
+});
