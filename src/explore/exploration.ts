@@ -5,7 +5,8 @@ import { hashText } from '../model/schedule/random.ts';
 import type { DecidingEvent, ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
 import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
-import { aimCommands, type CommandAim, planOfAim } from './commands/aimCommands.ts';
+import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
+import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { aimTicks, withNewSecond } from './newSecond.ts';
@@ -76,7 +77,7 @@ export class Exploration {
   readonly #orders = new Set<number>();
   #runsAlone = false;
   #aims: Delay[] = [];
-  #commandAims: CommandAim[] = [];
+  #commandAims: CommandAims | undefined;
   #seedCount = 0;
   #unshrinkable = 0;
   #hasFailed = false;
@@ -107,7 +108,7 @@ export class Exploration {
   async explore(): Promise<void> {
     this.#setBaseline(this.#count(await this.#run({ seed: this.#options.seed, delays: {} })));
     this.#aims = [...aimDelays(this.baseline!), ...(this.hasPassed ? aimTicks(this.baseline!.schedule) : [])];
-    this.#commandAims = [...aimCommands(this.baseline!)];
+    this.#commandAims = new CommandAims(this.baseline!);
     while (this.#mayContinue(this.runs)) {
       const found = await this.#search(this.baseline!);
       if (found === undefined) continue;
@@ -155,12 +156,13 @@ export class Exploration {
     let started = this.runs;
     const work = async (job: number): Promise<void> => {
       while (job < this.#jobs && changed.length + errors.length === 0 && this.#mayContinue(started)) {
-        const commandAim = this.#commandAims.shift();
+        const commandAim = this.#commandAims!.next();
         const aim = started++ % 2 === 1 && !commandAim ? this.#aims.shift() : undefined;
         const seed = this.#options.seed + (aim || commandAim ? 0 : ++this.#seedCount);
         const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
         const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
+        if (changed.length === 0 && this.#mayContinue(started)) await this.#commandAims!.sortByRows(this.#runner);
         if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) continue;
         const recorded = await this.#runner.findVariables?.(baseline);
         if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
@@ -171,16 +173,28 @@ export class Exploration {
     return changed.sort((a, b) => a.seed - b.seed)[0];
   }
 
-  /** Returns whether the order of two commands explains the failure. */
-  async #explainByCommands({ seed, run, commandAim: aim }: ChangedRun): Promise<boolean> {
-    if (aim === undefined) return false;
-    const earlier = this.failure;
+  /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that has no aim, or no clear order. */
+  async #explainByCommands({ run: found, commandAim }: ChangedRun): Promise<boolean> {
+    const run = this.#createShrinkingRun();
+    if (commandAim !== undefined && (await this.#keepCommands(await findDecidingCommands(commandAim, found, run)))) return true;
+    for (const aim of commandAim === undefined ? this.#commandAims!.suspectsFor(found) : [commandAim]) {
+      const repeated = await run(planOfAim(this.#options.seed, aim));
+      if (haveSameOutcome(repeated, found) && (await this.#keepCommands(await findDecidingCommands(aim, repeated, run)))) return true;
+    }
+    return false;
+  }
+
+  #createShrinkingRun(): (plan: Plan) => Promise<Run> {
     let runs = 0;
-    const explained = await findDecidingCommands(aim, run, (plan) => {
+    return (plan) => {
       this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
       return this.#run(plan);
-    });
-    const isKept = explained !== null && (await this.#keepIfRepeatable({ seed, ...explained }));
+    };
+  }
+
+  async #keepCommands(explained: Omit<ExplainedFailure, 'seed'> | null): Promise<boolean> {
+    const earlier = this.failure;
+    const isKept = explained !== null && (await this.#keepIfRepeatable({ seed: this.#options.seed, ...explained }));
     if (!isKept) this.failure = earlier;
     return isKept;
   }
@@ -215,12 +229,7 @@ export class Exploration {
     // In case it is canceled.
     this.failure = { seed, ...byOutcome(changed, undelayed), story: unknownOrder };
     this.#options.onFailure?.(this.failure);
-    let runs = 0;
-    const run = (plan: Plan): Promise<Run> => {
-      this.#options.onProgress({ phase: 'shrinking', runs: runs++, maxRuns: null });
-      return this.#run(plan);
-    };
-    const shrinker = new Shrinker(changed, undelayed, run, this.#options.startShrinking());
+    const shrinker = new Shrinker(changed, undelayed, this.#createShrinkingRun(), this.#options.startShrinking());
     await shrinker.shrink();
     const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
     const story = explainFailure(failing, passing, shrinker.samples, shrinker.readings);

@@ -17,6 +17,9 @@ export interface Run extends ScheduledRun {
   readonly failure: Failure | null;
 }
 
+/** False if two commands, each as `<thread> <step id>`, have used different rows. */
+export type RowConflicts = (a: string, b: string) => boolean;
+
 /** Runs the command. Several calls may be pending. */
 export interface Runner {
   /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
@@ -26,6 +29,8 @@ export interface Runner {
   sharesData?(): boolean;
   /** Returns the run with the touches of its variables too. It costs several runs. */
   findVariables?(run: ScheduledRun): Promise<ScheduledRun>;
+  /** It costs a traced run. */
+  findRowConflicts?(run: ScheduledRun): Promise<RowConflicts>;
 }
 
 /** The messages of errors as Node.js and test runners print them, and the first line of a failed `expect` in Jest. */

@@ -5,6 +5,7 @@ import { createServer } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { aimCommands, planOfAim } from '../../src/explore/commands/aimCommands.ts';
 import { findDecidingCommands } from '../../src/explore/commands/decidingCommands.ts';
+import { orderedCommands } from '../../src/explore/commands/orderedCommands.ts';
 import { classifyRun } from '../../src/explore/run.ts';
 import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
 import { translateText } from '../../src/text/translate.ts';
@@ -22,7 +23,7 @@ async function withProgram(code, use, node = process.execPath) {
     socket
       .on('error', () => {})
       .on('data', async (bytes) => {
-        for (const name of String(bytes).match(/[A-Z]+/g)) {
+        for (const name of String(bytes).match(/[A-Z]{3,}/g) ?? []) {
           const count = received.push(name);
           if (name === 'DECR') released.resolve();
           if (name === 'INCR') await released.promise;
@@ -76,6 +77,48 @@ it('a conflicting command overtakes a held one, is named as the cause, and does 
     expect(schedule.threads[0].steps.map(({ kind }) => kind)).not.toContain('command');
   }));
 
+const onOneConnection = `let answers = '';
+  a.on('data', (bytes) => { answers += bytes; });
+  const sent = [];
+  const sendOnA = (name) => { sent.push(name); send(a, name); };
+  send(a, 'GET').then(() => sendOnA('SET'));
+  await new Promise((resolve) => setTimeout(resolve, 5));
+  send(b, 'EXISTS').then(() => setTimeout(sendOnA, 50, 'GET'));
+  while (answers.split(':').length <= 3) await once(a, 'data');
+  if (sent[0] === 'GET') throw new Error('stale');`;
+
+it('on a connection that callers share, a command is overtaken because the answer before it is late', () =>
+  withProgram(onOneConnection, async (command) => {
+    const run = async (plan) => classifyRun(await command.run(plan, false), []);
+    const aimed = aimCommands(await run(undelayed)).find(({ names }) => names.join() === 'SET,GET');
+    const aim = { ...aimed, delay: { ...aimed.delay, ms: 2000 } };
+    const { story } = await findDecidingCommands(aim, await run(planOfAim(0, aim)), run);
+    expect(translateText(story.sentence)).toBe('It fails when GET reaches the server before SET.');
+  }));
+
+const mysqlAndMongo = String.raw`const packet = (number, text) => Buffer.from([text.length, 0, 0, number, ...Buffer.from(text)]);
+  a.write(packet(1, '\0\x02'.padEnd(32, '\0') + 'ann\0\0'));
+  a.write(packet(0, '\x03delete from stock'));
+  for (const name of ['hello', 'find']) {
+    const message = Buffer.alloc(48);
+    message.writeInt32LE(48, 0);
+    message.writeInt32LE(2013, 12);
+    message.write('\x1b\0\0\0\x02' + name + '\0\x06\0\0\0carts', 21);
+    b.write(message);
+  }
+  await new Promise((resolve) => setTimeout(resolve, 5));
+  await send(await open(), 'GET');`;
+
+it('the commands of MySQL and MongoDB get turns too', () =>
+  withProgram(mysqlAndMongo, async (command) => {
+    const { schedule } = await command.run(undelayed, false);
+    expect(
+      orderedCommands(schedule)
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(['DELETE stock', 'GET', 'find carts']);
+  }));
+
 const lockThenLeave = `const locked = send(a, 'INCR');
   await new Promise((resolve) => setTimeout(resolve, 5));
   await Promise.all([locked, send(b, 'DECR')]);
@@ -88,7 +131,7 @@ it.each(nodes)('a run goes on while a command waits for a lock, and loses none a
     lockThenLeave,
     async (command, received) => {
       const { ended, schedule } = await command.run(undelayed, false);
-      expect([ended, Object.values(schedule.threads[0].turns).map(({ overlaps }) => overlaps)]).toEqual([0, [false, true]]);
+      expect([ended, Object.values(schedule.threads[0].turns).map(({ unanswered }) => unanswered)]).toEqual([0, [[], [1]]]);
       await expect.poll(() => received.toSorted(), { timeout: 30_000 }).toEqual(['DECR', 'DEL', 'INCR', 'SET']);
     },
     path,

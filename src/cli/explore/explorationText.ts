@@ -5,26 +5,40 @@ import type { ExplorationReport, FoundFailure } from '../../model/schedule/repor
 import { faultSearchReport } from '../../report/faultSearch.ts';
 import type { Line, Paragraph } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
+import { translateText } from '../../text/translate.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
 import { showPath, type TextStyle } from '../terminal/style.ts';
 
 /** Returns a function that takes the reports of one search in turn, and returns the text that each adds to the earlier ones. */
 export function createGrowingText(style: TextStyle): (report: ExplorationReport, isFinal: boolean) => string {
   let earlier: FoundFailure | undefined;
+  let shownCause: string | undefined;
   let shown = new Set<string>();
   return (report, isFinal) => {
     const failure = report.kind === 'failure' ? report.failure : undefined;
-    const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (earlier.story.order && !failure.story.order));
+    const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (shownCause !== undefined && !failure.story.order));
     const all = paragraphsOf(report);
-    const known = isFinal || failure?.story.order ? all : [all[0]!, all.at(-1)!];
+    // Two commands get their lines only from the timeline.
+    const hasCause = failure?.story.order?.some(({ place }) => place !== null) === true;
+    const known = isFinal || hasCause ? all : [all[0]!, all.at(-1)!];
     // The heading and the error differ only in details, such as a duration or a temporary path.
     const isNew = (line: Line): boolean => !earlier || (line !== all[0]![0] && line.kind !== 'error' && !shown.has(JSON.stringify(line)));
-    const added = isRefuted ? [[{ text: 'Further runs did not confirm that.' }], ...known] : known.map((lines) => lines.filter(isNew));
+    const cause = hasCause ? translateText(failure!.story.sentence) : undefined;
+    const asAddition = (line: Line): Line =>
+      line.text === cause && shownCause !== undefined && failure?.timelines ? { ...line, text: addedByTraces(cause, shownCause) } : line;
+    const added = isRefuted
+      ? [[{ text: 'Further runs did not confirm that.' }], ...known]
+      : known.map((lines) => lines.filter(isNew).map(asAddition));
     const text = added.flat().length === 0 ? '' : `${earlier ? '\n' : ''}${linesAsText(added, style)}\n`;
     earlier = failure;
+    shownCause = cause;
     shown = new Set(known.flat().map((line) => JSON.stringify(line)));
     return text;
   };
+}
+
+function addedByTraces(cause: string, shownCause: string): string {
+  return `The traces show the statements behind that order. ${cause.replace(shownCause, '').trim()}`;
 }
 
 export function explorationMarkdown(report: ExplorationReport): string {

@@ -22,6 +22,7 @@ import type {
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 import { recordTimelines } from './timelines.ts';
@@ -118,6 +119,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
     replay: (schedule) => command.replay(schedule),
     sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
+    findRowConflicts: (run) => findRowConflicts(command, run),
     async run(plan, usesSourceMaps) {
       if (!isFirst) return command.run(plan, usesSourceMaps);
       isFirst = false;

@@ -2,8 +2,11 @@
 
 import { sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { ownerAt } from '../../analysis/attribution/owners.ts';
-import { lineOfCommand, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
-import { explainCommands, senders } from '../../explore/commands/decidingCommands.ts';
+import { traceHas } from '../../analysis/coverage.ts';
+import { lineOfCommand, statementName, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
+import { findRowRaces } from '../../analysis/databases/races/findRowRaces.ts';
+import type { RowRace } from '../../analysis/databases/races/rowRace.ts';
+import { explainCommands, explainStatements, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
@@ -17,12 +20,38 @@ export function withLocatedCommands({ order }: FailureExplanation, trace: Trace)
   const first = markedCommand(trace, 0);
   const second = markedCommand(trace, 1);
   if (order === null || first === undefined || second === undefined) return null;
-  const locate = (event: DecidingEvent, command: Command, other: Command): DecidingEvent => {
-    const place = lineOfCommand(trace, command);
-    const text = place === null ? event.text : translatableText('{0} ({1})', event.text, shortLocation(place));
-    return { ...event, place, text: withSender(text, trace, command, other) };
-  };
-  return explainCommands(locate(order[0], first, second), locate(order[1], second, first));
+  return explainCommands(locate(order[0], trace, first, second), locate(order[1], trace, second, first));
+}
+
+/**
+ * Where the order of two callbacks decides, the two runs differ in little else. If only the failing one has a proven race in a database,
+ * its stale read and the write that it has missed say more than those callbacks. Null if there is no such race, or more than one.
+ */
+export function withRacingStatements({ order, delays }: FailureExplanation, failing: Trace, passing: Trace): FailureExplanation | null {
+  if (order === null || !traceHas(passing, 'all records')) return null;
+  const usual = racesByLine(passing);
+  const added = [...racesByLine(failing)].filter(([line]) => !usual.has(line));
+  if (added.length !== 1) return null;
+  const race = added[0]![1].find(({ isProven, read, other }) => isProven && read.endedNs <= other.sentNs);
+  if (race === undefined) return null;
+  const describe = (event: DecidingEvent, command: Command, other: Command): DecidingEvent =>
+    locate({ ...event, text: translatableText('{0}', statementName(failing, command)) }, failing, command, other);
+  const first = describe(order[0], race.read.command, race.other.command);
+  const second = describe(order[1], race.other.command, race.read.command);
+  return { ...explainStatements(first, second), delays };
+}
+
+function racesByLine(trace: Trace): ReadonlyMap<string, readonly RowRace[]> {
+  return Map.groupBy(findRowRaces(trace), ({ read }) => {
+    const place = lineOfCommand(trace, read.command);
+    return place === null ? '' : shortLocation(place);
+  });
+}
+
+function locate(event: DecidingEvent, trace: Trace, command: Command, other: Command): DecidingEvent {
+  const place = lineOfCommand(trace, command);
+  const text = place === null ? event.text : translatableText('{0} ({1})', event.text, shortLocation(place));
+  return { ...event, place, text: withSender(text, trace, command, other) };
 }
 
 /** Of the two requests, the first is the one that has started earlier. */

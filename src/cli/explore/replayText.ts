@@ -23,18 +23,27 @@ export function describeReplay(file: ScheduleFile, run: Run, servers: readonly O
     if (isSame && !divergence?.found) return `The same failure, in the same order: ${printable(failure.error)}`;
   }
   const outcome = failure === null ? 'It passed.' : `${isSame ? 'The same' : hadPassed ? 'A' : 'Another'} failure: ${failure.error}`;
-  const commands = keptTurns > 1 ? [`${formatCount(keptTurns)} commands were sent in their recorded order.`] : [];
+  const commands = keptTurns > 1 ? [describeKeptTurns(keptTurns, run)] : [];
   const lines = [outcome, ...commands, ...(divergence === null ? [describeKeptOrder(run, uncontrolled)] : describeDivergence(divergence))];
   if (failure === null) lines.push('To check that no other order fails, run "trace-concurrency explore" again.');
   return lines.map(printable).join('\n');
 }
 
-/** 0 unless each recorded command has had its turn, and has overlapped the one before it only if it did then. */
+function describeKeptTurns(count: number, { schedule }: Run): string {
+  const kept = `${formatCount(count)} commands were sent in their recorded order.`;
+  const all = schedule.threads.flatMap(({ turns = {} }) => Object.values(turns));
+  const early = all.filter(({ number, unanswered }) => number <= count && unanswered.length > 0).length;
+  if (early === 0) return kept;
+  return `${kept} ${formatCount(early)} of them left before an earlier one had its answer, so the server may have run them in another order.`;
+}
+
+/** 0 unless each recorded command has had its turn, after all the answers that it had followed then. */
 function countKeptTurns(file: ScheduleFile, { schedule }: Run): number {
   const areKept = file.threads.flatMap(({ name, turns = {} }) => {
     const replayed = schedule.threads.find((thread) => thread.name === name)?.turns ?? {};
     return Object.entries(turns).map(
-      ([id, { number, overlaps }]) => replayed[id]?.number === number && (overlaps || !replayed[id].overlaps),
+      ([id, { number, unanswered }]) =>
+        replayed[id]?.number === number && replayed[id].unanswered.every((turn) => unanswered.includes(turn)),
     );
   });
   return areKept.includes(false) ? 0 : areKept.length;

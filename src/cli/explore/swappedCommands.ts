@@ -8,7 +8,7 @@ import type { FailureExplanation, FoundFailure } from '../../model/schedule/repo
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { withLocatedCommands } from './locatedCommands.ts';
+import { withLocatedCommands, withRacingStatements } from './locatedCommands.ts';
 
 export function withSwappedCommands(story: FailureExplanation, timelines: FoundFailure['timelines']): FailureExplanation {
   if (timelines === null) return story;
@@ -17,7 +17,10 @@ export function withSwappedCommands(story: FailureExplanation, timelines: FoundF
   if (failing.commands === undefined) return story;
   const located = withLocatedCommands(story, failing);
   if (located !== null || timelines.passing === null) return located ?? story;
-  const [swap] = findCommandSwaps({ name: 'A', trace: load(timelines.passing) }, { name: 'B', trace: failing });
+  const passing = load(timelines.passing);
+  const racing = withRacingStatements(story, failing, passing);
+  if (racing !== null) return racing;
+  const [swap] = findCommandSwaps({ name: 'A', trace: passing }, { name: 'B', trace: failing });
   return swap === undefined ? story : withSwap(story, describeFailingOrder(swap));
 }
 

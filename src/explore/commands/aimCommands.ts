@@ -6,9 +6,10 @@
 
 import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import type { RowConflicts } from '../run.ts';
 import { type Delay, planOf } from '../shrink.ts';
 import { findEffects, findSlowCause } from './causes.ts';
-import { conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+import { conflict, keyOf, type OrderedCommand, orderedCommands, shareConnection } from './orderedCommands.ts';
 
 export interface LateWrite {
   readonly delay: Delay;
@@ -16,39 +17,63 @@ export interface LateWrite {
   readonly command: OrderedCommand;
 }
 
-export type CommandAim = Overtaking | LateWrite;
+type Hold = Overtaking | LateWrite;
 
-const max = { aims: 10, examined: 200, gapMs: 1000 };
+/** `names`: of the held command and of its rival. */
+export type CommandAim = Hold & { readonly names: readonly string[] };
+
+type Conflict = (a: OrderedCommand, b: OrderedCommand) => boolean;
+
+const max = { examined: 200, gapMs: 1000, commandsSinceRead: 100 };
 /** The rival may come later than it did, as when it has to open a connection. */
 const slackMs = 500;
 const marginMs = 100;
 
-export function planOfAim(seed: number, aim: CommandAim): Plan {
+export function planOfAim(seed: number, aim: Hold): Plan {
   return 'delay' in aim ? planOf(seed, [aim.delay]) : { seed, delays: {}, overtaking: aim };
 }
 
-/** The most promising first: writes before reads, and the nearest rival before the farthest. */
-export function aimCommands(run: ScheduledRun): readonly CommandAim[] {
+/** The most promising first: writes of what was read before, other writes, and then reads; the nearest rival before the farthest. */
+export function aimCommands(run: ScheduledRun, mayShareRow: RowConflicts = () => true): readonly CommandAim[] {
   const commands = orderedCommands(run.schedule);
+  const areInConflict: Conflict = (a, b) => conflict(a, b) && mayShareRow(keyOf(a), keyOf(b));
+  const afterRead = findWritesAfterRead(commands, areInConflict);
   const aims = new Map<string, { readonly rank: number; readonly distance: number; readonly aim: CommandAim }>();
-  for (const held of representatives(commands)) {
+  for (const held of representatives([...new Set([...afterRead, ...commands])])) {
     const passing = findIndependent(held, commands, run);
-    const rivals = passing.filter((other) => conflict(held, other));
+    const rivals = passing.filter((other) => areInConflict(held, other));
     if (rivals.length === 0) continue;
     for (const rival of new Set([rivals[0]!, rivals.at(-1)!])) {
-      const aim = aimAt(held, rival, passing.indexOf(rival) + 1);
-      const rank = Number(held.onlyReads) + (rival === rivals[0] ? 0 : 2);
+      const hold = aimAt(held, rival, passing.indexOf(rival) + 1);
+      const rank = Number(!afterRead.has(held)) + Number(held.onlyReads) + (rival === rivals[0] ? 0 : 2);
       const key = `${kindOf(held, commands)} ${rival.name} ${rank}`;
-      if (aim !== undefined && !aims.has(key)) aims.set(key, { rank, distance: rival.turn - held.turn, aim });
+      if (hold === undefined || aims.has(key)) continue;
+      aims.set(key, { rank, distance: rival.turn - held.turn, aim: { ...hold, names: [held.name, rival.name] } });
     }
   }
-  const sorted = [...aims.values()].sort((a, b) => a.rank - b.rank || a.distance - b.distance);
-  return sorted.slice(0, max.aims).map(({ aim }) => aim);
+  return [...aims.values()].sort((a, b) => a.rank - b.rank || a.distance - b.distance).map(({ aim }) => aim);
 }
 
-function aimAt(held: OrderedCommand, rival: OrderedCommand, count: number): CommandAim | undefined {
+/** The aims whose commands have another order in the two runs. Only names compare, because a pool lends other connections in each run. */
+export function findSwappedAims(aims: readonly CommandAim[], a: ScheduledRun, b: ScheduledRun): readonly CommandAim[] {
+  const namesInA = orderedCommands(a.schedule).map(({ name }) => name);
+  const namesInB = orderedCommands(b.schedule).map(({ name }) => name);
+  return aims.filter(({ names }) => {
+    const isAimedAt = (name: string): boolean => names.includes(name);
+    return namesInA.filter(isAimedAt).join() !== namesInB.filter(isAimedAt).join();
+  });
+}
+
+/** Unlike the writes of a seed, these may rely on what was read. */
+function findWritesAfterRead(commands: readonly OrderedCommand[], areInConflict: Conflict): ReadonlySet<OrderedCommand> {
+  const followsRead = (write: OrderedCommand, at: number): boolean =>
+    commands.slice(Math.max(0, at - max.commandsSinceRead), at).some((read) => read.onlyReads && areInConflict(read, write));
+  return new Set(commands.filter(followsRead));
+}
+
+function aimAt(held: OrderedCommand, rival: OrderedCommand, count: number): Hold | undefined {
   const thread = held.thread.name;
-  const canOvertake = !held.isShared || held.thread !== rival.thread || held.socket !== rival.socket;
+  const canOvertake = !held.isShared || !shareConnection(held, rival);
   if (canOvertake) return { thread, id: held.step.id, count, minMs: 0, maxMs: gapMs(held, rival) + slackMs };
   const id = findSlowCause(held);
   return id === undefined ? undefined : { delay: { thread, id, ms: gapMs(held, rival) + marginMs }, command: held };

@@ -10,7 +10,7 @@ import { haveSameOutcome, type Run } from '../run.ts';
 import { type Delay, planOf } from '../shrink.ts';
 import { type CommandAim, type LateWrite, planOfAim } from './aimCommands.ts';
 import { findEffects, findSlowCause } from './causes.ts';
-import { conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+import { arrivesBefore, conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
 
 interface DecidingCommands {
   readonly failing: Run;
@@ -30,11 +30,12 @@ type RunPlan = (plan: Plan) => Promise<Run>;
 
 /** The rival is late in the control, or it would race with what follows the held command, such as its COMMIT. */
 const headStartMs = 300;
+const maxControls = 4;
 
 /** @param found - the run with `aim`, which differs from the baseline in passing. @returns null if no pair withstands its control */
 export async function findDecidingCommands(aim: CommandAim, found: Run, run: RunPlan): Promise<DecidingCommands | null> {
   const sides = await ('delay' in aim ? controlLateWrite(aim, found, run) : controlOvertaking(aim, found, run));
-  const ordered = sides.filter(({ first, second }) => first && second && first.turn < second.turn);
+  const ordered = sides.filter(hasItsOrder);
   const failing = ordered.find((side) => side.run.failure !== null);
   const passing = ordered.find((side) => side.run.failure === null);
   if (failing === undefined || passing === undefined) return null;
@@ -46,6 +47,10 @@ export async function findDecidingCommands(aim: CommandAim, found: Run, run: Run
   };
 }
 
+function hasItsOrder({ first, second }: Side): boolean {
+  return first !== undefined && second !== undefined && arrivesBefore(first, second);
+}
+
 /** Each adds to a command who has sent it. */
 export const senders = {
   firstRequest: (command: TranslatableText): TranslatableText => translatableText('{0} of the first request', command),
@@ -55,6 +60,12 @@ export const senders = {
 
 export function explainCommands(first: DecidingEvent, second: DecidingEvent): FailureExplanation {
   const sentence = translatableText('It fails when {0} reaches the server before {1}.', first.text, second.text);
+  return { sentence, order: [first, second], delays: [] };
+}
+
+/** For two statements that a trace shows. SQLite has no server to reach. */
+export function explainStatements(first: DecidingEvent, second: DecidingEvent): FailureExplanation {
+  const sentence = translatableText('It fails when {0} runs before {1}.', first.text, second.text);
   return { sentence, order: [first, second], delays: [] };
 }
 
@@ -84,21 +95,25 @@ async function controlOvertaking(aim: Overtaking, found: Run, run: RunPlan): Pro
   ];
 }
 
-/** The rival is the last conflicting command before the late one. Both swap their ids with their order, so their causes identify them. */
+/**
+ * The rival is the last conflicting command before the late one that restores the outcome if it is even later.
+ * Both swap their ids with their order, so their causes identify them.
+ */
 async function controlLateWrite({ delay, command }: LateWrite, found: Run, run: RunPlan): Promise<readonly Side[]> {
   const held = findCaused(found, delay, command);
   if (held === undefined) return [];
   const effects = findEffects(held.thread, delay.id, found);
   const earlier = orderedCommands(found.schedule).filter(({ thread, turn }) => thread === held.thread && turn < held.turn);
-  const rival = earlier.findLast((other) => conflict(held, other) && !effects.has(other.step.id));
-  const id = rival && findSlowCause(rival);
-  if (rival === undefined || id === undefined) return [];
-  const late = { thread: delay.thread, id, ms: held.step.atMs - rival.step.atMs + headStartMs };
-  const control = await run(planOf(found.schedule.seed, [delay, late]));
-  return [
-    { run: found, first: rival, second: held },
-    { run: control, first: findCaused(control, delay, held), second: findCaused(control, late, rival) },
-  ];
+  const rivals = earlier.filter((other) => conflict(held, other) && !effects.has(other.step.id));
+  for (const rival of rivals.slice(-maxControls).reverse()) {
+    const id = findSlowCause(rival);
+    if (id === undefined) continue;
+    const late = { thread: delay.thread, id, ms: held.step.atMs - rival.step.atMs + headStartMs };
+    const tried = await run(planOf(found.schedule.seed, [delay, late]));
+    const control = { run: tried, first: findCaused(tried, delay, held), second: findCaused(tried, late, rival) };
+    if (hasItsOrder(control) && !haveSameOutcome(tried, found)) return [{ run: found, first: rival, second: held }, control];
+  }
+  return [];
 }
 
 function findTwin({ schedule }: Run, { thread, step, name }: OrderedCommand): OrderedCommand | undefined {

@@ -18,6 +18,21 @@ export function orderedCommands({ threads }: Schedule): readonly OrderedCommand[
   return commands.sort((a, b) => a.turn - b.turn);
 }
 
+/** Whether the server has certainly got them in this order. Without an answer, the first may still be on its way. */
+export function arrivesBefore(first: OrderedCommand, second: OrderedCommand): boolean {
+  const wasAnswered = !second.thread.turns![second.step.id]!.unanswered.includes(first.turn);
+  return first.turn < second.turn && (wasAnswered || shareConnection(first, second));
+}
+
+export function shareConnection(a: OrderedCommand, b: OrderedCommand): boolean {
+  return a.thread === b.thread && a.socket === b.socket;
+}
+
+/** Identifies it within its run. */
+export function keyOf({ thread, step }: OrderedCommand): string {
+  return `${thread.name} ${step.id}`;
+}
+
 export function conflict(a: OrderedCommand, b: OrderedCommand): boolean {
   return !(a.onlyReads && b.onlyReads) && a.tables.some((table) => b.tables.includes(table));
 }

@@ -88,9 +88,13 @@ function parseLog(name: string, text: string, { touches, uncontrolled }: RunFact
 /** Numbers the turns anew, because a replay would wait for one that was reserved in vain. */
 function withoutUnusedTurns(threads: readonly ThreadSchedule[]): ThreadSchedule[] {
   const used = threads.flatMap(({ turns = {} }) => Object.values(turns)).sort((a, b) => a.number - b.number);
-  const renumbered = new Map(used.map((turn, at) => [turn, { ...turn, number: at + 1 }]));
+  const numbers = new Map(used.map(({ number }, at) => [number, at + 1]));
+  const renumber = ({ number, unanswered }: Turn): Turn => ({
+    number: numbers.get(number)!,
+    unanswered: unanswered.flatMap((earlier) => numbers.get(earlier) ?? []),
+  });
   return threads.map((thread) => {
     if (thread.turns === undefined) return thread;
-    return { ...thread, turns: Object.fromEntries(Object.entries(thread.turns).map(([id, turn]) => [id, renumbered.get(turn)!])) };
+    return { ...thread, turns: Object.fromEntries(Object.entries(thread.turns).map(([id, turn]) => [id, renumber(turn)])) };
   });
 }

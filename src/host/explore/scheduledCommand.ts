@@ -71,6 +71,13 @@ export class ScheduledCommand {
     return trace;
   }
 
+  /** Returns the path of a trace of a replay. It is deleted with the copies. */
+  async recordCommands(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string> {
+    const trace = join(this.#slots.folder, 'commands.ctrace');
+    await this.replay(schedule, { trace, marks, isPaced: false, usesSourceMaps: false });
+    return trace;
+  }
+
   runUnscheduled(): Promise<ScheduledRun> {
     return this.#start(null, [], {});
   }

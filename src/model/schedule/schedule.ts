@@ -68,8 +68,8 @@ export interface ThreadSchedule {
 export interface Turn {
   /** From 1. */
   readonly number: number;
-  /** Whether the command before it had no answer yet, as when that waits for a lock. */
-  readonly overlaps: boolean;
+  /** The earlier turns that had no answer yet when it left. They may have waited for a lock, or have only been slow. */
+  readonly unanswered: readonly number[];
 }
 
 /** What one write sends to a database. */

@@ -93,7 +93,7 @@ const thread = shape({
   steps: listOf(step),
   delays: recordOf(isAmount),
   holdsUserBuffers: optional(isBoolean),
-  turns: optional(recordOf(shape({ number: isAmount, overlaps: isBoolean }))),
+  turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount) }))),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
 const failure = shape({ error: isText, signature: isText });

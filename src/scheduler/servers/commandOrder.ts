@@ -1,7 +1,7 @@
 // Decides when a held command may leave for its server.
 //
 // A has locked a row, and the UPDATE of B gets turn 5. The COMMIT of A waits for its answer, which can't come. No server tells a client
-// that it waits for a lock, so the COMMIT takes turn 6 after a while, and is logged as overlapping. A replay gives each command its
+// that it waits for a lock, so the COMMIT takes turn 6 after a while, with 5 logged as unanswered. A replay gives each command its
 // recorded turn, and goes on without an answer only where the recording did. Timers and other callbacks run meanwhile.
 
 import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
@@ -88,7 +88,8 @@ export class CommandOrder {
     const { turns, isDebugged, recorded } = this.#parts;
     const turn = recorded?.[id];
     if (turn === undefined || this.#hasGivenUp) return !turns.isOver(turns.last, patienceMs.usual);
-    if (turns.isOver(turn.number - 1, turn.overlaps ? patienceMs.usual : Number.POSITIVE_INFINITY)) return false;
+    const isNext = turns.isOver(turn.number - 1, patienceMs.usual);
+    if (isNext && turns.openBefore(turn.number).every((open) => turn.unanswered.includes(open))) return false;
     if (this.#awaited?.id !== id) this.#awaited = { id, sinceMs: realMs() };
     this.#hasGivenUp = !isDebugged && realMs() - this.#awaited.sinceMs > maxReplayWaitMs;
     return true;

@@ -20,6 +20,12 @@ export interface ConnectionParts extends LoopParts {
 /** Of the commands in one write. */
 const maxNames = 3;
 
+/** The last word after the verb. To prepare a statement uses no rows. */
+function tablesOf(name: string): readonly string[] {
+  const [verb, ...rest] = name.split(' ');
+  return verb === 'prepare' ? [] : rest.slice(-1);
+}
+
 export class HeldConnection {
   readonly #parts: ConnectionParts;
   readonly #socket: Operation;
@@ -83,7 +89,7 @@ export class HeldConnection {
     const names = [...new Set(statements.map(({ name }) => name))];
     const command = {
       name: [...names.slice(0, maxNames), ...(names.length > maxNames ? ['…'] : [])].join(', '),
-      tables: this.#isRedis ? [this.#socket.server!] : names.flatMap((name) => name.split(' ').slice(1).slice(-1)),
+      tables: this.#isRedis ? [this.#socket.server!] : names.flatMap(tablesOf),
       onlyReads: statements.every(({ role }) => role === 'read'),
       socket: this.#socket.id,
       isShared: this.#isRedis,
@@ -97,7 +103,7 @@ export class HeldConnection {
       isBlocked: ticket.isBlocked,
       run: () => {
         const number = ticket.take();
-        log.write(['command', id, { number, overlaps: !turns.hasEnded(number - 1) }, command]);
+        log.write(['command', id, { number, unanswered: turns.openBefore(number) }, command]);
         this.#send(Buffer.concat(chunks));
         const awaitsAnswer = this.#decoder !== undefined && statements.every(({ role }) => role !== 'blocking');
         if (awaitsAnswer) this.#open.set(number, lastAnswer);

@@ -1,4 +1,4 @@
-// Finds the connections to Postgres and Redis, and takes their writes from native code. TLS writes below this, so it is not held.
+// Finds the connections to databases, and takes their writes from native code. TLS writes below this, so it is not held.
 
 import { intercept } from '../../tracer/base/patch.ts';
 import { isPostgresNegotiation } from '../../tracer/features/services/postgres.ts';
@@ -90,7 +90,7 @@ export class HeldWrites {
     if (bytes.length === 0 || isPostgresNegotiation(bytes, bytes.length)) return;
     this.#examined.add(handle);
     const protocol = protocolOf(bytes, bytes.length);
-    if (protocol?.service !== 'Postgres' && protocol?.service !== 'Redis') return;
+    if (protocol === undefined) return;
     this.#connections.set(handle, new HeldConnection(this.#parts, socket, protocol, (held) => this.#send(handle, held)));
     if (this.#awaitsExit) return;
     this.#awaitsExit = true;

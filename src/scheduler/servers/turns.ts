@@ -14,6 +14,9 @@ export class Turns {
   readonly #exists: Method;
   readonly #writeFile: Method;
   #last = 0;
+  /** Of the turns up to `#lastChecked`: those that had not ended at the last look. */
+  #open: number[] = [];
+  #lastChecked = 0;
   /** By turn: when this thread has first seen that it is taken. */
   readonly #seenAtMs = new Map<number, number>();
 
@@ -56,13 +59,21 @@ export class Turns {
     this.#create(`${turn}.ended`);
   }
 
-  hasEnded(turn: number): boolean {
+  /** The earlier turns that have not ended. */
+  openBefore(turn: number): readonly number[] {
+    const { last } = this;
+    while (this.#lastChecked < last) this.#open.push(++this.#lastChecked);
+    this.#open = this.#open.filter((each) => !this.#hasEnded(each));
+    return this.#open.filter((each) => each < turn);
+  }
+
+  #hasEnded(turn: number): boolean {
     return turn === 0 || this.#has(`${turn}.ended`);
   }
 
   /** Whether it has ended, or has been taken for this long. */
   isOver(turn: number, patienceMs: number): boolean {
-    if (this.hasEnded(turn)) return true;
+    if (this.#hasEnded(turn)) return true;
     if (turn > this.last) return false;
     if (!this.#seenAtMs.has(turn)) this.#seenAtMs.set(turn, realMs());
     return realMs() - this.#seenAtMs.get(turn)! >= patienceMs;

@@ -1,8 +1,9 @@
-// Searches and replays that order the statements of a real Postgres server.
+// Searches and replays that order the statements of real databases.
 
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
+import { findRowConflicts } from '../../../src/cli/explore/findRowConflicts.ts';
+import { keyOf, orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { translateText } from '../../../src/text/translate.ts';
@@ -17,6 +18,26 @@ const sell = `module.exports = async function sell(client) {
   const { rows } = await client.query('SELECT count FROM stock');
   await client.query('UPDATE stock SET count = $1', [rows[0].count - 1]);
 };`;
+
+it('names the two statements of a race in SQLite', { timeout: 300_000 }, async () => {
+  const cwd = makeFolder({
+    'app.mjs': `import { stat } from 'node:fs/promises';
+      import { DatabaseSync } from 'node:sqlite';
+      import { setTimeout as sleep } from 'node:timers/promises';
+      const db = new DatabaseSync(':memory:');
+      db.exec('CREATE TABLE stock AS SELECT 7 AS id, 2 AS count');
+      async function sell() {
+        const row = db.prepare('SELECT count FROM stock WHERE id = 7').get();
+        await stat('.');
+        db.prepare('UPDATE stock SET count = ? WHERE id = 7').run(row.count - 1);
+      }
+      await Promise.all([sell(), sleep(20).then(sell)]);
+      process.exitCode = db.prepare('SELECT count FROM stock').get().count;`,
+  });
+  const { stdout } = await launchHere(cwd, ['explore', '--json', '--jobs=1', '--timeout=60s', 'app.mjs']);
+  const { sentence } = JSON.parse(stdout).failure.story;
+  expect(translateText(sentence)).toBe('It fails when SELECT stock (app.mjs:7) runs before UPDATE stock (app.mjs:9).');
+});
 
 describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
   let server: ServiceServer;
@@ -64,6 +85,18 @@ describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
     expect(linesIn(timelines.failing)).toEqual([2, 3]);
     expect(linesIn(timelines.passing)).toEqual([3, 2]);
     expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('6 commands were sent in their recorded order.');
+  });
+
+  it('tells the commands that use the same row from those that only use the same table', () => {
+    const cwd = createProject(`await clients[0].query('SELECT count FROM stock WHERE count = $1', [2]);
+      for (const count of [1, 2]) await clients[1].query('DELETE FROM stock WHERE count = $1', [count]);
+      await clients[1].query('INSERT INTO stock VALUES (0)');`);
+    return withScheduledCommand({ command: [process.execPath, 'app.mjs'], cwd }, async (command) => {
+      const run = await command.run({ seed: 0, delays: {} }, false);
+      const mayShareRow = await findRowConflicts(command, run);
+      const [unknown, read, ofOtherRow, ofSameRow] = orderedCommands(run.schedule).map(keyOf);
+      expect([unknown, ofOtherRow, ofSameRow].map((key) => mayShareRow(read, key))).toEqual([true, false, true]);
+    });
   });
 
   it('lets the statement of another process overtake, also in a replay', () => {

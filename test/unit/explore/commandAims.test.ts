@@ -1,0 +1,105 @@
+// Which commands a search holds, and what it claims about their order.
+
+import { expect, it } from 'vitest';
+import { createGrowingText } from '../../../src/cli/explore/explorationText.ts';
+import { describeReplay } from '../../../src/cli/explore/replayText.ts';
+import { styleFor } from '../../../src/cli/terminal/style.ts';
+import { aimCommands } from '../../../src/explore/commands/aimCommands.ts';
+import { explainCommands, explainStatements } from '../../../src/explore/commands/decidingCommands.ts';
+import { Exploration } from '../../../src/explore/exploration.ts';
+import { noFailure } from '../../../src/explore/savedErrors.ts';
+import { translatableText } from '../../../src/model/texts/translatableText.ts';
+import { translateText } from '../../../src/text/translate.ts';
+
+const idOf = (name) => `db.${name}#0`;
+
+/** Each command has its own connection. `slow` never gets its answer. The run fails if SELECT stock comes before UPDATE stock. */
+function runOf(usual, overtaking, slow) {
+  const names = [...usual];
+  const heldAt = names.findIndex((name) => idOf(name) === overtaking?.id);
+  if (heldAt >= 0) names.splice(heldAt + overtaking.count, 0, ...names.splice(heldAt, 1));
+  const byId = (describe) => Object.fromEntries(names.map((name, at) => [idOf(name), describe(name, at)]));
+  const thread = {
+    name: 'main',
+    epochMs: 0,
+    sites: { db: { api: 'connect', call: null, userCode: null, isBackground: false } },
+    delays: overtaking ? { [overtaking.id]: 1 } : {},
+    steps: names.map((name, atMs) => ({ id: idOf(name), lineage: name, kind: 'command', atMs })),
+    turns: byId((_, at) => ({ number: at + 1, unanswered: names.slice(0, at).includes(slow) ? [names.indexOf(slow) + 1] : [] })),
+    origins: byId((name) => ({
+      command: { name, tables: [name.split(' ')[1]], onlyReads: name.startsWith('SELECT'), socket: name, turnsBefore: usual.indexOf(name) },
+    })),
+  };
+  const ended = Number(names.indexOf('SELECT stock') < names.indexOf('UPDATE stock'));
+  return { ended, failure: null, output: '', schedule: { seed: 0, threads: [thread], ended } };
+}
+
+async function explore(runner) {
+  const never = () => false;
+  const replay = async (schedule) => ({ ended: schedule.ended, output: '', schedule });
+  const options = { seed: 0, maxRuns: 20, jobs: () => 1, isTimeUp: never, startShrinking: () => never, onProgress() {} };
+  const exploration = new Exploration({ replay, ...runner }, options);
+  await exploration.explore();
+  return { runs: exploration.runs, cause: exploration.failure && translateText(exploration.failure.story.sentence) };
+}
+
+const race = ['UPDATE stock', 'SELECT stock'];
+const shop = [...Array.from({ length: 30 }, (_, table) => [`UPDATE t${table}`, `SELECT t${table}`]).flat(), ...race];
+const cause = 'It fails when SELECT stock reaches the server before UPDATE stock.';
+
+it('holds a write of what was read before the writes of a seed', () => {
+  const [first] = aimCommands(runOf(['INSERT users', 'SELECT users', 'SELECT stock once', ...race]));
+  expect(first.names).toEqual(race);
+});
+
+it('prefers the commands that share a row if many share a table', async () => {
+  const findRowConflicts = async () => (key) => key.includes('stock');
+  expect(await explore({ run: async ({ overtaking }) => runOf(shop, overtaking), findRowConflicts })).toEqual({ runs: 5, cause });
+});
+
+it('names the two commands of a failure that a schedule without an aim has found', async () => {
+  const byChance = { id: idOf('UPDATE stock'), count: 1 };
+  const run = async ({ seed, overtaking }) => runOf(shop, seed === 0 ? overtaking : byChance);
+  expect(await explore({ run })).toMatchObject({ cause });
+});
+
+it('does not say that a command has reached the server first if it had no answer when the other one left', async () => {
+  const found = await explore({ run: async ({ overtaking }) => runOf(race, overtaking, 'SELECT stock') });
+  expect(found.cause).toContain('were not found');
+});
+
+it('a replay claims no order of commands that have left without the answer to an earlier one', () => {
+  const names = ['DELETE carts', ...race];
+  const describe = (recorded, replayed) => describeReplay({ ...recorded.schedule, failure: noFailure }, replayed, [{ address: 'db' }]);
+  const slow = runOf(names, undefined, 'DELETE carts');
+  expect(describe(slow, slow)).toContain('2 of them left before an earlier one had its answer');
+  expect(describe(runOf(names), slow)).not.toContain('recorded order');
+});
+
+/** What the terminal gets from an early report with one explanation, and from the final one. */
+function printInTurn(early, final) {
+  const addedText = createGrowingText({ ...styleFor(process.stdout), width: 200 });
+  const reportOf = (story, timelines) => {
+    const failure = { seed: 0, error: 'sold twice', file: 'a.json', story, timelines };
+    return { kind: 'failure', runs: 2, durationMs: 1, doubts: [], failure };
+  };
+  return addedText(reportOf(early, null), false) + addedText(reportOf(final, { failing: 'a', passing: null, html: 'a.html' }), true);
+}
+
+const named = race.map((name) => ({ text: translatableText('{0}', name), place: null }));
+const located = race.map((name) => ({ text: translatableText('{0} (a.js:1)', name), place: { file: 'a.js', line: 1, column: 1 } }));
+
+it.each([
+  ['with their lines', located],
+  ['without lines', named],
+])('prints the two commands once, %s', (_, events) => {
+  const final = explainCommands(...events);
+  expect(printInTurn(explainCommands(...named), final).match(/It fails.*\./g)).toEqual([translateText(final.sentence)]);
+});
+
+it('says what the traces add to a cause that is already printed', () => {
+  const early = { sentence: translatableText('It fails when a timer is late.'), order: located, delays: [] };
+  expect(printInTurn(early, explainStatements(...located))).toContain(
+    'The traces show the statements behind that order. It fails when UPDATE',
+  );
+});
