@@ -93,7 +93,9 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     request.onInterim?.(reportOf({ kind: 'failure', failure }));
     request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
     const timelines = await recordTimelines({ command, usualErrors, signal: request.signal }, found, path, installation);
-    return reportOf({ kind: 'failure', failure: { ...failure, story: withSwappedCommands(failure.story, timelines), timelines } });
+    const story = withSwappedCommands(found.story, timelines);
+    const explained = story === found.story ? failure : keepFailure({ ...found, story }, usualErrors, session);
+    return reportOf({ kind: 'failure', failure: { ...explained, timelines } });
   } finally {
     await command.dispose();
   }

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { findRowConflicts } from '../../../src/cli/explore/findRowConflicts.ts';
 import { keyOf, orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
+import { readFailure } from '../../../src/host/explore/savedFailure.ts';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { translateText } from '../../../src/text/translate.ts';
@@ -81,6 +82,7 @@ describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
     expect(translateText(story.sentence)).toBe(
       'It fails when SELECT stock (sell.js:2) of the second request reaches the server before UPDATE stock (sell.js:3) of the first request.',
     );
+    expect(readFailure(join(cwd, 'a.schedule.json')).summary).toBe(translateText(story.sentence));
     const linesIn = (path) => decidingOrderOf(replayRun(path, readRecordedRun(path))).notes.map(({ location }) => location.line);
     expect(linesIn(timelines.failing)).toEqual([2, 3]);
     expect(linesIn(timelines.passing)).toEqual([3, 2]);
