@@ -162,15 +162,19 @@ export class Exploration {
         const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
         const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
+        if (this.runs === runsBeforeVariables) await this.#aimAtVariables(baseline);
         if (changed.length === 0 && this.#mayContinue(started)) await this.#commandAims!.sortByRows(this.#runner);
-        if (this.runs !== runsBeforeVariables || this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) continue;
-        const recorded = await this.#runner.findVariables?.(baseline);
-        if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
       }
     };
     await Promise.all(Array.from({ length: this.#jobs }, (_, job) => work(job).catch((error: unknown) => errors.push(error))));
     if (errors.length > 0) throw errors[0];
     return changed.sort((a, b) => a.seed - b.seed)[0];
+  }
+
+  async #aimAtVariables(baseline: Run): Promise<void> {
+    if (this.#hasFailed || !this.#mayContinue(2 * runsBeforeVariables - 1)) return;
+    const recorded = await this.#runner.findVariables?.(baseline);
+    if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
   }
 
   /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that has no aim, or no clear order. */

@@ -13,7 +13,10 @@ import type { Turns } from './turns.ts';
 
 /** How long a command waits for the answer to the one before it. Once it is that late, it waits less, so that slow queries still overlap. */
 const patienceMs = { usual: 100, whenLate: 10 };
-/** A held command waits longer for the one that has overtaken it, because the run is about their order. */
+/**
+ * A held command and its neighbors wait longer for each other, because the run is about their order. After a whole second, Postgres would
+ * choose another victim of a deadlock than in a replay.
+ */
 const heldPatienceMs = 500;
 /** After this time, a replay gives up the recorded turns. */
 const maxReplayWaitMs = 8000;
@@ -53,7 +56,7 @@ export class CommandOrder {
   }
 
   #queue(id: StepId): Ticket {
-    const { turns, plan, replay } = this.#parts;
+    const { turns, replay } = this.#parts;
     let dueSinceMs: number | undefined;
     return {
       isBlocked: (isDue) => {
@@ -63,9 +66,7 @@ export class CommandOrder {
         dueSinceMs ??= realMs();
         const ownMs = realMs() - dueSinceMs < patienceMs.usual ? patienceMs.usual : patienceMs.whenLate;
         const { last } = turns;
-        // The last turn can be a reserved one, which first waits for the one before it.
-        const reservedMs = plan.overtaking !== undefined && turns.isReserved(last) ? plan.overtaking.minMs + 2 * heldPatienceMs : 0;
-        if (!turns.isOver(last, ownMs + reservedMs) || !turns.tryToTake(last + 1)) return true;
+        if (!turns.isOver(last, ownMs + this.#extraPatienceMs(last)) || !turns.tryToTake(last + 1)) return true;
         this.#claim = { id, turn: last + 1 };
         return false;
       },
@@ -75,6 +76,13 @@ export class CommandOrder {
         if (turn !== undefined) turns.end(turn);
       },
     };
+  }
+
+  /** A reserved turn first waits for the one before it. */
+  #extraPatienceMs(turn: number): number {
+    const { turns, plan } = this.#parts;
+    if (plan.overtaking === undefined || !turns.isReserved(turn)) return 0;
+    return turns.isUsed(turn) ? heldPatienceMs : plan.overtaking.minMs + 2 * heldPatienceMs;
   }
 
   #takeClaim(id: StepId): number | undefined {
@@ -113,7 +121,7 @@ export class CommandOrder {
       },
       take() {
         log.write(['delay', id, realMs() - sinceMs]);
-        return queued?.take() ?? reserved;
+        return queued?.take() ?? turns.use(reserved);
       },
       cancel: () => (queued === undefined ? turns.end(reserved) : queued.cancel()),
     };

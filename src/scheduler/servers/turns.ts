@@ -2,6 +2,7 @@
 //
 // A thread takes turn 7 by creating the file `7.taken`, which only one can do, and creates `7.ended` when its answer has arrived.
 // It can also reserve turn 9. The others then take turn 8, and find that turn 9 is the last one and has not ended.
+// `9.used` tells them that its command has left.
 
 import { constants } from 'node:fs';
 import { join } from 'node:path';
@@ -17,8 +18,8 @@ export class Turns {
   /** Of the turns up to `#lastChecked`: those that had not ended at the last look. */
   #open: number[] = [];
   #lastChecked = 0;
-  /** By turn: when this thread has first seen that it is taken. */
-  readonly #seenAtMs = new Map<number, number>();
+  /** By turn: when this thread has first seen that it is taken, and that it is used. */
+  readonly #seenAtMs = { taken: new Map<number, number>(), used: new Map<number, number>() };
 
   /** Create it before the functions for files are replaced. */
   constructor({ binding }: Internals, folder: string) {
@@ -51,6 +52,16 @@ export class Turns {
     return this.#has(`${turn}.reserved`);
   }
 
+  /** Returns the reserved turn, whose command leaves now. */
+  use(turn: number): number {
+    this.#create(`${turn}.used`);
+    return turn;
+  }
+
+  isUsed(turn: number): boolean {
+    return this.#has(`${turn}.used`);
+  }
+
   tryToTake(turn: number): boolean {
     return this.#create(`${turn}.taken`);
   }
@@ -71,12 +82,13 @@ export class Turns {
     return turn === 0 || this.#has(`${turn}.ended`);
   }
 
-  /** Whether it has ended, or has been taken for this long. */
+  /** Whether it has ended, or has been taken for this long. The time of a reserved turn starts again when it is used. */
   isOver(turn: number, patienceMs: number): boolean {
     if (this.#hasEnded(turn)) return true;
     if (turn > this.last) return false;
-    if (!this.#seenAtMs.has(turn)) this.#seenAtMs.set(turn, realMs());
-    return realMs() - this.#seenAtMs.get(turn)! >= patienceMs;
+    const seenAtMs = this.isUsed(turn) ? this.#seenAtMs.used : this.#seenAtMs.taken;
+    if (!seenAtMs.has(turn)) seenAtMs.set(turn, realMs());
+    return realMs() - seenAtMs.get(turn)! >= patienceMs;
   }
 
   #has(name: string): boolean {
