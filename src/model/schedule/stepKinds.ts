@@ -44,7 +44,11 @@ export const stepTraits: Readonly<Record<StepKind, StepKindTraits>> = {
   /** Bytes, the end of a stream, or a datagram. */
   data: { delay: 'latency', isInput: true, clause: (operation) => translatableText('data arrives on the connection of {0}', operation) },
   /** What the program has written to a database leaves for it. */
-  command: { delay: 'latency', isInput: true, clause: (operation) => translatableText('a command is sent to the server of {0}', operation) },
+  command: {
+    delay: 'latency',
+    isInput: true,
+    clause: (operation) => translatableText('a command is sent to the server of {0}', operation),
+  },
   connection: { delay: 'latency', isInput: true, clause: (operation) => translatableText('{0} accepts a connection', operation) },
   message: { delay: 'latency', isInput: false, clause: (operation) => translatableText('a message arrives for {0}', operation) },
   /** A message between two ports of one thread, a signal, or the completion of a write. */
