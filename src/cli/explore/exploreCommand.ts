@@ -22,6 +22,7 @@ import type {
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 import { recordTimelines } from './timelines.ts';
@@ -92,7 +93,9 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     request.onInterim?.(reportOf({ kind: 'failure', failure }));
     request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
     const timelines = await recordTimelines({ command, usualErrors, signal: request.signal }, found, path, installation);
-    return reportOf({ kind: 'failure', failure: { ...failure, story: withSwappedCommands(failure.story, timelines), timelines } });
+    const story = withSwappedCommands(found.story, timelines);
+    const explained = story === found.story ? failure : keepFailure({ ...found, story }, usualErrors, session);
+    return reportOf({ kind: 'failure', failure: { ...explained, timelines } });
   } finally {
     await command.dispose();
   }
@@ -118,6 +121,7 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
     replay: (schedule) => command.replay(schedule),
     sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
+    findRowConflicts: (run) => findRowConflicts(command, run),
     async run(plan, usesSourceMaps) {
       if (!isFirst) return command.run(plan, usesSourceMaps);
       isFirst = false;
