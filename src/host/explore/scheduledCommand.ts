@@ -71,6 +71,13 @@ export class ScheduledCommand {
     return trace;
   }
 
+  /** Returns the path of a trace of a replay. It is deleted with the copies. */
+  async recordCommands(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string> {
+    const trace = join(this.#slots.folder, 'commands.ctrace');
+    await this.replay(schedule, { trace, marks, isPaced: false, usesSourceMaps: false });
+    return trace;
+  }
+
   runUnscheduled(): Promise<ScheduledRun> {
     return this.#start(null, [], {});
   }
@@ -125,7 +132,7 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs);
+      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs, this.#request.recordsNames);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),
