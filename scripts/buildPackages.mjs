@@ -20,6 +20,10 @@ const buildPackages = [
   '@aws-sdk/client-s3',
   'hyparquet',
   'hyparquet-writer',
+  // Only for their notices and those of their dependencies: see licenses.mjs.
+  'ajv-formats',
+  'content-type',
+  'fast-uri',
 ];
 const staging = 'build/packages';
 

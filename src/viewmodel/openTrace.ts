@@ -14,7 +14,6 @@ import { TraceAnalysis } from './traceAnalysis.ts';
 
 interface Analyses {
   analysis?: TraceAnalysis;
-  clocks?: ClockIndex;
   searches?: readonly Search[];
 }
 
@@ -51,8 +50,7 @@ export class OpenTrace {
   }
 
   get clocks(): ClockIndex {
-    this.#analyses.clocks ??= indexClocks(this.index.trace);
-    return { ...this.#analyses.clocks, trace: this.index.trace };
+    return indexClocks(this.index.trace);
   }
 
   get laneTimes(): LaneTimes {

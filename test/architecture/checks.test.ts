@@ -101,6 +101,13 @@ describe('documentation', () => {
     expect(shipped).toContain(read('node_modules/chart.js/LICENSE.md').trim());
   });
 
+  it('the notices of the code that those packages have bundled or copied are shipped too', () => {
+    const shipped = read('dist/LICENSES.txt');
+    expect(shipped.split('\n')).toEqual(expect.arrayContaining(['ajv', 'fast-uri', 'content-type', 'json-schema-traverse']));
+    expect(shipped).toContain('TypeScript ThirdPartyNotices');
+    expect(shipped).toContain('Zhipeng Jia');
+  });
+
   it('axe-core has the license MPL-2.0, and is never shipped', () => {
     expect((JSON.parse(read('node_modules/axe-core/package.json')) as Package).license).toBe('MPL-2.0');
     expect(JSON.parse(read('package-lock.json')).packages['node_modules/axe-core'].dev).toBe(true);

@@ -1,15 +1,14 @@
 // The main export of the package. The soak test `installation` runs its examples from the packed file and from Git.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { checkLibraryExamples } from '../support/libraryExamples.ts';
-import { makeFolder } from '../unit/cli/commandLine.ts';
 import { lazily } from './support/inTurn.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { root } from './support/runs.ts';
+import { makeFolder, root } from './support/runs.ts';
 
 const { record, openTrace } = createRequire(import.meta.url)('trace-concurrency');
 
@@ -17,7 +16,8 @@ const app = `const { port1, port2 } = new MessageChannel();
   port2.once('message', async () => { console.log('got'); throw new Error('no'); });
   port1.postMessage(1);`;
 const recorded = lazily(async () => {
-  const cwd = makeFolder({ 'app.cjs': app });
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'app.cjs'), app);
   return { cwd, trace: await record(['app.cjs'], { cwd, out: 'a.ctrace' }) };
 });
 
@@ -40,7 +40,20 @@ it('orders a send before its receive, and refuses an unknown id', async () => {
   expect(() => trace.happensBefore(send, `${receive}0000`)).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));
 });
 
+it('stops a program after its time, and has its trace', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'idle.cjs'), "require('node:fs').writeFileSync('started', ''); setTimeout(() => {}, 120_000);");
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const recording = record(['idle.cjs'], { cwd, timeoutMs: 1e9 });
+  await vi.waitUntil(() => existsSync(join(cwd, 'started')), { timeout: 60_000 });
+  vi.advanceTimersByTime(1e9);
+  expect((await recording).exitCode).toBeNull();
+  expect([...(await recording).tasks()]).not.toEqual([]);
+});
+
 it.each([
+  ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeoutMs: -1 })],
   ['INVALID_ARGUMENT', () => record('app.cjs')],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeout: 5 })],
   ['RECORDING_FAILED', (cwd) => record(['missing.ts'], { cwd, out: 'a.ctrace' })],
@@ -55,7 +68,8 @@ it('changes no global and adds no listener when it is imported', () => {
 });
 
 it('has examples that pass a strict compiler, and that fail only for a faulty program @variant', async () => {
-  const cwd = makeFolder({ 'package.json': '{ "type": "module" }' });
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'package.json'), '{ "type": "module" }');
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(root, join(cwd, 'node_modules/trace-concurrency'), 'junction');
   await checkLibraryExamples(cwd);

@@ -6,7 +6,7 @@
 // a precedes c, because (1,0) ≤ (2,3) in each entry. d and c are concurrent. The entries of other threads change only where a message
 // arrives, so only the clock of `receive` is stored: c takes it, and puts in its own position.
 
-import { oncePerTrace } from '../oncePerTrace.ts';
+import { oncePerMatching, oncePerTrace } from '../oncePerTrace.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -24,7 +24,9 @@ export interface ClockIndex {
 const maxEntries = 16 * 1024 * 1024;
 
 /** O(events + edges × threads) once per trace. */
-export const indexClocks: (trace: Trace) => ClockIndex = oncePerTrace(buildIndex);
+export const indexClocks: (trace: Trace) => ClockIndex = oncePerTrace((trace) => ({ ...indexOfMatching(trace), trace }));
+
+const indexOfMatching = oncePerMatching(buildIndex);
 
 function buildIndex(trace: Trace): ClockIndex {
   const edges = findCrossThreadEdges(trace);

@@ -6,7 +6,7 @@ import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isDeepSource, isInPackage } from '../../model/userCode.ts';
-import { type ClockIndex, indexClocks } from '../clocks/clocks.ts';
+import { indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
 import { noteUnchecked } from '../cutSearches.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -34,7 +34,6 @@ const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' |
 const maxClockEntries = 16e6;
 const maxNamedDoubts = 3;
 
-const clockIndexOf: (trace: Trace) => ClockIndex = oncePerTrace(indexClocks);
 
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {
@@ -89,7 +88,7 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   if (unidentified.some(isAccess)) skip(reasons.identity);
   const checked = known.slice(0, maxClockEntries / threads.length);
   if (checked.length < known.length) skip(reasons.size);
-  const accesses = orderSteps(clockIndexOf(trace), memory, checked).filter(({ step }) => isAccess(step));
+  const accesses = orderSteps(indexClocks(trace), memory, checked).filter(({ step }) => isAccess(step));
   const work = { visits: 0 };
   for (const [origin, own] of Map.groupBy(accesses, ({ step }) => originOf(step))) {
     const isShared = origin !== undefined && own.some(({ thread }) => thread !== own[0].thread);

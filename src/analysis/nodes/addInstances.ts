@@ -16,7 +16,7 @@ import { shownDeliveries } from './shownDeliveries.ts';
 /** By thread, and by the name of an instance in it or by a port such as `:7001`: its node. */
 export type InstanceNodes = readonly ReadonlyMap<string, number>[];
 
-/** A call that a driver makes more often on one node is its routine, such as `tick`, and its marks would hide the messages. */
+/** A call that a harness makes more often on one node is its routine, such as `tick`, and its marks would hide the messages. */
 const maxDrivenMarks = 3;
 
 /** `nodeOf`: by thread. O(instances). */

@@ -19,6 +19,8 @@ const optionTypes: Readonly<Record<string, string>> = {
   timeoutMs: 'number',
 } satisfies Record<keyof api.RecordOptions, string>;
 
+const maxTimerMs = 2 ** 31 - 1;
+
 export const openTrace: typeof api.openTrace = async (path) => {
   if (typeof path !== 'string') throw new LibraryError('INVALID_ARGUMENT', `openTrace: expected a path, found ${inspect(path)}`);
   return readTrace(path);
@@ -45,6 +47,9 @@ function checkArguments(command: unknown, options: unknown): void {
     const expected = name in optionTypes ? `the type ${optionTypes[name]}` : `one of ${Object.keys(optionTypes).join(', ')}`;
     throw new LibraryError('INVALID_ARGUMENT', `record: the option ${name} is wrong; expected ${expected}`);
   }
+  const { timeoutMs = 1 } = options as api.RecordOptions;
+  if (!(timeoutMs > 0 && timeoutMs <= maxTimerMs))
+    throw new LibraryError('INVALID_ARGUMENT', `record: expected timeoutMs from 1 to ${maxTimerMs}, found ${timeoutMs}`);
 }
 
 async function recordTo(path: string, command: readonly string[], options: api.RecordOptions): Promise<api.Recording> {

@@ -78,7 +78,7 @@ function strengthOf({ names, kind, messages, ports }: Group, births: Births): nu
   return isPossible ? strengths.possible : strengths.none;
 }
 
-/** A driver or its simulator makes the nodes in one call, directly or through a method such as `addNode`. A parser makes its objects one by one. */
+/** A harness or its simulator makes the nodes in one call, directly or through a method such as `addNode`. A parser makes its objects one by one. */
 function areSiblings(first: Candidate, second: Candidate, births: Births): boolean {
   const [a, b] = [births.get(first)?.cause, births.get(second)?.cause];
   return a?.candidate?.creator?.isClass !== true && (a === b || (a?.site === b?.site && a?.cause === b?.cause));

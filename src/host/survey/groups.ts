@@ -47,7 +47,7 @@ function findBusiest(visits: readonly Visit[]): readonly Candidate[] {
   return sorted.map(({ candidate }) => candidate).filter(({ name }) => canChoose('instances', [name]));
 }
 
-/** Whether the instances with this name are nodes beside the others, and no transport, part, driver or passive object. */
+/** Whether the instances with this name are nodes beside the others, and no transport, part, harness or passive object. */
 function isParty(name: string, { names, messages, ports }: Group): boolean {
   if (names.every((each) => hasServer(each, ports))) return true;
   const sent = messages.filter(({ from, to }) => from.name === name && to.name !== name);

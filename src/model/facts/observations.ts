@@ -21,6 +21,16 @@ import type { Nanoseconds } from '../units.ts';
 import { Fields, type Values } from './fields.ts';
 import { spotFields, valueShapes } from './spots.ts';
 
+/** What can still settle a promise, or call a continuation. */
+const holderFields = {
+    holder: holderKinds as typeof holderKinds,
+    variable: 'text',
+    className: 'text',
+    fields: 'text',
+    event: 'text',
+    packageName: 'text',
+} as const;
+
 /** `lock`, `obstacle`, `thing` and `group` identify an object, or the handles from one place, within the thread; 0 if unknown. */
 const rows = {
   /** The call at the site returned a promise that its caller ignores. `newer` promises followed it; `alternatives` of them can be the result instead. */
@@ -257,15 +267,7 @@ const rows = {
     lackingBytes: 'number',
   },
   /** See `Holder`. The site declares the variable. A promise can have several. */
-  holder: {
-    promise: 'promise',
-    holder: holderKinds as typeof holderKinds,
-    variable: 'text',
-    className: 'text',
-    fields: 'text',
-    event: 'text',
-    packageName: 'text',
-  },
+  holder: { promise: 'promise', ...holderFields } as { readonly promise: 'promise' } & typeof holderFields,
   /** A message has had a field with this name. Replay lists it in the header. */
   messageField: { name: 'text' },
   /** Something that the process was started with: see `Traits`. The keys `start` and `restarts` are those of the launch contract. */
@@ -432,15 +434,7 @@ const rows = {
   /** The thread has run out of work, and so many continuations that were handed over at the site have not been called. */
   callbackUncalled: { count: 'number' },
   /** As `holder`, for one continuation in a heap snapshot, which may have been called. */
-  callbackHolder: {
-    passedAt: 'site',
-    holder: holderKinds as typeof holderKinds,
-    variable: 'text',
-    className: 'text',
-    fields: 'text',
-    event: 'text',
-    packageName: 'text',
-  },
+  callbackHolder: { passedAt: 'site', ...holderFields } as { readonly passedAt: 'site' } & typeof holderFields,
   /** A call of the method of a stream at the site starts or ends. Replay makes it a task. */
   streamStage: { isOver: 'flag' },
   /** The site calls `navigator.locks.request`. `request` numbers these calls within the thread, and `key` is a hash of the name. */

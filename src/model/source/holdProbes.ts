@@ -22,6 +22,6 @@ export const readTraits = {
   /** The code is prepared to find it empty. */
   allowsEmpty: 1,
   takesAll: 2,
-  /** The function assigns a part of the entry to something. In a driver, that can be a clock, which must not go back. */
+  /** The function assigns a part of the entry to something. In a harness, that can be a clock, which must not go back. */
   storesField: 4,
 } as const;

@@ -21,7 +21,7 @@ export class InstanceFacts {
   readonly valueFields: Set<string> = new Set();
   /** The fields that have changed in an instance. */
   readonly changedFields: Set<string> = new Set();
-  /** Whether a message or a driver has reached an instance. */
+  /** Whether a message or a harness has reached an instance. */
   hasDeliveries = false;
   #text = '';
   /** The number of departures and deliveries that were read. */

@@ -10,7 +10,7 @@ import { thrownInWrappers } from '../loading/fatalExcerpt.ts';
 import type { Tracer } from './feature.ts';
 
 /** What differs between the libraries. None of these functions runs code of the program. */
-export interface Driver {
+export interface SqliteLibrary {
   isOpen(database: object): boolean;
   /** Only for an open one. */
   isInTransaction(database: object): boolean;
@@ -30,7 +30,7 @@ export interface Hooks<Call> {
 }
 
 /** Gets the prototypes of a library's classes. */
-type LoadListener = (databases: object, statements: object, driver: Driver) => void;
+type LoadListener = (databases: object, statements: object, library: SqliteLibrary) => void;
 
 const part = 'SQLite';
 // Captured at startup, because the program may replace it.

@@ -2,6 +2,9 @@
 //
 //     calls that run    █                        █  █ █                                █
 //     stretches          └─ 1.2 s, workers start ┘     └──────── 30 s, all wait ───────┘
+//
+// A gap is a time in which no shown call runs. It has up to two stretches: threads start, and then all wait. A stretch that is long
+// beside the rest of the run becomes a fold, which is drawn narrow.
 
 import { busyTime } from '../../analysis/blocks/blocks.ts';
 import type { Fold } from '../../layout/folds.ts';
@@ -17,8 +20,12 @@ import { startedNsOf, startOfCall } from './shownCalls.ts';
 
 type Stretch = Omit<Fold, 'shownNs'>;
 
-/** A fold is as wide as this part of the time outside of all folds. Its ends stay unfolded for a part of that, to leave room for arrows. */
-const [foldShare, edgeShare] = [1 / 9, 1 / 8];
+/** A fold is as wide as this part of the time outside of all folds. */
+const foldShare = 1 / 9;
+/** Each end of a stretch stays unfolded for this part of a fold's width, to leave room for arrows. */
+const edgeShare = 1 / 8;
+/** Code without a lane, as of packages, may run for this part of a stretch. */
+const maxWorkShare = 1 / 3;
 /** Shorter sleeps are what a small program is about. */
 const minWaitNs = 2e9;
 /** With more breaks, the picture would no longer show proportions. */
@@ -29,18 +36,35 @@ export function findFolds(trace: Trace, calls: readonly TaskIndex[], events: rea
   const longest = gapsBetween(trace, calls, events)
     .flatMap((gap) => stretchesIn(trace, gap))
     .sort((a, b) => spanOf(b) - spanOf(a));
-  // Each stretch that stays unfolded makes the others less worth it.
-  for (let chosen = longest.slice(0, maxFolds); ; ) {
-    const restNs = chosen.reduce((ns, stretch) => ns - spanOf(stretch), trace.header.durationNs);
-    const shownNs = Math.max(1, restNs * foldShare);
-    const worthy = chosen.filter((stretch) => spanOf(stretch) > 2 * (stretch.kind === 'starting' ? shownNs : restNs));
-    if (worthy.length === chosen.length) return chosen.map((stretch) => foldOf(stretch, shownNs)).sort((a, b) => a.fromNs - b.fromNs);
-    chosen = worthy;
-  }
+  const chosen = keepLongStretches(trace, longest.slice(0, maxFolds));
+  const shownNs = widthOfFold(timeOutside(trace, chosen));
+  return chosen.map((stretch) => foldOf(stretch, shownNs)).sort((a, b) => a.fromNs - b.fromNs);
+}
+
+/** A stretch that is dropped lengthens the rest of the run, so the others are judged again. */
+function keepLongStretches(trace: Trace, stretches: readonly Stretch[]): readonly Stretch[] {
+  const restNs = timeOutside(trace, stretches);
+  const long = stretches.filter((stretch) => isWorthFolding(stretch, restNs));
+  return long.length === stretches.length ? long : keepLongStretches(trace, long);
+}
+
+/** A start folds as soon as that halves it. A wait belongs to the program, so it folds only if it is twice as long as the rest. */
+function isWorthFolding(stretch: Stretch, restNs: Nanoseconds): boolean {
+  if (stretch.kind === 'starting') return spanOf(stretch) > 2 * widthOfFold(restNs);
+  return spanOf(stretch) > 2 * restNs;
+}
+
+function timeOutside({ header }: Trace, stretches: readonly Stretch[]): Nanoseconds {
+  return stretches.reduce((ns, stretch) => ns - spanOf(stretch), header.durationNs);
+}
+
+function widthOfFold(restNs: Nanoseconds): Nanoseconds {
+  return Math.max(1, restNs * foldShare);
 }
 
 function foldOf({ kind, fromNs, toNs }: Stretch, shownNs: Nanoseconds): Fold {
-  return { kind, fromNs: fromNs === 0 ? 0 : fromNs + shownNs * edgeShare, toNs: toNs - shownNs * edgeShare, shownNs };
+  const edgeNs = shownNs * edgeShare;
+  return { kind, fromNs: fromNs === 0 ? 0 : fromNs + edgeNs, toNs: toNs - edgeNs, shownNs };
 }
 
 /** The times in which none of the calls runs, and nothing is sent or received. */
@@ -54,19 +78,32 @@ function gapsBetween(trace: Trace, calls: readonly TaskIndex[], events: readonly
   return busy.slice(1).map(({ from }, at) => ({ fromNs: busy[at].to, toNs: from }));
 }
 
-/** A gap can begin with the start of threads, and go on as a wait. A part in which packages work is neither. */
-function stretchesIn(trace: Trace, { fromNs, toNs }: TimeRange): readonly Stretch[] {
+function stretchesIn(trace: Trace, gap: TimeRange): readonly Stretch[] {
+  const startedNs = endOfStarts(trace, gap);
+  const starting: Stretch = { kind: 'starting', fromNs: gap.fromNs, toNs: startedNs };
+  const waiting: Stretch = { kind: 'waiting', fromNs: startedNs, toNs: gap.toNs };
+  const stretches = spanOf(waiting) >= minWaitNs ? [starting, waiting] : [starting];
+  return stretches.filter((stretch) => workIn(trace, stretch) < spanOf(stretch) * maxWorkShare);
+}
+
+/** Until when threads start, one after another, from the beginning of a gap. That beginning if none starts then. */
+function endOfStarts(trace: Trace, gap: TimeRange): Nanoseconds {
   const { threads, events } = trace;
-  const started = startedNsOf(trace);
-  const starts = threads.map((thread, at) => ({ from: events.timeNs.at(events.cause[eventAt(thread, 1)]) || 0, to: started[at] }));
+  const startedNs = startedNsOf(trace);
+  const starts = threads.map((thread, at) => {
+    const spawn = events.cause[eventAt(thread, 1)];
+    return { from: events.timeNs.at(spawn) || 0, to: startedNs[at] };
+  });
   // Top-level code without a lane runs briefly between the start of its thread and that of the next one.
-  const first = mergeLives(starts, (toNs - fromNs) * foldShare).find(({ from, to }) => from <= fromNs && to > fromNs);
-  const startedNs = Math.min(toNs, first?.to ?? fromNs);
-  const workIn = (range: TimeRange): Nanoseconds =>
-    started.reduce((ns, ownNs, thread) => ns + Math.max(0, busyTime(trace, thread, Math.max(range.fromNs, ownNs), range.toNs)), 0);
-  const stretches: readonly Stretch[] = [
-    { kind: 'starting', fromNs, toNs: startedNs },
-    { kind: 'waiting', fromNs: startedNs, toNs },
-  ];
-  return stretches.filter((each) => workIn(each) < spanOf(each) / 3 && (each.kind === 'starting' || spanOf(each) >= minWaitNs));
+  const maxBreakNs = spanOf(gap) * foldShare;
+  const current = mergeLives(starts, maxBreakNs).find(({ from, to }) => from <= gap.fromNs && to > gap.fromNs);
+  return current === undefined ? gap.fromNs : Math.min(gap.toNs, current.to);
+}
+
+/** How long all threads have run, apart from their starts. */
+function workIn(trace: Trace, { fromNs, toNs }: TimeRange): Nanoseconds {
+  return startedNsOf(trace).reduce((sum, startedNs, thread) => {
+    const busyNs = busyTime(trace, thread, Math.max(fromNs, startedNs), toNs);
+    return sum + Math.max(0, busyNs);
+  }, 0);
 }

@@ -3,7 +3,7 @@
 import { functionTraits, rebuiltParameter } from '../../../model/source/instanceProbes.ts';
 import { contains, hasFieldsOf, includes, isData, someIn, someValue } from './contents.ts';
 import { findSender, noSender, unknownSender } from './findSender.ts';
-import { type Arrival, type Frame, isOfDriver, routeOf } from './frame.ts';
+import { type Arrival, type Frame, isOfHarness, routeOf } from './frame.ts';
 import { outside, unknownDeparture, unknownNode } from './instance.ts';
 import { departureOf } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
@@ -61,7 +61,7 @@ function isTold({ caller }: Frame, values: readonly unknown[]): boolean {
   return values.length > 0 && !caller!.usesResult;
 }
 
-/** Whether a driver asks a node about an object that it has already, as in `assert(node.has(entry))`. */
+/** Whether a harness asks a node about an object that it has already, as in `assert(node.has(entry))`. */
 function isCheck({ caller, owner }: Frame, values: readonly unknown[]): boolean {
   return caller!.node === undefined && caller!.usesResult && historyOf(values[0])?.isKnownTo(owner!) === true;
 }
@@ -88,8 +88,8 @@ function record(frame: Frame, { sender, values, name: ownName }: Arrival, parts:
   const isDriven = sender.from === outside && (ownName === '' || sender.departure === undefined);
   const departure = isDriven ? unknownDeparture : (sender.departure ?? departureOf(caller!, parts)!);
   const name = ownName || facts.name || 'message';
-  // An object without a known sender may be that of the driver too.
-  const isShared = sender.from === outside || (sender.from === unknownNode && (caller!.node === undefined || isOfDriver(caller!.transit)));
+  // An object without a known sender may be that of the harness too.
+  const isShared = sender.from === outside || (sender.from === unknownNode && (caller!.node === undefined || isOfHarness(caller!.transit)));
   parts.deliveries.record({ departure, to, way: isDriven ? 'driven' : sender.way, name, isReply, site, facts, values, isShared });
   if (envelope?.departure === departure) {
     envelope.receiver = frame;

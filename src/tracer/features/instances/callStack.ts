@@ -7,7 +7,7 @@ import { arrive, noteEffect, restoreArguments } from './arrivals.ts';
 import { completeConstruction, findOwner, startConstruction } from './construction.ts';
 import { includes, someField, someValue } from './contents.ts';
 import { anySite, isContent, isProven, keep } from './copies.ts';
-import { actingNodeOf, type Frame, isOfDriver, noTransit, type Transit } from './frame.ts';
+import { actingNodeOf, type Frame, isOfHarness, noTransit, type Transit } from './frame.ts';
 import type { Instance } from './instance.ts';
 import { canLend, departureOf, enqueue, handOver, noteLiteral, passResult, passUp, see, seeAll, settle } from './messageFlow.ts';
 import type { InstanceParts } from './parts.ts';
@@ -132,9 +132,9 @@ function enterTransport(frame: Frame, outer: Frame | null, values: unknown[], pa
     frame.transit = outer.transit;
     frame.node = outer.node;
     frame.base = undefined;
-  } else if (frame.node !== undefined && !isOfDriver(frame.transit) && !isChosenByNode(frame, outer))
+  } else if (frame.node !== undefined && !isOfHarness(frame.transit) && !isChosenByNode(frame, outer))
     frame.transit = { ...frame.transit, role: roleOf(frame, outer, values, parts) };
-  frame.isInCallback = isOfDriver(frame.transit);
+  frame.isInCallback = isOfHarness(frame.transit);
   const from = actingNodeOf(frame);
   if (from !== undefined && frame.transit.send?.from !== from) {
     const send = { from, values: caller.owner ? caller.args : values, entry: frame.site, isToCallback: frame.isInCallback };
@@ -158,7 +158,7 @@ function continuesSend({ transit, caller }: Frame, outer: Frame): boolean {
   return caller!.site !== 0 && send?.isKept === true && send !== transit.send;
 }
 
-/** Whether the node's work has called the function by its name, or has created it. Any other one may be the driver's, and merely react. */
+/** Whether the node's work has called the function by its name, or has created it. Any other one may be the harness's, and merely react. */
 function isChosenByNode(frame: Frame, outer: Frame | null): boolean {
   if (frame.has(isOfPackage | isConstructor) || (outer !== null && outer.node === frame.node && !outer.isInCallback)) return true;
   const { callee } = frame.caller!;

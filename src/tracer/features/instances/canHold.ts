@@ -38,13 +38,13 @@ export function isDeferredBy(sender: Instance, frame: Frame): boolean {
   return outermost.owner === sender && outermost.has(isCallback | isAsync) && outermost.caller!.callSite === 0;
 }
 
-/** A `poller` is a node that reads its mailbox on its own timer. A `driver` works for no node, and reads a queue or lets a node do so. */
-export type Reader = 'poller' | 'driver';
+/** A `poller` is a node that reads its mailbox on its own timer. A `harness` works for no node, and reads a queue or lets a node do so. */
+export type Reader = 'poller' | 'harness';
 
 /** Undefined if a sender may have caused the reading, and for a transport whose calls are held instead. */
 export function findReader(frame: Frame, isEmpty: boolean, link: TracerLink): Reader | undefined {
   if (frame.node !== frame.owner) return undefined;
-  if (frame.site === 0) return 'driver';
+  if (frame.site === 0) return 'harness';
   let isLast = true;
   for (let at = frame.caller!; at.site !== 0; at = at.caller!) {
     if (at.node !== undefined && at.node !== frame.owner) return undefined;
@@ -53,13 +53,13 @@ export function findReader(frame: Frame, isEmpty: boolean, link: TracerLink): Re
   const outermost = outermostOf(frame);
   if (isEmpty) patient.set(outermost, true);
   if (outermost.node === undefined || outermost.caller!.callSite !== 0)
-    return frame.owner === undefined && isLast && !outermost.has(isAsync) && isStartedByTransport(frame) ? undefined : 'driver';
+    return frame.owner === undefined && isLast && !outermost.has(isAsync) && isStartedByTransport(frame) ? undefined : 'harness';
   // Code that awaits the call could take its end for an empty mailbox.
   const isOnItsOwn = !outermost.has(isAsync) || detached.has(outermost) || patient.has(outermost);
   return isOnItsOwn && link.findTimerOwner!() === outermost.node.name ? 'poller' : undefined;
 }
 
-/** A driver that empties a queue expects all messages to be handled afterwards, and what a package expects is not known. */
+/** A harness that empties a queue expects all messages to be handled afterwards, and what a package expects is not known. */
 function isStartedByTransport(frame: Frame): boolean {
   const outermost = outermostOf(frame);
   const { callSite, transit } = outermost.caller!;

@@ -26,7 +26,7 @@ export interface Delivery {
   readonly site: number;
   readonly facts: FunctionFacts;
   readonly values: readonly unknown[];
-  /** Whether the driver may have passed the values. */
+  /** Whether the harness may have passed the values. */
   readonly isShared?: boolean;
 }
 
@@ -85,7 +85,7 @@ export class Deliveries {
     const isToItself = departure.from === to;
     if (!isToItself) this.noteReceipt(to, values, delivery.isShared);
     if (to === unknownNode) return;
-    // The objects that a driver passes are settings and plans, and their fields are not what happens.
+    // The objects that a harness passes are settings and plans, and their fields are not what happens.
     const shown = way === 'driven' ? values.map((value) => (isData(value) ? undefined : value)) : values;
     const json = this.#callNames.valuesOf(facts, shown, !this.#seenNames[name]);
     this.#seenNames[name] ??= true;

@@ -2,7 +2,7 @@
 
 import { contains, includes, isData, someIn, someValue } from './contents.ts';
 import { isBuilt, isKept, isProven } from './copies.ts';
-import { actingNodeOf, type Envelope, type Frame, isOfDriver, routeOf, type Sender } from './frame.ts';
+import { actingNodeOf, type Envelope, type Frame, isOfHarness, routeOf, type Sender } from './frame.ts';
 import { type Departure, type Instance, outside, unknownDeparture, unknownNode } from './instance.ts';
 import type { InstanceParts } from './parts.ts';
 import { historyOf, isOfOther } from './sendHistory.ts';
@@ -21,11 +21,11 @@ const queued = (departure: Departure): Sender => ({ from: departure.from, way: '
 export const unknownSender: Sender = queued(unknownDeparture);
 /** For a call that is no message. */
 export const noSender: Sender = { from: unknownNode, way: 'call', departure: undefined };
-const driver: Sender = { from: outside, way: 'call', departure: undefined };
+const harness: Sender = { from: outside, way: 'call', departure: undefined };
 
 export function findSender(call: Call, parts: InstanceParts): Sender {
   return (
-    byMailbox(call, parts) ?? byCall(call, parts) ?? bySameObject(call) ?? byDriver(call, parts) ?? byOwnWork(call, parts) ?? unknownSender
+    byMailbox(call, parts) ?? byCall(call, parts) ?? bySameObject(call) ?? byHarness(call, parts) ?? byOwnWork(call, parts) ?? unknownSender
   );
 }
 
@@ -33,7 +33,7 @@ export function findSender(call: Call, parts: InstanceParts): Sender {
  * The node that has queued the entry which the caller has taken or looked at.
  *
  *     queue.push({ to: b, message });             // in a method of a
- *     const entry = queue.shift();                // later, in the driver
+ *     const entry = queue.shift();                // later, in the harness
  *     entry.to.receive(entry.message);            // a → b
  */
 function byMailbox(call: Call, parts: InstanceParts): Sender | undefined {
@@ -57,7 +57,7 @@ function byCall({ caller, to, values }: Call, parts: InstanceParts): Sender | un
  * The only node that has left this very object in a transport. Nodes share much data, so it must be new to a node that finds it itself.
  *
  *     inFlight.set(id, message);                  // in a method of a
- *     b.receive(inFlight.get(id));                // later, in the driver: a → b
+ *     b.receive(inFlight.get(id));                // later, in the harness: a → b
  */
 function bySameObject({ caller, to, values }: Call): Sender | undefined {
   const { envelope, fromHandle } = caller.transit;
@@ -75,18 +75,33 @@ function bySameObject({ caller, to, values }: Call): Sender | undefined {
 /**
  * Code that works for no node, or reacts to one, if the values can't be what a node has sent.
  *
- *     b.receive({ type: 'start' });               // in top-level code: driver → b
+ *     b.receive({ type: 'start' });               // in top-level code: harness → b
  */
-function byDriver(call: Call, parts: InstanceParts): Sender | undefined {
+function byHarness(call: Call, parts: InstanceParts): Sender | undefined {
   const { caller, to, values } = call;
-  const { fromHandle, role, send, stream } = caller.transit;
-  const hasNoNode = caller.node === undefined || (caller.node !== to && (caller.node === unknownNode || values.length === 0));
-  const isDriver =
-    role === undefined ? hasNoNode && actingNodeOf(caller) === undefined : isOfDriver(caller.transit) || caller.args.length === 0;
-  const mayBePassedOn = values.length > 0 && (send?.isKept || stream !== undefined || someIn(send?.values, values));
-  if (!isDriver || fromHandle || mayBePassedOn || mayBeReleased(call, parts)) return undefined;
+  if (caller.transit.fromHandle || !isCalledByHarness(call)) return undefined;
+  if (mayBePassedOn(call) || mayBeReleased(call, parts)) return undefined;
   const history = historyOf(values[values.length - 1]) ?? historyOf(values[0]);
-  return history?.written && role === undefined && !history.isKnownTo(to) ? queued(history.written) : driver;
+  if (!history?.written || caller.transit.role !== undefined) return harness;
+  // A literal of the harness departs where it was written, the first time that the node gets it.
+  return history.isKnownTo(to) ? harness : queued(history.written);
+}
+
+function isCalledByHarness({ caller, to, values }: Call): boolean {
+  const isCalledByNode = caller.transit.role !== undefined;
+  if (isCalledByNode) return isOfHarness(caller.transit) || caller.args.length === 0;
+  if (actingNodeOf(caller) !== undefined) return false;
+  if (caller.node === undefined) return true;
+  if (caller.node === to) return false;
+  // The work of another node has led here, but without values it has sent nothing.
+  return caller.node === unknownNode || values.length === 0;
+}
+
+/** Whether the caller may have the values from a node or a stream. */
+function mayBePassedOn({ caller, values }: Call): boolean {
+  if (values.length === 0) return false;
+  const { send, stream } = caller.transit;
+  return send?.isKept || stream !== undefined || someIn(send?.values, values);
 }
 
 /**

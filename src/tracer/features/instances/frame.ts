@@ -198,8 +198,8 @@ export function actingNodeOf({ base, transit }: Frame): Instance | undefined {
   return base?.owner ?? transit.departure?.from;
 }
 
-/** Whether the code may be the driver's, although a node has called it. */
-export function isOfDriver({ role }: Transit): boolean {
+/** Whether the code may be the harness's, although a node has called it. */
+export function isOfHarness({ role }: Transit): boolean {
   return role === 'callback' || role === 'reaction';
 }
 

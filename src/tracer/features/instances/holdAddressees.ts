@@ -1,4 +1,4 @@
-// Predicts to which node a driver will deliver an entry of its queue. Each delivery rules out the fields that have named another node.
+// Predicts to which node a harness will deliver an entry of its queue. Each delivery rules out the fields that have named another node.
 
 import { isData, someField } from './contents.ts';
 import type { Instance } from './instance.ts';

@@ -115,7 +115,7 @@ export class Offers {
     const state = isHeld ? 'held' : 'arrived';
     const offer: Offer = { entry, name, queue, from: departure.from, to, isCertain, nth, isAwaited, state, overtakes: 0 };
     this.#offers.set(entry, [...this.#all(entry), offer]);
-    if (reader === 'driver') this.#link.onUnheld!('drivenMessage', name);
+    if (reader === 'harness') this.#link.onUnheld!('drivenMessage', name);
     if (!isHeld) return offer;
     const names = { node: recorder.intern(message.to), from: recorder.intern(message.from), name: recorder.intern(name) };
     const values = parts.callNames.valuesOf(noFacts, [entry], false);

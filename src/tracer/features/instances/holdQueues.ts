@@ -8,7 +8,7 @@ import { findReader } from './canHold.ts';
 import type { Frame } from './frame.ts';
 import type { Offer, Offers, Read } from './holdOffers.ts';
 
-/** No time passes while a driver works, so endless traffic would keep a message late forever. */
+/** No time passes while a harness works, so endless traffic would keep a message late forever. */
 const maxOvertakes = 100;
 
 export class Queues {
@@ -65,7 +65,7 @@ export class Queues {
     queue.splice(firstNew < 0 ? queue.length : firstNew, 0, ...parts.hidden);
   }
 
-  /** A driver expects an empty queue to mean that all is delivered, so it waits if only late messages are left. */
+  /** A harness expects an empty queue to mean that all is delivered, so it waits if only late messages are left. */
   #bringForward(read: Read, start: number): void {
     const { queue } = read;
     while (start < queue.length) {

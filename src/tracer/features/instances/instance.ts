@@ -27,7 +27,7 @@ export class Instance {
   }
 }
 
-/** The code of the thread that belongs to no instance, such as the driver of a simulation. */
+/** The code of the thread that belongs to no instance, such as the harness of a simulation. */
 export const outside: Instance = new Instance('');
 /** It stands for a sender that is not certain, and for the instances beyond the limit. */
 export const unknownNode: Instance = new Instance('');

@@ -19,7 +19,7 @@ export function departureOf({ base, transit }: Frame, { deliveries }: InstancePa
   return base.scheduled ?? transit.send?.departure ?? deliveries.depart(base.owner!, base.callSite);
 }
 
-/** The code has built an object. That of a driver must not look like the copy of a message. */
+/** Tags an object that was built outside of nodes, so that it is not taken for the copy of a message. */
 export function noteLiteral(frame: Frame, value: unknown, { deliveries }: InstanceParts): void {
   const { send, envelope, fromHandle } = frame.transit;
   // What a callback builds departs now, and not when that was scheduled.
@@ -39,8 +39,8 @@ export function enqueue(frame: Frame, value: unknown, queue: Operand, parts: Ins
   if (!isGiven && historyOf(value)?.isPayload) return void historyOf(value)!.leave(unknownDeparture, false, true);
   const departure = findDeparture(frame, value, parts) ?? (frame.transit.send && unknownDeparture);
   const history = historyOfEntry(value, departure !== undefined);
-  const ofDriver = (history?.departure === undefined && history?.written) || unknownDeparture;
-  history?.enqueue(evaluate(queue), value, departure ?? ofDriver, departure ? isGiven : history.isPosted);
+  const ofHarness = (history?.departure === undefined && history?.written) || unknownDeparture;
+  history?.enqueue(evaluate(queue), value, departure ?? ofHarness, departure ? isGiven : history.isPosted);
   if (departure !== undefined) leaveFields(value, departure, isGiven, parts);
 }
 
@@ -74,7 +74,7 @@ export function handOver(frame: Frame, value: unknown, isGiven: boolean, parts: 
 }
 
 /**
- * A node returns a value to other code. An array is its outbox, and so is what it has taken from one. The driver can carry a new object,
+ * A node returns a value to other code. An array is its outbox, and so is what it has taken from one. The harness can carry a new object,
  * as in `b.receive(a.send())`. Anything else only answers.
  */
 export function passResult(frame: Frame, parts: InstanceParts): void {
@@ -126,19 +126,43 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 
 /** A variable or a parameter has got a value. `array`: what its loop goes through. `isAwaited`: it comes from a promise. */
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, array?: unknown, isAwaited = false): void {
-  const { owner, transit } = frame;
+  const isMessage = frame.owner === undefined ? seeOutsideNodes(frame, value, site, array) : seeInNode(frame, value, site, parts, array, isAwaited);
+  if (!isMessage && array !== undefined) noteFound(frame, value);
+}
+
+/** A node receives a message by looking at it, as in `for (const message of this.inbox)`. Returns whether it has. */
+function seeInNode(frame: Frame, value: unknown, site: number, parts: InstanceParts, array: unknown, isAwaited: boolean): boolean {
+  const node = frame.owner!;
   const history = historyOf(value);
-  const isOnItsWay = owner === undefined ? history?.wasQueued : history?.isPosted || isAwaited;
-  const entry = isOnItsWay && array !== undefined ? history?.entryIn(array) : undefined;
-  const departure = isOnItsWay ? (entry?.departure ?? (isAwaited && owner ? history?.departure : history?.soleDeparture)) : undefined;
-  if (departure === undefined || (owner === undefined && entry === undefined && departure === unknownDeparture)) {
-    if (array !== undefined) noteFound(frame, value);
-  } else if (owner !== undefined) {
-    const isNews = entry === undefined ? !history!.isKnownTo(owner) : entry.isGiven && history!.isNewTo(owner, entry.id);
-    if (isNews && departure.from !== owner && departure.from !== outside) recordTaken(frame, value, departure, site, parts);
-    else if (array !== undefined) noteFound(frame, value);
-  } else if (entry !== undefined || !(isOpen(transit.envelope, value) || holds(transit.send?.values, value)))
-    setEnvelope(frame, { value, departure, isRemoved: false, isInPlace: entry !== undefined, seenAt: site });
+  if (history === undefined) return false;
+  const isOnItsWay = history.isPosted || isAwaited;
+  if (!isOnItsWay) return false;
+  const entry = array === undefined ? undefined : history.entryIn(array);
+  const departure = entry?.departure ?? (isAwaited ? history.departure : history.soleDeparture);
+  if (departure === undefined) return false;
+  const isNew = entry === undefined ? !history.isKnownTo(node) : entry.isGiven && history.isNewTo(node, entry.id);
+  const isFromOtherNode = departure.from !== node && departure.from !== outside;
+  if (!isNew || !isFromOtherNode) return false;
+  recordTaken(frame, value, departure, site, parts);
+  return true;
+}
+
+/** Other code may go on to deliver a queued value, so the frame keeps it as its envelope. Returns whether it is such a value. */
+function seeOutsideNodes(frame: Frame, value: unknown, site: number, array: unknown): boolean {
+  const history = historyOf(value);
+  if (!history?.wasQueued) return false;
+  const entry = array === undefined ? undefined : history.entryIn(array);
+  const departure = entry?.departure ?? history.soleDeparture;
+  if (departure === undefined) return false;
+  const isInPlace = entry !== undefined;
+  if (!isInPlace && departure === unknownDeparture) return false;
+  if (isInPlace || !isCarried(frame, value)) setEnvelope(frame, { value, departure, isRemoved: false, isInPlace, seenAt: site });
+  return true;
+}
+
+/** Whether the frame has the value already, in its envelope or from the node for which it works. */
+function isCarried({ transit }: Frame, value: unknown): boolean {
+  return isOpen(transit.envelope, value) || holds(transit.send?.values, value);
 }
 
 /** A pass of a loop starts, or a variable is declared. `isPattern`: the loop takes its entries apart, so no variable has them. */

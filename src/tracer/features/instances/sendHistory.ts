@@ -25,9 +25,9 @@ const noEntries: readonly Entry[] = [];
 export class SendHistory {
   /** The latest departure from a node. It is unknown once two nodes have left the object. */
   departure: Departure | undefined;
-  /** When the driver has written it as a literal. */
+  /** When the harness has written it as a literal. */
   written: Departure | undefined;
-  /** Whether the driver has it too, or can read it from a node. Only its array then tells its sender. */
+  /** Whether the harness has it too, or can read it from a node. Only its array then tells its sender. */
   isShared = false;
   /** Whether a node has left it outside of its own fields, and whether that was in an array. */
   isGiven = false;

@@ -20,7 +20,7 @@ export interface SharedView {
   isNamed: boolean;
 }
 
-const noSite = 0;
+export const noSite = 0;
 const noBuffer = 0;
 
 // Captured at startup, because they are patched, and the program may replace them.

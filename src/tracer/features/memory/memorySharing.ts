@@ -1,4 +1,7 @@
 // Records how shared memory gets from one thread to another, so that a reader can tell which buffers are the same.
+//
+// Each thread numbers its buffers by itself. After `worker.postMessage({ lock, counts })`, the sender has recorded "sent my buffer 7 at
+// position 1", and the worker "received my buffer 2 at position 1". The reader pairs the message, and so knows that both are `counts`.
 
 import { getEventListeners } from 'node:events';
 import type { MemoryStep } from '../../../model/kinds/memorySteps.ts';
@@ -9,7 +12,7 @@ import { type Feature, type Listening, shared, type Tracer } from '../../sources
 import { observeEnvironmentData, observeNativeCode } from '../../sources/memoryOrder.ts';
 import { findSharedBuffers, processCells } from '../../sources/sharedBuffers.ts';
 import { sharedBuffersOf } from '../../sources/sharedMemory.ts';
-import { MemoryLog } from './memoryLog.ts';
+import { MemoryLog, noSite } from './memoryLog.ts';
 
 export const memoryLogOf: (tracer: Tracer) => MemoryLog = shared(
   (tracer) => new MemoryLog(tracer.recorder, sharedBuffersOf(tracer)?.cells ?? new Int32Array(processCells.count)),
@@ -28,15 +31,24 @@ const maxStacks = 1000;
 /** Without `--variables`: notes once that the program's own code has shared memory, which packages also do for themselves. */
 function noteOwnMemory({ recorder, stacks }: Tracer): Listening {
   const own = new WeakSet<object>();
-  let [stacksLeft, isNoted] = [maxStacks, false];
+  let stacksLeft = maxStacks;
+  let isNoted = false;
   const notePassed = (buffer: object): void => {
     if (isNoted || !own.has(buffer)) return;
     isNoted = true;
     recorder.observe('memoryDoubt', 0, { reason: 'no variables' });
   };
-  observeEnvironmentData((value) => stacksLeft < maxStacks && findSharedBuffers(value).buffers.forEach(notePassed));
+  observeEnvironmentData((value) => {
+    const hasCreatedBuffer = stacksLeft < maxStacks;
+    if (hasCreatedBuffer) findSharedBuffers(value).buffers.forEach(notePassed);
+  });
   return {
-    sharedBufferCreated: (buffer) => !isNoted && stacksLeft-- > 0 && stacks.places?.directCaller() !== undefined && own.add(buffer),
+    sharedBufferCreated(buffer) {
+      if (isNoted || stacksLeft === 0) return;
+      stacksLeft--;
+      const isByUserCode = stacks.places?.directCaller() !== undefined;
+      if (isByUserCode) own.add(buffer);
+    },
     sharedBufferPassed: notePassed,
   };
 }
@@ -46,7 +58,8 @@ function followBuffers(log: MemoryLog): Listening {
   const pass = (step: MemoryStep, value: unknown, subject = 0): void => {
     if ((!log.isOn && step !== 'inherited') || log.recorder.isBusy) return;
     const { buffers } = findSharedBuffers(value);
-    for (let at = 0; at < buffers.length; at++) log.step(step, 0, log.idOf(buffers[at]!), at, 0, { subject });
+    for (let position = 0; position < buffers.length; position++)
+      log.step(step, noSite, log.idOf(buffers[position]!), position, 0, { subject });
   };
   observeNativeCode(
     (reason) => log.doubt(reason),

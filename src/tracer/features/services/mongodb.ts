@@ -25,7 +25,7 @@ addCommands('bulkWrite', 'write', false);
 addCommands('create createIndexes collMod drop dropIndexes listIndexes killCursors mapReduce', 'other', true);
 addCommands('getMore commitTransaction abortTransaction listCollections listDatabases dropDatabase', 'other', false);
 addCommands('ping explain buildInfo serverStatus renameCollection endSessions', 'other', false);
-/** A driver also sends the first three to watch its servers, and those wait for seconds. */
+/** A client also sends the first three to watch its servers, and those wait for seconds. */
 const handshakes: ReadonlySet<string> = new Set(['hello', 'isMaster', 'ismaster']);
 const logins: ReadonlySet<string> = new Set(['saslStart', 'saslContinue', 'authenticate']);
 const statements = new Map<string, Statement>();
@@ -72,7 +72,7 @@ export class MongoDecoder implements Decoder {
   #onRequest(bytes: Buffer, at: number, end: number): void {
     const kind = littleEndian32(bytes, at + 12);
     expect(kind === opcode.message || kind === opcode.query || kind === opcode.compressed);
-    // A driver waits for an answer before it goes on. If that answer does come, it fits no request.
+    // A client waits for an answer before it goes on. If that answer does come, it fits no request.
     if (this.#isCompressed && this.#requests.take() !== undefined) {
       expect(this.#requests.first === undefined);
       this.#conversation.abandoned();

@@ -13,8 +13,8 @@ export const sqliteCommands: Feature = {
   start(tracer) {
     // There, the scheduler runs statements of its own.
     if (tracer.isSimulated) return;
-    watchSqliteLoads(tracer, (databases, statements, driver) => {
-      const classes = new SqliteClasses(recorderOf(tracer), driver);
+    watchSqliteLoads(tracer, (databases, statements, library) => {
+      const classes = new SqliteClasses(recorderOf(tracer), library);
       classes.wrapDatabases(databases);
       classes.wrapStatements(statements);
     });

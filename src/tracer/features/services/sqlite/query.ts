@@ -1,14 +1,14 @@
 // A statement of SQLite and its connection, whichever library has them.
 
 import type { ValueHash } from '../../../../model/trace/commandContent.ts';
-import type { Driver } from '../../../sources/sqlite.ts';
+import type { SqliteLibrary } from '../../../sources/sqlite.ts';
 import type { SqlShape } from '../content/draft.ts';
 import { type Statement, unnamed } from '../decoder.ts';
 import { readStatement } from '../sqlStatements.ts';
 import { backtick, doubleQuote, SqlWords } from '../sqlWords.ts';
 
 export interface Connection {
-  readonly driver: Driver;
+  readonly library: SqliteLibrary;
   readonly database: object;
   readonly id: number;
   readonly hash: ValueHash;

@@ -117,7 +117,7 @@ export function addResult(draft: Draft, hasher: ValueHasher, query: Query, execu
 }
 
 function columnsOf({ connection, prepared }: Query): readonly string[] {
-  const columns = prepared === undefined ? [] : (apply(connection.driver.columns, prepared, []) as readonly object[]);
+  const columns = prepared === undefined ? [] : (apply(connection.library.columns, prepared, []) as readonly object[]);
   const names: string[] = [];
   for (let at = 0; at < columns.length; at++) names[at] = `${dataProperty(columns[at], 'name') ?? ''}`;
   return names;

@@ -14,7 +14,7 @@ import { guarded } from '../../../base/guard.ts';
 import { realpathSync } from '../../../base/originalFs.ts';
 import { Shares } from '../../../resources/stackBudget.ts';
 import type { Tracer } from '../../../sources/feature.ts';
-import type { Driver } from '../../../sources/sqlite.ts';
+import type { SqliteLibrary } from '../../../sources/sqlite.ts';
 import { RequestBudget } from '../../requests/requestBudget.ts';
 import { noteOmitted, slowNs } from '../commandRecorder.ts';
 import { contentsOf } from '../content/contentRecorder.ts';
@@ -49,14 +49,14 @@ export class QueryRecorder {
     this.#notableBudget = new RequestBudget(note, { perSecond: 100, burst: 1000 });
   }
 
-  connect(driver: Driver, database: object): Connection {
+  connect(library: SqliteLibrary, database: object): Connection {
     const { recorder } = this.#tracer;
     const id = ++this.#lastId;
-    const file = driver.fileOf(database);
+    const file = library.fileOf(database);
     const realPath = (): string => attempt(() => realpathSync.native(file)) ?? file;
     const identity = file === '' ? `memory ${process.pid} ${threadId} ${id}` : recorder.withoutRecording(realPath);
     const hash = contentsOf(this.#tracer)?.hasher.ofValue(identity) ?? unknownHash;
-    return { driver, database, id, hash, isInTransaction: false, isClosed: false };
+    return { library, database, id, hash, isInTransaction: false, isClosed: false };
   }
 
   hashInputs(query: Query, args: readonly unknown[]): readonly ValueHash[] | undefined {
@@ -72,22 +72,22 @@ export class QueryRecorder {
   /** Undefined if the call gets no record in any case. */
   start(query: Query, execution: Execution, args: readonly unknown[]): Call | undefined {
     const { recorder } = this.#tracer;
-    const { driver, database, isInTransaction, isClosed } = query.connection;
+    const { library, database, isInTransaction, isClosed } = query.connection;
     if (!recorder.hasFullDetail || isClosed) return undefined;
-    const isInOmittedTransaction = !isInTransaction && driver.isInTransaction(database);
+    const isInOmittedTransaction = !isInTransaction && library.isInTransaction(database);
     return isInOmittedTransaction ? undefined : { query, execution, args, startNs: recorder.now() };
   }
 
   /** `error`: its code; empty if the call has succeeded. */
   end(call: Call, result: unknown, error: string): void {
     const { connection } = call.query;
-    const { driver, database } = connection;
+    const { library, database } = connection;
     const endNs = this.#tracer.recorder.now();
-    const endsTransaction = connection.isInTransaction && !driver.isInTransaction(database);
+    const endsTransaction = connection.isInTransaction && !library.isInTransaction(database);
     const isNotable = error !== '' || endNs - call.startNs > slowNs;
     const isRecorded = endsTransaction || this.#budget.take(endNs) || (isNotable && this.#notableBudget.take(endNs));
     if (!isRecorded) return;
-    connection.isInTransaction = driver.isInTransaction(database);
+    connection.isInTransaction = library.isInTransaction(database);
     this.#write(call, result, error);
   }
 

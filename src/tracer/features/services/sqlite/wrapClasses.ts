@@ -2,7 +2,7 @@
 
 import { getPrototypeOf, SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty } from '../../../base/properties.ts';
-import { type Driver, type Hooks, wrapMethod } from '../../../sources/sqlite.ts';
+import { type SqliteLibrary, type Hooks, wrapMethod } from '../../../sources/sqlite.ts';
 import { codeOfError } from './errorCodes.ts';
 import type { Connection, Query } from './query.ts';
 import type { Call, QueryRecorder } from './queryRecorder.ts';
@@ -13,7 +13,7 @@ type BoundQuery = Pick<Call, 'query' | 'args'>;
 
 export class SqliteClasses {
   readonly #recorder: QueryRecorder;
-  readonly #driver: Driver;
+  readonly #library: SqliteLibrary;
   readonly #connections = new SafeWeakMap<object, Connection>();
   readonly #queries = new SafeWeakMap<object, Query>();
   /** SQLite runs nothing until the first step of an iterator. */
@@ -22,9 +22,9 @@ export class SqliteClasses {
   #hasIterators = false;
   #hasTagStores = false;
 
-  constructor(recorder: QueryRecorder, driver: Driver) {
+  constructor(recorder: QueryRecorder, library: SqliteLibrary) {
     this.#recorder = recorder;
-    this.#driver = driver;
+    this.#library = library;
   }
 
   wrapDatabases(prototype: object): void {
@@ -92,12 +92,12 @@ export class SqliteClasses {
 
   /** Undefined if the library is going to refuse the call. */
   #queryOf(database: object | undefined, sql: unknown): Query | undefined {
-    if (typeof sql !== 'string' || database === undefined || !this.#driver.isOpen(database)) return undefined;
+    if (typeof sql !== 'string' || database === undefined || !this.#library.isOpen(database)) return undefined;
     return { connection: this.#connectionOf(database), sql };
   }
 
   #connectionOf(database: object): Connection {
-    const connection = this.#connections.get(database) ?? this.#recorder.connect(this.#driver, database);
+    const connection = this.#connections.get(database) ?? this.#recorder.connect(this.#library, database);
     this.#connections.set(database, connection);
     return connection;
   }
