@@ -90,7 +90,7 @@ export const checkHelp: string = `Usage: trace-concurrency check [TRACE|PID] [--
 Reports the problems that the trace shows, the most important first: errors,
 deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).
 Also shows what is left at the end, such as waiting calls and unread streams,
-and the critical path: the steps that determined how long the run took.
+and the critical path: the work and the waits that decided the duration.
 
 ${explainTrace}
 PID is a process of a program that is being recorded. The program continues, and
@@ -128,7 +128,7 @@ Without a rule, lists all rules.
 export const diffHelp = `Usage: trace-concurrency diff A B [--json|--markdown]
 
 Compares two runs of a program, such as a passing and a failing run of a flaky
-test. Reports steps that swapped their order, races with another winner, other
+test. Reports events that swapped their order, races with another winner, other
 outcomes, what happened in only one run, findings that came or went, and waits
 that got longer. The most likely cause of a failure comes first.
 

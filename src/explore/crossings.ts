@@ -3,7 +3,7 @@
 // With a delay of 0 ms, a read completes at 1 ms. With 300 ms, a timer comes first, at 10 ms. The two cross at a delay of 9 ms, so
 // one run just below that and one just above show whether their order decides. A wrong prediction only costs runs.
 
-import type { Step, ThreadSchedule } from '../model/schedule/schedule.ts';
+import type { ScheduleStep, ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { clockApis } from '../model/schedule/ticks.ts';
 import { lineOf, namedSteps, swappedPairs } from './decidingPair.ts';
@@ -18,7 +18,7 @@ const nearMs = 0.1;
 const shareInLoop = 0.8;
 
 /** The delay with which `step` runs just after `other`. */
-export function delayPast(step: Step, other: Step): number {
+export function delayPast(step: ScheduleStep, other: ScheduleStep): number {
   return other.atMs - step.atMs + marginMs;
 }
 
@@ -69,13 +69,13 @@ function findBranch(low: ThreadSchedule, high: ThreadSchedule, shiftMs: number):
 }
 
 /** Unlike a heartbeat, which only accompanies a wait, such a loop has the same turns in the run with the shorter delay. */
-function isCountedLoop(turns: readonly Step[], other: ThreadSchedule): boolean {
+function isCountedLoop(turns: readonly ScheduleStep[], other: ThreadSchedule): boolean {
   const lineages = new Set(other.steps.map(({ lineage }) => lineage));
   return turns.length > 1 && turns.every(({ kind, lineage }) => stepTraits[kind].delay === 'pause' && lineages.has(lineage));
 }
 
 /** If a loop never sleeps, no further run could show that the outcome changes between two of its turns. */
-function isBusy(turns: readonly Step[]): boolean {
+function isBusy(turns: readonly ScheduleStep[]): boolean {
   const times = turns.map(({ atMs }) => atMs).sort((a, b) => a - b);
   return times.slice(1).every((atMs, index) => atMs - times[index]! <= nearMs);
 }

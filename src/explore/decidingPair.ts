@@ -1,13 +1,13 @@
 // Finds the two steps whose order decides between passing and failing.
 
-import { isBackground, type Step, siteOf, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
+import { isBackground, type ScheduleStep, siteOf, type ThreadSchedule, userSteps } from '../model/schedule/schedule.ts';
 import type { Run } from './run.ts';
 
 export interface DecidingPair {
   /** Comes first in the failing run. */
-  readonly first: Step;
+  readonly first: ScheduleStep;
   /** Comes first in the passing run. The failing run may have ended before it. */
-  readonly second: Step;
+  readonly second: ScheduleStep;
   readonly failing: ThreadSchedule;
   readonly passing: ThreadSchedule;
 }
@@ -40,9 +40,10 @@ export function findJoinedChunk(
   failingRun: Run,
   passingRun: Run,
   samples: readonly Run[],
-): { readonly thread: ThreadSchedule; readonly step: Step } | null {
+): { readonly thread: ThreadSchedule; readonly step: ScheduleStep } | null {
   for (const thread of failingRun.schedule.threads) {
-    const stepsOf = ({ schedule }: Run): readonly Step[] => schedule.threads.filter(({ name }) => name === thread.name).flatMap(userSteps);
+    const stepsOf = ({ schedule }: Run): readonly ScheduleStep[] =>
+      schedule.threads.filter(({ name }) => name === thread.name).flatMap(userSteps);
     const usual = stepsOf(passingRun);
     const step = userSteps(thread).find(
       ({ lineage, data }, index) => lineage !== usual[index]?.lineage || data?.[0] !== usual[index].data?.[0],
@@ -56,18 +57,18 @@ export function findJoinedChunk(
 }
 
 /** The steps that a report can name: the user's, and those that a test runner takes for a line of the user. */
-export function namedSteps(thread: ThreadSchedule, includesTimeouts = false): readonly Step[] {
-  const isOfUser = (step: Step): boolean => !isBackground(thread, step) || Boolean(siteOf(thread, step.id)?.userCode);
+export function namedSteps(thread: ThreadSchedule, includesTimeouts = false): readonly ScheduleStep[] {
+  const isOfUser = (step: ScheduleStep): boolean => !isBackground(thread, step) || Boolean(siteOf(thread, step.id)?.userCode);
   return thread.steps.filter((step) => isOfUser(step) || (includesTimeouts && step.kind === 'timer'));
 }
 
 /** Equal for the steps of all operations that one line has started. */
-export function lineOf(thread: ThreadSchedule, { id }: Step): string {
+export function lineOf(thread: ThreadSchedule, { id }: ScheduleStep): string {
   const place = siteOf(thread, id)?.userCode ?? siteOf(thread, id)?.call;
   return `${place?.file}:${place?.line}`;
 }
 
-export function positionsOf(steps: readonly Step[]): ReadonlyMap<string, number> {
+export function positionsOf(steps: readonly ScheduleStep[]): ReadonlyMap<string, number> {
   return new Map(steps.map(({ lineage }, index) => [lineage, index]));
 }
 
@@ -78,8 +79,11 @@ export function isBefore(positions: ReadonlyMap<string, number>, a: string, b: s
 }
 
 /** Pairs of a step that has only run in `a` so far, and one that has only run in `b`. */
-export function* swappedPairs(a: readonly Step[], b: readonly Step[]): Generator<readonly [Step, Step], void> {
-  const [onlyInA, onlyInB] = [new Map<string, Step>(), new Map<string, Step>()];
+export function* swappedPairs(
+  a: readonly ScheduleStep[],
+  b: readonly ScheduleStep[],
+): Generator<readonly [ScheduleStep, ScheduleStep], void> {
+  const [onlyInA, onlyInB] = [new Map<string, ScheduleStep>(), new Map<string, ScheduleStep>()];
   let count = 0;
   for (let index = 0; index < Math.max(a.length, b.length) && count < maxCandidates; index++) {
     const [ofA, ofB] = [a[index], b[index]];

@@ -1,13 +1,13 @@
 // Describes steps in words, with their source lines.
 
 import type { DecidingEvent } from '../model/schedule/report.ts';
-import { type LoggedThread, type OperationSite, type Origin, type Step, type StepId, siteOf } from '../model/schedule/schedule.ts';
+import { type LoggedThread, type OperationSite, type Origin, type ScheduleStep, type StepId, siteOf } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { shortLocation } from '../model/trace/sourceLocation.ts';
 
 /** The place of the result is relative to the project. `isNumbered`: whether to say which call at its line it belongs to. */
-export function describeScheduleStep(thread: LoggedThread, step: Step, isNumbered = false): DecidingEvent {
+export function describeScheduleStep(thread: LoggedThread, step: ScheduleStep, isNumbered = false): DecidingEvent {
   const operation = describeOperation(thread, step.id, isNumbered);
   const subject = isContinued(thread, step) ? translatableText('a part of {0}', operation) : operation;
   const isAtServer = step.kind === 'data' && originOf(thread, step.id).client !== undefined;
@@ -66,7 +66,7 @@ export function describeReading(thread: LoggedThread, id: string, other: string)
 }
 
 /** Whether only their numbers distinguish the two steps. */
-export function describeAlike(threadOfA: LoggedThread, a: Step, threadOfB: LoggedThread, b: Step): boolean {
+export function describeAlike(threadOfA: LoggedThread, a: ScheduleStep, threadOfB: LoggedThread, b: ScheduleStep): boolean {
   return a.kind === b.kind && isSameCall(namedSite(threadOfA, a.id), namedSite(threadOfB, b.id));
 }
 
@@ -75,7 +75,7 @@ function isSameCall(a: OperationSite | undefined, b: OperationSite | undefined):
 }
 
 /** One call of `readFile` consists of several operations, each with its own completion. */
-function isContinued(thread: LoggedThread, { id, kind }: Step): boolean {
+function isContinued(thread: LoggedThread, { id, kind }: ScheduleStep): boolean {
   if (kind !== 'completion') return false;
   const key = (step: StepId): string => step.slice(0, step.indexOf('.'));
   return thread.steps.some(

@@ -1,7 +1,7 @@
 // Reduces the delays that change the outcome of a run to the fewest, and the last of them to the shortest.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import { beforeStart, type Schedule, type Step, type ThreadSchedule } from '../model/schedule/schedule.ts';
+import { beforeStart, type Schedule, type ScheduleStep, type ThreadSchedule } from '../model/schedule/schedule.ts';
 import { stepTraits } from '../model/schedule/stepKinds.ts';
 import { type Readings, readingsOfTick } from '../model/schedule/ticks.ts';
 import { delayPast, predictDuration, readsClock, resolutionMs } from './crossings.ts';
@@ -172,7 +172,7 @@ export class Shrinker {
 }
 
 /** The delay that makes a step late. One that can't be slow itself, such as the closing of a pipe, is late if its cause is. */
-function delayIdFor({ steps }: ThreadSchedule, step: Step): string {
+function delayIdFor({ steps }: ThreadSchedule, step: ScheduleStep): string {
   let slow = step;
   for (const earlier of steps.toReversed()) if (stepTraits[slow.kind].delay === 'none' && earlier.id === slow.cause) slow = earlier;
   return stepTraits[slow.kind].delay === 'pause' ? slow.id + beforeStart : slow.id;

@@ -2,7 +2,15 @@
 
 import type { Plan } from '../model/schedule/contract.ts';
 import { createRandom, logUniform, type Random } from '../model/schedule/random.ts';
-import { beforeStart, type Schedule, type Step, siteOf, type ThreadSchedule, type Touch, userSteps } from '../model/schedule/schedule.ts';
+import {
+  beforeStart,
+  type Schedule,
+  type ScheduleStep,
+  siteOf,
+  type ThreadSchedule,
+  type Touch,
+  userSteps,
+} from '../model/schedule/schedule.ts';
 import { maxPauseMs, stepTraits } from '../model/schedule/stepKinds.ts';
 import { delayPast } from './crossings.ts';
 import { lineOf, namedSteps } from './decidingPair.ts';
@@ -62,7 +70,11 @@ function overtake(seed: number, baseline: Schedule): Plan {
 }
 
 /** The steps that `step` has not caused, and that a delay can put before it. Data on a socket that it has used counts as an answer. */
-function laterIndependentSteps(thread: ThreadSchedule, step: Step, socketsOf = (_: Step): string[] => []): readonly Step[] {
+function laterIndependentSteps(
+  thread: ThreadSchedule,
+  step: ScheduleStep,
+  socketsOf = (_: ScheduleStep): string[] => [],
+): readonly ScheduleStep[] {
   const effects = new Set([step.id]);
   return namedSteps(thread).filter((other) => {
     const { id, kind, cause = '', atMs } = other;
@@ -72,7 +84,7 @@ function laterIndependentSteps(thread: ThreadSchedule, step: Step, socketsOf = (
   });
 }
 
-function delayPastAnother(random: Random, thread: ThreadSchedule, step: Step): number {
+function delayPastAnother(random: Random, thread: ThreadSchedule, step: ScheduleStep): number {
   const independent = laterIndependentSteps(thread, step);
   // Otherwise it may be overtaken by something that the baseline run did not get to, such as a timeout.
   if (independent.length === 0 || random() < 0.25) return logUniform(random, 0.5, 2 * budgetMs);
@@ -84,7 +96,7 @@ interface Aim extends Delay {
   /** Undefined if the two only may share state. */
   readonly shared: Touch | undefined;
   readonly lines: readonly [string, string];
-  readonly rival: Step;
+  readonly rival: ScheduleStep;
 }
 
 /** The most promising first. Those at variables precede the others, which take turns. */
@@ -100,15 +112,16 @@ export function aimDelays({ schedule, touches }: Omit<Run, 'failure'>): Aim[] {
 }
 
 /** One for each pair of lines and what they share. */
-function findAims(thread: ThreadSchedule, touchesOf: (step: Step) => readonly Touch[], random: Random): readonly Aim[] {
+function findAims(thread: ThreadSchedule, touchesOf: (step: ScheduleStep) => readonly Touch[], random: Random): readonly Aim[] {
   const steps = userSteps(thread);
   // What can't be slow itself, such as a timer, is late if its cause is.
-  const slow = new Map<string | undefined, Step | undefined>();
+  const slow = new Map<string | undefined, ScheduleStep | undefined>();
   for (const step of steps) slow.set(step.id, stepTraits[step.kind].delay === 'latency' ? step : slow.get(step.cause));
-  const ofKind = (step: Step, kind: Touch['kind']): readonly Touch[] => touchesOf(step).filter((touch) => touch.kind === kind);
-  const aimsOf = (step: Step, kind: Touch['kind']): readonly Aim[] => {
+  const ofKind = (step: ScheduleStep, kind: Touch['kind']): readonly Touch[] => touchesOf(step).filter((touch) => touch.kind === kind);
+  const aimsOf = (step: ScheduleStep, kind: Touch['kind']): readonly Aim[] => {
     const [delayed, own] = [slow.get(step.id)!, ofKind(step, kind)];
-    const sharedWith = (other: Step): Touch | undefined => own.find((a) => touchesOf(other).some((b) => b.kind === kind && conflict(a, b)));
+    const sharedWith = (other: ScheduleStep): Touch | undefined =>
+      own.find((a) => touchesOf(other).some((b) => b.kind === kind && conflict(a, b)));
     const independent = laterIndependentSteps(thread, delayed, (other) => ofKind(other, 'socket').map(({ name }) => name));
     const later = independent.filter(({ atMs }) => atMs > step.atMs);
     return [...Map.groupBy(later, (other) => lineOf(thread, other))].flatMap(([line, others]) => {
@@ -148,7 +161,7 @@ function conflict(a: Touch, b: Touch): boolean {
 }
 
 /** Variables are recorded late. The user's own call may share one with the callbacks of its module, and with the code after a sleep. */
-function mayShareState(thread: ThreadSchedule, step: Step, other: Step): boolean {
+function mayShareState(thread: ThreadSchedule, step: ScheduleStep, other: ScheduleStep): boolean {
   const { call, userCode } = siteOf(thread, step.id)!;
   if (call === null || call.file !== userCode?.file) return false;
   return stepTraits[other.kind].delay === 'pause' || siteOf(thread, other.id)!.call?.file === call.file;

@@ -11,9 +11,9 @@ const openedKey = 'walkthroughOpened';
 /** The program of the first step, in the folder of the sample. */
 export const smallSample = 'order.ts';
 
-type Step = 'steps' | 'run' | 'own' | 'why' | 'flaky' | 'cluster' | 'break';
+type WalkthroughPage = 'steps' | 'run' | 'own' | 'why' | 'flaky' | 'cluster' | 'break';
 
-export function completeStep(step: Step): void {
+export function completeStep(step: WalkthroughPage): void {
   void vscode.commands.executeCommand('setContext', `${settingsSection}.completed.${step}`, true);
   // VS Code ignores a context that is set before it has loaded the walkthroughs. This command then saves the progress, but rejects.
   vscode.commands.executeCommand('welcome.markStepComplete', `${walkthroughId}#${step}`).then(undefined, () => {});

@@ -123,7 +123,7 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
       'Says where a wrong value came from, in a Node.js run that was recorded with variables: the writes, arguments and results that led to it, with source lines. Writes by other requests or calls come first. Pass target, value or output.',
     properties: {
       trace,
-      target: { type: 'string', description: 'A line (src/app.ts:12), or the id of a step from an earlier answer (@120).' },
+      target: { type: 'string', description: 'A line (src/app.ts:12), or the id of an origin from an earlier answer (@120).' },
       value: { type: 'string', description: 'Finds where this value first appeared. With a line, takes the run of the line that has it.' },
       output: { type: 'string', description: 'Starts at the code that first printed this text.' },
       nth: {

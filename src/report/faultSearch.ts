@@ -78,7 +78,7 @@ function failureParagraphs(failure: FoundFailure, runs: string, duration: string
 function storyHeading(faults: number, isShrunk: boolean): Line {
   if (faults === 0) return { text: t('It fails without any injected fault:') };
   if (!isShrunk) return { text: t('The search was canceled before it knew which of these faults are needed:') };
-  const editorText = t('These steps lead to the failure. Each fault is needed to cause it:');
+  const editorText = t('These events lead to the failure. Each fault is needed to cause it:');
   return { text: `It needs ${faults === 1 ? 'this fault' : `each of these ${faults} faults`}:`, editorText };
 }
 

@@ -234,7 +234,7 @@ function explainDuration(
   const tracerNs = totalTime(parts.filter(({ action }) => action.state === 'tracing'));
   if (!hasWorked && 2 * tracerNs > startupNs) return t('{0}, of which {1} was work of the tracer itself', lead, formatDuration(tracerNs));
   if (!hasWorked) return t('{0}, of which {1} went into startup and top-level code', lead, formatDuration(startupNs - tracerNs));
-  return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short steps', lead);
+  return totalTime(parts) <= durationNs / 2 ? t('Ran for {0}', formatDuration(durationNs)) : t('{0}, spent in many short parts', lead);
 }
 
 /** Adds the line if the function spent time in the same way elsewhere. */

@@ -2,7 +2,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import { performance } from 'node:perf_hooks';
-import { maxSteps, type Step } from '../model/schedule/schedule.ts';
+import { maxSteps, type ScheduleStep } from '../model/schedule/schedule.ts';
 import type { StepKind } from '../model/schedule/stepKinds.ts';
 import { crc32 } from '../model/stored/crc32.ts';
 import { nextStepId, type Operation, type Operations, type RunningStep } from './operations.ts';
@@ -29,7 +29,7 @@ const endless = { steps: 5000, ms: 600_000 };
 export class Steps {
   /** Undefined between steps. */
   running: RunningStep | undefined;
-  onStep: ((step: Step, site: Site) => void) | undefined;
+  onStep: ((step: ScheduleStep, site: Site) => void) | undefined;
   readonly #parts: StepsParts;
   #count = 0;
 
@@ -59,7 +59,7 @@ export class Steps {
     const id = nextStepId(operation);
     const lineage = `${operation.lineage}#${operation.stepCount}`;
     const dateMs = wallClock.startStep(id);
-    const step: Step = {
+    const step: ScheduleStep = {
       id,
       lineage,
       kind,

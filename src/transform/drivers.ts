@@ -19,7 +19,7 @@ import { type CallNode, is, isFunction, type Node, unwrap } from './syntax.ts';
 import { type IndexedPath, inSubtree } from './treeIndex.ts';
 import type { Walk } from './walk.ts';
 
-interface Step {
+interface Resumption {
   readonly call: IndexedPath<CallNode>;
   readonly receiver: Node;
   /** The variable at the start of the receiver, or else the text of the receiver. */
@@ -32,26 +32,26 @@ type Uses = ReadonlyMap<string, readonly IndexedPath[]>;
 export function markDrivers(walk: Walk): void {
   const { tree, source, edits } = walk;
   if (!source.includes('.next(')) return;
-  const steps = tree.all('CallExpression', 'OptionalCallExpression').flatMap((call): Step | [] => {
+  const steps = tree.all('CallExpression', 'OptionalCallExpression').flatMap((call): Resumption | [] => {
     const { callee } = call.node;
     if (!is(callee, 'MemberExpression', 'OptionalMemberExpression') || lastSegment(callee)?.name !== 'next') return [];
     const receiver = unwrap(callee.object);
     return walk.mayProbe(call) ? { call, receiver, variable: variableOf(receiver) ?? source.slice(receiver.start, receiver.end) } : [];
   });
   const usesByOwner = new Map<IndexedPath, Uses>();
-  const usesAround = ({ call: { owner } }: Step): Uses =>
+  const usesAround = ({ call: { owner } }: Resumption): Uses =>
     entryOf(usesByOwner, owner ?? tree.root, () =>
       Map.groupBy(inSubtree(tree.all('Identifier'), owner ?? tree.root), ({ node }) => node.name),
     );
   const droppedIn = Map.groupBy(steps.filter(dropsValue), ({ call }) => call.owner);
-  const takesTurns = (step: Step): boolean =>
+  const takesTurns = (step: Resumption): boolean =>
     changesReceiver(step) || droppedIn.get(step.call.owner)!.some(({ variable }) => variable !== step.variable);
-  const driverOf = (own: readonly Step[]): Driver | undefined => {
+  const driverOf = (own: readonly Resumption[]): Driver | undefined => {
     const running = own.filter((step) => runsToEnd(step, usesAround(step)));
     if (running.some((step) => schedules(step, usesAround(step), source))) return 'scheduler';
     return own.some(answers) || running.some(givesTurns) || (own.every(dropsValue) && own.some(takesTurns)) ? 'steps' : undefined;
   };
-  const keyOf = ({ call, variable }: Step): string => `${scopeOf(variable, call)?.node.start} ${variable}`;
+  const keyOf = ({ call, variable }: Resumption): string => `${scopeOf(variable, call)?.node.start} ${variable}`;
   for (const own of Map.groupBy(steps, keyOf).values()) {
     const driver = driverOf(own);
     if (driver === undefined) continue;
@@ -64,27 +64,27 @@ function variableOf(node: Node): string | undefined {
   return is(node, 'Identifier') ? node.name : undefined;
 }
 
-const answers = ({ call }: Step): boolean => call.node.arguments.length > 0;
+const answers = ({ call }: Resumption): boolean => call.node.arguments.length > 0;
 
 /** `done` for `task.next().done`. */
-const fieldRead = ({ call }: Step): string | undefined => lastSegment(consumerOf(call).node)?.name;
+const fieldRead = ({ call }: Resumption): string | undefined => lastSegment(consumerOf(call).node)?.name;
 
 const isDropped = (call: IndexedPath): boolean => is(consumerOf(call).node, 'ExpressionStatement', 'ArrowFunctionExpression');
 
-const dropsValue = (step: Step): boolean => is(consumerOf(step.call).node, 'ExpressionStatement') || fieldRead(step) === 'done';
+const dropsValue = (step: Resumption): boolean => is(consumerOf(step.call).node, 'ExpressionStatement') || fieldRead(step) === 'done';
 
 /** The loop around a call, or else its function. */
 const repeaterOf = (call: IndexedPath): Node | undefined => closest(call, (node) => isLoop(node) || isFunction(node))?.node;
 
 /** Whether each pass of a loop, or each call of a callback, can resume another generator. */
-function changesReceiver({ call, receiver, variable }: Step): boolean {
+function changesReceiver({ call, receiver, variable }: Resumption): boolean {
   const [repeater, scope] = [repeaterOf(call), scopeOf(variable, call)];
   if (repeater === undefined || !(isLoop(repeater) || isArgument(call.owner!))) return false;
   return (is(receiver, 'MemberExpression') && receiver.computed) || (scope !== undefined && contains(repeater, scope.node));
 }
 
 /** Whether the generator is a parameter, or a field. */
-function isGiven({ call, receiver, variable }: Step): boolean {
+function isGiven({ call, receiver, variable }: Resumption): boolean {
   const scope = scopeOf(variable, call)?.node;
   return (
     is(receiver, 'MemberExpression') || (scope !== undefined && isFunction(scope) && scope.params.flatMap(boundNames).includes(variable))
@@ -92,7 +92,7 @@ function isGiven({ call, receiver, variable }: Step): boolean {
 }
 
 /** Code that runs a generator to its end must read `done`. If it is a generator itself, it only combines the values of others. */
-function runsToEnd(step: Step, uses: Uses): boolean {
+function runsToEnd(step: Resumption, uses: Uses): boolean {
   const readsDone = (uses.get('done') ?? []).some(
     ({ parent }) => parent!.type === 'MemberExpression' || parent!.parent?.type === 'ObjectPattern',
   );
@@ -100,7 +100,7 @@ function runsToEnd(step: Step, uses: Uses): boolean {
 }
 
 /** Whether a loop resumes one generator after the other, or a timer resumes one. */
-function givesTurns(step: Step): boolean {
+function givesTurns(step: Resumption): boolean {
   const { call } = step;
   const repeater = repeaterOf(call);
   if (repeater !== undefined && isLoop(repeater)) return changesReceiver(step);
@@ -108,7 +108,7 @@ function givesTurns(step: Step): boolean {
   return is(outer, 'CallExpression') && probedCallee(outer) !== null && !contains(outer, scopeOf(step.variable, call)?.node ?? outer);
 }
 
-function schedules(step: Step, uses: Uses, source: string): boolean {
+function schedules(step: Resumption, uses: Uses, source: string): boolean {
   const { call, variable, receiver } = step;
   const { owner } = call;
   const repeater = repeaterOf(call);

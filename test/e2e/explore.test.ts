@@ -59,7 +59,7 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
   expect(await cli(folder, { LOCKED: '1' }, 'replay', file)).toMatchObject({
     code: 0,
     stderr: expect.stringMatching(
-      renamed('It passed.\nThe run differs from the recording at step \\d+ of \\d+.\n {2}Recorded: readFile \\(bank.ts'),
+      renamed('It passed.\nThe run differs from the recording at callback \\d+ of \\d+.\n {2}Recorded: readFile \\(bank.ts'),
     ),
   });
   expect(await cli(folder, { LOCKED: '1' }, 'explore', '--runs', String(report.runs), ...command)).toMatchObject({

@@ -62,7 +62,8 @@ it.each([
 ])('rejects bad input with %s (%#)', async (code, call) => await expect(call((await recorded()).cwd)).rejects.toMatchObject({ code }));
 
 it('changes no global and adds no listener when it is imported', () => {
-  const state = '[Reflect.ownKeys(globalThis).length, process.eventNames().length, Error.stackTraceLimit, Promise.prototype.then, setTimeout]';
+  const state =
+    '[Reflect.ownKeys(globalThis).length, process.eventNames().length, Error.stackTraceLimit, Promise.prototype.then, setTimeout]';
   const script = `const before = ${state}; require('trace-concurrency'); ${state}.every((each, at) => each === before[at])`;
   expect(execFileSync(process.execPath, ['-p', `String(eval(${JSON.stringify(script)}))`], { cwd: root, encoding: 'utf8' })).toBe('true\n');
 });

@@ -1,6 +1,5 @@
 // Installs the last commit as a user does, with a real Node.js 20 and the npm that has started this test, and downloads a real Node.js.
 
-import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { ensureNode } from '../../scripts/ensureNodes.mjs';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
+import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import { attempt, type Soak } from './soak.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -101,7 +101,8 @@ export const soak: Soak = async function* () {
     yield await attempt('two commands download Node.js at once', downloadTwiceAtOnce);
     yield await attempt('a global installation from Git traces a command', installGlobally);
     yield await attempt('a local installation from Git traces a program', installLocally);
-    for (const project of ['packed', 'local']) yield await attempt(`the examples of the library run in ${project}`, () => checkLibraryExamples(inFolder(project)));
+    for (const project of ['packed', 'local'])
+      yield await attempt(`the examples of the library run in ${project}`, () => checkLibraryExamples(inFolder(project)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -134,7 +134,7 @@ describe('selection', () => {
   it('O compares the selection with the next one', async () => {
     await selectHandler();
     await press('o', '[');
-    await poll(() => textOf(headline)).toBe('B happened first, by 1 step');
+    await poll(() => textOf(headline)).toBe('B happened first, by 1 link');
   });
 
   it('the hover card disappears when the view moves', async () => {

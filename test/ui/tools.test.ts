@@ -112,7 +112,7 @@ it('Compare… reads another exported page, and reports a file that is no trace'
   await page.locator('[type=file]').setInputFiles('package.json');
   await page.getByRole('heading', { name: 'This trace cannot be read' }).waitFor();
   await page.locator('[type=file]').setInputFiles(join(fixture.folder, 'sample.ctrace.html'));
-  await page.getByRole('heading', { name: 'Both runs took the same steps in the same order.' }).waitFor();
+  await page.getByRole('heading', { name: 'Both runs had the same events in the same order.' }).waitFor();
 });
 
 it('a restored tab shows its filter, its selected area and its two compared items', async () => {

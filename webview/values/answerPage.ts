@@ -79,7 +79,7 @@ function stepItem(step: WhyStep, at: number, context: AnswerContext): HTMLElemen
     'li',
     {},
     element('span', { class: 'origin-number', 'aria-hidden': 'true' }, String(at + 1)),
-    button({ class: 'link text', id, title: t('Show this step on the timeline') }, () => asking.showStep(at, 'zoom'), text),
+    button({ class: 'link text', id, title: t('Show this origin on the timeline') }, () => asking.showStep(at, 'zoom'), text),
     element(
       'div',
       { class: 'origin-actions' },

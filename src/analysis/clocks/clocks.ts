@@ -6,10 +6,10 @@
 // a precedes c, because (1,0) ≤ (2,3) in each entry. d and c are concurrent. The entries of other threads change only where a message
 // arrives, so only the clock of `receive` is stored: c takes it, and puts in its own position.
 
-import { oncePerMatching, oncePerTrace } from '../oncePerTrace.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { sequenceOfEvent, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { oncePerMatching, oncePerTrace } from '../oncePerTrace.ts';
 import { type CrossThreadEdges, edgesUpTo, findCrossThreadEdges } from './crossThreadEdges.ts';
 
 /** Precomputed data for vector clock queries. */

@@ -1,4 +1,4 @@
-// Reports steps that swapped their order, once for each pair of source lines.
+// Reports events that swapped their order, once for each pair of source lines.
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeRunStep, nameOfRunStep, placeOfRunStep } from './describeStep.ts';

@@ -100,7 +100,7 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
 
 function describeAgreement(isComplete: boolean): TranslatableText {
   return isComplete
-    ? translatableText('Both runs took the same steps in the same order.')
+    ? translatableText('Both runs had the same events in the same order.')
     : translatableText('The compared parts of the runs agree.');
 }
 
@@ -108,12 +108,12 @@ function describeMissing(a: Run, b: Run): readonly TranslatableText[] {
   const texts = [a, b].flatMap(({ name, steps, damage, trace }) => {
     const { header } = trace;
     if (damage !== null) return [translatableText('{0} is damaged, and was compared up to the damage: {1}', name, damage)];
-    if (steps.length >= maxSteps) return [translatableText('Only the first {0} steps of {1} were compared.', { count: maxSteps }, name)];
+    if (steps.length >= maxSteps) return [translatableText('Only the first {0} events of {1} were compared.', { count: maxSteps }, name)];
     const isPartial = !traceHas(trace, 'no gaps') || header.excerpt !== null || header.ended === null;
-    return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so steps may be matched wrongly.', name)] : [];
+    return isPartial ? [translatableText('Only a part of {0} was recorded or loaded, so events may be matched wrongly.', name)] : [];
   });
   if (a.trace.header.level !== b.trace.header.level) texts.push(translatableText('The runs were recorded at different levels.'));
-  return texts.length === 0 ? [] : [...texts, translatableText('Steps that only one run contains are not listed.')];
+  return texts.length === 0 ? [] : [...texts, translatableText('Events that only one run contains are not listed.')];
 }
 
 interface FindingOfRun {

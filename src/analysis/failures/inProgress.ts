@@ -22,7 +22,7 @@ import { type Evidence, type Finding, relatedAt } from '../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../findings/rule.ts';
 import { observationsOf } from '../observations.ts';
 import { filesOf, lineOfStep } from '../things/files.ts';
-import type { Step } from '../things/thing.ts';
+import type { HistoryEntry } from '../things/thing.ts';
 
 /** The life of the call or test that has failed, up to its error. */
 interface Failed {
@@ -74,7 +74,7 @@ function unfinishedWrite(trace: Trace, { thread, fromNs, toNs }: Failed): Findin
   return location === null ? [] : [{ location, message }];
 }
 
-function isReplacing({ step, detail }: Step): boolean {
+function isReplacing({ step, detail }: HistoryEntry): boolean {
   return step === 'open' && detail === 'replace';
 }
 

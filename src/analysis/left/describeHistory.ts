@@ -10,7 +10,7 @@ import { functionName } from '../findings/rule.ts';
 import { labelOf } from '../handles/describeHandle.ts';
 import { eventOn, programOf } from '../things/describeThing.ts';
 import { overlapsOf } from '../things/files.ts';
-import { type Step, stepOf, type Thing } from '../things/thing.ts';
+import { type HistoryEntry, stepOf, type Thing } from '../things/thing.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 import { type Histories, type HistoryStep, withoutMiddle } from './history.ts';
 import { commandHistoriesAtLine } from './tableHistory.ts';
@@ -47,7 +47,7 @@ function describeSteps(trace: Trace, thing: Thing): readonly HistoryStep[] {
   const overlapping = new Set(
     overlapsOf(trace).flatMap(({ file, opens }) => (file === thing ? [opens[0].timeNs > opens[1].timeNs ? opens[0] : opens[1]] : [])),
   );
-  const describe = (step: Step): HistoryStep => {
+  const describe = (step: HistoryEntry): HistoryStep => {
     const plain = stepTexts[step.step](step, kind);
     // The line of a hand-over has only added the listener.
     const text = step.step === 'handOver' ? plain : withCaller(trace, plain, step);
@@ -63,7 +63,7 @@ function describeSteps(trace: Trace, thing: Thing): readonly HistoryStep[] {
 }
 
 /** A site from a stack knows its function, also if that is synchronous. Callbacks of Node.js are no callers of the user's. */
-function withCaller(trace: Trace, text: TranslatableText, { task, source }: Step): TranslatableText {
+function withCaller(trace: Trace, text: TranslatableText, { task, source }: HistoryEntry): TranslatableText {
   const ofStack = source !== 0 && trace.sources.kind[source] === siteCode.error ? nameOfSource(trace, source) : '';
   const name = ofStack || (functionCodes.has(trace.tasks.kind[task]) ? nameOfTask(trace, task) : null);
   return name === null ? text : translatableText('{0}, in {1}', text, functionName(name));
@@ -77,7 +77,7 @@ const modeTexts: Readonly<Record<FileMode, TranslatableText>> = {
   rename: translatableText('replaced by another file'),
 };
 
-function sized(text: TranslatableText, { amount }: Step): TranslatableText {
+function sized(text: TranslatableText, { amount }: HistoryEntry): TranslatableText {
   return amount === 0 ? text : translatableText('{0} ({1})', text, { bytes: amount });
 }
 
@@ -85,7 +85,7 @@ function withDetail(text: TranslatableText, detail: TextValue): TranslatableText
   return detail === '' ? text : translatableText('{0} ({1})', text, detail);
 }
 
-const stepTexts: Readonly<Record<ThingStep, (step: Step, kind: ThingKind) => TranslatableText>> = {
+const stepTexts: Readonly<Record<ThingStep, (step: HistoryEntry, kind: ThingKind) => TranslatableText>> = {
   idle: (_, kind) => (kind === 'handles' ? translatableText('no longer keeps the process open') : translatableText('has nothing pending')),
   unread: (step) => sized(translatableText('has unread data and no reader'), step),
   paused: (step) => sized(translatableText('has unread data, and is paused'), step),

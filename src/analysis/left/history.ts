@@ -39,7 +39,7 @@ export function withoutMiddle<Step>(
   if (count <= 1) return steps.map(describe);
   const gap = {
     timeNs: timeOf(steps[maxStepsAtEachEnd]),
-    message: translatableText('{0} more steps', { count }),
+    message: translatableText('{0} more entries', { count }),
     location: null,
     task: -1,
   };

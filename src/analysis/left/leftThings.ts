@@ -11,7 +11,7 @@ import { observationsOf } from '../observations.ts';
 import { eventOn, programOf } from '../things/describeThing.ts';
 import { maxUsualListeners, pileAt } from '../things/piledListeners.ts';
 import { recordedThingsOf } from '../things/recordedThings.ts';
-import { type Step, stateAt, stepsUntil, type Thing } from '../things/thing.ts';
+import { type HistoryEntry, stateAt, stepsUntil, type Thing } from '../things/thing.ts';
 import { groupByLine, type Left, type Moment, relatedExit } from './left.ts';
 
 /** A program may keep a few files open, such as its logs. */
@@ -60,7 +60,7 @@ function leftStreams(moment: Moment, streams: readonly Thing[]): readonly Left[]
   const omitted = new Set(observationsOf(trace, 'thingsOmitted').map(({ name }) => name));
   const isEnd = moment.atNs === Number.POSITIVE_INFINITY;
   // A write that process.exit() has cut off will never complete.
-  const hasLasted = (thread: number, { step, timeNs }: Step): boolean =>
+  const hasLasted = (thread: number, { step, timeNs }: HistoryEntry): boolean =>
     moment.hasLasted(thread, timeNs) || (isEnd && step === 'writing' && exitCallOf(trace, thread) >= 0);
   const found = streams.flatMap((thing) => {
     const state = stateAt(thing, timeOf(thing.thread));
@@ -155,7 +155,7 @@ function leftChildren({ trace, timeOf, atNs }: Moment, children: readonly Thing[
   });
   return groupByLine(found, ({ thing }) => thing.location).map(([location, alike]) => {
     const [{ thing, exit, close }] = alike;
-    const after = ({ timeNs }: Step): TextValue => ({ ns: timeNs - thing.createdNs });
+    const after = ({ timeNs }: HistoryEntry): TextValue => ({ ns: timeNs - thing.createdNs });
     const message =
       close === undefined
         ? translatableText('The child process {0} ended after {1}, but its pipes are still open.', programOf(thing), after(exit))

@@ -10,7 +10,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { filesOf } from '../things/files.ts';
 import { pileAt } from '../things/piledListeners.ts';
 import { handleThingsOf, recordedThingsOf } from '../things/recordedThings.ts';
-import { type Step, stateAt, stepOf, type Thing } from '../things/thing.ts';
+import { type HistoryEntry, stateAt, stepOf, type Thing } from '../things/thing.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 import { type Lock, never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
@@ -71,7 +71,7 @@ function clearedAt(trace: Trace, timer: TaskIndex): { readonly task: TaskIndex; 
 function thingOfTask(trace: Trace, own: TaskIndex): Thing {
   const { tasks, slices, waits } = trace;
   const [source, endNs, isTimer] = [tasks.source[own], tasks.settledNs.at(own), timerCodes.has(tasks.kind[own])];
-  const steps: Step[] = isTimer
+  const steps: HistoryEntry[] = isTimer
     ? Array.from(slicesOf(trace, own), (slice) => stepOf('fire', slices.startNs.at(slice)))
     : Array.from(waitsOf(trace, own), (wait) =>
         stepOf(keywordOfWait(trace, wait) === 'yield' ? 'yield' : 'request', waits.startNs.at(wait), own, waits.source[wait]),

@@ -9,12 +9,11 @@ import { isDeepSource, isInPackage } from '../../model/userCode.ts';
 import { indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
 import { noteUnchecked } from '../cutSearches.ts';
-import { oncePerTrace } from '../oncePerTrace.ts';
 import { threadName } from '../threadNames.ts';
 import { valueLogOf } from '../values/valueLog.ts';
 import { type Conflict, findConflicts, isAtomic } from './findConflicts.ts';
 import { orderSteps } from './orderSteps.ts';
-import { type ProcessMemory, type Step, sharedMemoryOf } from './sharedMemory.ts';
+import { type MemoryOperation, type ProcessMemory, sharedMemoryOf } from './sharedMemory.ts';
 
 export type Race = Conflict & { count: number };
 
@@ -33,7 +32,6 @@ const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' |
 /** Each takes 8 bytes. */
 const maxClockEntries = 16e6;
 const maxNamedDoubts = 3;
-
 
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {
@@ -71,7 +69,7 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
   if (doubts.has('WebAssembly')) return skip(reasons.WebAssembly);
   if (doubts.has('budget')) skip(reasons.budget);
   const known = withoutGaps(trace, memory);
-  const isOpen = ({ hasRanges, ticket }: Step): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
+  const isOpen = ({ hasRanges, ticket }: MemoryOperation): boolean => hasRanges && !ranges.get(ticket)?.at(-1)?.isLast;
   if (known.length < steps.length || (!doubts.has('budget') && steps.some(isOpen))) skip(reasons.records);
   const [unprobed, ...others] = new Set([...findUnprobed(trace, steps), ...findUnseenUsers(trace, memory)]);
   if (unprobed !== undefined) {
@@ -97,12 +95,12 @@ function checkProcess(trace: Trace, memory: ProcessMemory, skip: (reason: string
 }
 
 /** Atomic operations of one size have no races. */
-function isUniformlyAtomic(accesses: readonly Step[]): boolean {
+function isUniformlyAtomic(accesses: readonly MemoryOperation[]): boolean {
   return accesses.every((each) => isAtomic(each) && each.bytes === accesses[0].bytes);
 }
 
 /** The threads that share memory, but have run no code with probes. An export can have steps and no values. */
-function findUnprobed({ tasks, values }: Trace, steps: readonly Step[]): ReadonlySet<ThreadIndex> {
+function findUnprobed({ tasks, values }: Trace, steps: readonly MemoryOperation[]): ReadonlySet<ThreadIndex> {
   const sharing = steps.filter(({ step }) => step === 'found' || step === 'given' || step === 'sent');
   const threads = new Set(sharing.map(({ task }) => tasks.thread[task]));
   for (const { step, task } of steps) if (step === 'read' || step === 'write') threads.delete(tasks.thread[task]);
@@ -114,8 +112,9 @@ function findUnprobed({ tasks, values }: Trace, steps: readonly Step[]): Readonl
 function findUnseenUsers(trace: Trace, { steps, originOf }: ProcessMemory): ReadonlySet<ThreadIndex> {
   const [{ tasks, header }, log] = [trace, valueLogOf(trace)];
   const isUsersRow = (row: number): boolean => !isInPackage(log!.spotOf(row).file, header.includedPaths);
-  const isUsersView = ({ subject }: Step): boolean => !header.isDeep || log === null || log.rowsOfObject(subject).some(isUsersRow);
-  const threadsOf = (some: readonly Step[]): Set<ThreadIndex> => new Set(some.map(({ task }) => tasks.thread[task]));
+  const isUsersView = ({ subject }: MemoryOperation): boolean =>
+    !header.isDeep || log === null || log.rowsOfObject(subject).some(isUsersRow);
+  const threadsOf = (some: readonly MemoryOperation[]): Set<ThreadIndex> => new Set(some.map(({ task }) => tasks.thread[task]));
   const seen = steps.filter((each) => each.step === 'view' || (isAccess(each) && each.source !== 0));
   const origins = new Set(
     seen.filter((each) => (each.step === 'view' ? isUsersView(each) : !isDeepSource(trace, each.source))).map(originOf),
@@ -127,7 +126,7 @@ function findUnseenUsers(trace: Trace, { steps, originOf }: ProcessMemory): Read
 }
 
 /** The steps before the first missing record, which may have been an edge. */
-function withoutGaps(trace: Trace, { steps, threads }: ProcessMemory): readonly Step[] {
+function withoutGaps(trace: Trace, { steps, threads }: ProcessMemory): readonly MemoryOperation[] {
   const gapNs = threads.reduce((first, thread) => Math.min(first, recordedGaps(trace, thread)[0]?.fromNs ?? Infinity), Infinity);
   const end = steps.findIndex(({ ticket, timeNs }, at) => ticket !== at + 1 || timeNs > gapNs);
   return end < 0 ? steps : steps.slice(0, end);

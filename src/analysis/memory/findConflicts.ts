@@ -6,7 +6,7 @@
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type Ordered, precedes } from './orderSteps.ts';
-import type { ProcessMemory, Step } from './sharedMemory.ts';
+import type { MemoryOperation, ProcessMemory } from './sharedMemory.ts';
 
 export interface Conflict {
   readonly first: Ordered;
@@ -22,8 +22,8 @@ const maxShadowCells = 32e6;
 /** About a second. */
 const maxVisits = 3e8;
 
-export const isWrite = ({ step }: Step): boolean => !step.endsWith('read');
-export const isAtomic = ({ step }: Step): boolean => step.includes('atomic');
+export const isWrite = ({ step }: MemoryOperation): boolean => !step.endsWith('read');
+export const isAtomic = ({ step }: MemoryOperation): boolean => step.includes('atomic');
 
 function canConflict(a: Ordered, b: Ordered): boolean {
   // Atomic operations are aligned, so two of one size that overlap have the same bytes.
@@ -67,7 +67,7 @@ export function findConflicts(
   return true;
 }
 
-function visitRuns(step: Step, ranges: ProcessMemory['ranges'], visit: (start: number, end: number) => void): void {
+function visitRuns(step: MemoryOperation, ranges: ProcessMemory['ranges'], visit: (start: number, end: number) => void): void {
   visit(step.offset, step.offset + step.bytes);
   for (const { offset, bytes, stride, count } of ranges.get(step.ticket) ?? [])
     for (let at = 0; at < count; at++) visit(offset + at * stride, offset + at * stride + bytes);

@@ -3,7 +3,7 @@
 //     thread 0     1 data[0] = 7     2 Atomics.store(flag)
 //     thread 1                                    ↘ 3 Atomics.load(flag)     4 data[0]
 //
-// The numbers are tickets. Step 4 has the clock (2,3): the last ticket of each thread that precedes it. So it follows step 1.
+// The numbers are tickets. MemoryOperation 4 has the clock (2,3): the last ticket of each thread that precedes it. So it follows step 1.
 // An atomic read follows the write whose value it has got, if both have the same bytes. An operation takes effect at some time between its
 // ticket and `overlap` tickets later, so a read follows each write that was not certainly replaced when the read started.
 
@@ -15,10 +15,10 @@ import { eventAt, visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { type ClockIndex, clockOf } from '../clocks/clocks.ts';
 import { edgesUpTo } from '../clocks/crossThreadEdges.ts';
-import type { ProcessMemory, Step } from './sharedMemory.ts';
+import type { MemoryOperation, ProcessMemory } from './sharedMemory.ts';
 
 export interface Ordered {
-  readonly step: Step;
+  readonly step: MemoryOperation;
   /** The position of its thread in `ProcessMemory.threads`, and in clocks. */
   readonly thread: number;
   /** Its own entry is not kept up to date, so that steps can share a clock. */
@@ -49,7 +49,11 @@ function follow(later: Ordered, earlier: Ordered | undefined): void {
 }
 
 /** `steps`: the first ones of the process, without a gap. Leaves out those that have not ended by the last. O(steps × threads²). */
-export function orderSteps(clocks: ClockIndex, { threads, originOf }: ProcessMemory, steps: readonly Step[]): readonly Ordered[] {
+export function orderSteps(
+  clocks: ClockIndex,
+  { threads, originOf }: ProcessMemory,
+  steps: readonly MemoryOperation[],
+): readonly Ordered[] {
   const start = createStarts(clocks, threads);
   const locations = new Map<string, Location>();
   const endings = new Map<number, (() => void)[]>();
@@ -77,7 +81,7 @@ export function orderSteps(clocks: ClockIndex, { threads, originOf }: ProcessMem
 }
 
 /** The function gives a step what its thread knows from its earlier steps, and through the edges of the trace. */
-function createStarts(clocks: ClockIndex, threads: readonly ThreadIndex[]): (step: Step) => Ordered {
+function createStarts(clocks: ClockIndex, threads: readonly ThreadIndex[]): (step: MemoryOperation) => Ordered {
   const { trace, edges } = clocks;
   const { events } = trace;
   const states = threads.map((thread) => {

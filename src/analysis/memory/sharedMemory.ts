@@ -9,18 +9,18 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
-export type Step = Observation<'memoryStep'>;
+export type MemoryOperation = Observation<'memoryStep'>;
 
 export interface ProcessMemory {
   /** All threads of the process. */
   readonly threads: readonly ThreadIndex[];
   /** In the order of their tickets. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly MemoryOperation[];
   /** By ticket. */
   readonly ranges: ReadonlyMap<number, readonly Observation<'memoryRange'>[]>;
   readonly doubts: ReadonlySet<MemoryDoubt>;
   /** The step that has created the buffer of a step; undefined if that is unknown. */
-  originOf(step: Step): Step | undefined;
+  originOf(step: MemoryOperation): MemoryOperation | undefined;
 }
 
 /** Only processes with several threads. O(observations + steps × log steps). */
@@ -45,13 +45,14 @@ function mainThreadOf({ threads }: Trace, thread: ThreadIndex): ThreadIndex {
 }
 
 /** A value and its clone have their buffers in the same order. A buffer that came another way is known only if its size is unique. */
-function findOrigins(trace: Trace, steps: readonly Step[]): ProcessMemory['originOf'] {
-  const keyOf = ({ task, buffer }: Step): number => buffer * trace.threads.length + trace.tasks.thread[task];
-  const only = (...kinds: readonly Step['step'][]): readonly Step[] => steps.filter(({ step }) => kinds.includes(step));
+function findOrigins(trace: Trace, steps: readonly MemoryOperation[]): ProcessMemory['originOf'] {
+  const keyOf = ({ task, buffer }: MemoryOperation): number => buffer * trace.threads.length + trace.tasks.thread[task];
+  const only = (...kinds: readonly MemoryOperation['step'][]): readonly MemoryOperation[] =>
+    steps.filter(({ step }) => kinds.includes(step));
   const senders = new Map(only('sent', 'given').map((step) => [passageOf(trace, step), step]));
   const sources = new Map(only('received', 'inherited').map((step) => [keyOf(step), senders.get(passageOf(trace, step))]));
   const bySize = Map.groupBy(only('created'), ({ bytes }) => bytes);
-  const origins = new Map<number, Step | undefined>();
+  const origins = new Map<number, MemoryOperation | undefined>();
   for (const step of only('created', 'found')) {
     const [source, alike] = [sources.get(keyOf(step)), bySize.get(step.bytes)];
     const passed = step.step === 'created' ? step : source && origins.get(keyOf(source));
@@ -61,7 +62,7 @@ function findOrigins(trace: Trace, steps: readonly Step[]): ProcessMemory['origi
 }
 
 /** Equal for the steps with which one buffer leaves a thread and enters another. */
-function passageOf(trace: Trace, { step, event, offset, subject, task, ticket }: Step): string {
+function passageOf(trace: Trace, { step, event, offset, subject, task, ticket }: MemoryOperation): string {
   const { events, threads, tasks } = trace;
   if (step === 'given') return `worker ${subject} ${offset}`;
   if (step === 'inherited') return `worker ${threads[tasks.thread[task]].threadId} ${offset}`;

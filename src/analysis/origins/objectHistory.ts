@@ -44,7 +44,7 @@ export function historyOfObject(log: ValueLog, row: ValueIndex): ObjectHistory |
     title: translatableText('The recorded history of {0}', nameAt(log, row) || valueAt(log, row)),
     steps: [
       ...step(uses[0], isMade ? translatableText('Created as {0}', value) : translatableText('First seen as {0}', value)),
-      ...related(log, omitted.count > 0 ? uses[0] : -1, translatableText('Steps that are left out: {0}', omitted)),
+      ...related(log, omitted.count > 0 ? uses[0] : -1, translatableText('Entries that are left out: {0}', omitted)),
       ...later,
     ],
   };

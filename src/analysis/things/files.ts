@@ -15,14 +15,14 @@ import { nearestUserCode } from '../blocks/nearestUserCode.ts';
 import { threadHas } from '../coverage.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Step, stepOf, type Thing } from './thing.ts';
+import { type HistoryEntry, stepOf, type Thing } from './thing.ts';
 
 /** The detail of a step `open` is its `FileMode`. That of a `close` is `read` or `write`. O(observations + events) once per trace. */
 export const filesOf: (trace: Trace) => readonly Thing[] = oncePerTrace((trace) => {
   const { events, tasks, strings } = trace;
   const keyOf = (thread: number, path: string): string => `${machineOf(trace, thread)} ${path}`;
   const open = { step: 'open', amount: 0 } as const;
-  const files = new Map<string, { readonly path: string; readonly steps: Step[] }>();
+  const files = new Map<string, { readonly path: string; readonly steps: HistoryEntry[] }>();
   for (const { path, mode: detail, ...row } of observationsOf(trace, 'fileOpened'))
     entryOf(files, keyOf(tasks.thread[row.task], path), () => ({ path, steps: [] })).steps.push({ ...row, ...open, detail });
   for (let event = 0; event < events.count && files.size > 0; event++) {
@@ -49,7 +49,7 @@ export const filesOf: (trace: Trace) => readonly Thing[] = oncePerTrace((trace) 
 });
 
 /** Beyond the budget for stacks, a step has only its task. */
-export function lineOfStep(trace: Trace, { source, task, timeNs }: Step): Thing['location'] {
+export function lineOfStep(trace: Trace, { source, task, timeNs }: HistoryEntry): Thing['location'] {
   return source !== 0 || task < 0 ? sourceLocation(trace, source) : nearestUserCode(trace, task, timeNs).location;
 }
 
@@ -58,7 +58,7 @@ export interface Overlap {
   /** Whether both have truncated and written the file. Otherwise one has read it. */
   readonly isWrite: boolean;
   /** The last two openings of these kinds before the first close. */
-  readonly opens: readonly [Step, Step];
+  readonly opens: readonly [HistoryEntry, HistoryEntry];
 }
 
 /** In the order of time for each file. Appending and renaming are atomic, so they are in no overlap. */
@@ -68,8 +68,8 @@ export const overlapsOf: (trace: Trace) => readonly Overlap[] = oncePerTrace((tr
     // A close does not say which of several ways to write it ends.
     if (file.steps.some(({ step, detail }) => step === 'open' && detail !== 'read' && detail !== 'replace')) return [];
     const found: Overlap[] = [];
-    const opens = { read: [] as Step[], write: [] as Step[] };
-    let closed: Step[] = [];
+    const opens = { read: [] as HistoryEntry[], write: [] as HistoryEntry[] };
+    let closed: HistoryEntry[] = [];
     for (const step of file.steps) {
       if (step.step === 'open') {
         opens[step.detail === 'read' ? 'read' : 'write'].push(step);

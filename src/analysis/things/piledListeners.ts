@@ -3,13 +3,13 @@
 import { lastSliceBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { isState, type Step, stepsUntil, type Thing } from './thing.ts';
+import { type HistoryEntry, isState, stepsUntil, type Thing } from './thing.ts';
 
 export interface Pile {
   readonly thing: Thing;
   readonly count: number;
   /** The recorded additions from the line that has the most; at least two. */
-  readonly adds: readonly Step[];
+  readonly adds: readonly HistoryEntry[];
   /** Whether any other line has added one too. */
   readonly isMixed: boolean;
   /** Whether their number was ever seen to fall. */

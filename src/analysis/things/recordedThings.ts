@@ -12,9 +12,9 @@ import { findAncestor } from '../ancestors.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { sourceBehind } from './sourceBehind.ts';
-import { isState, type Step, stepOf, type Thing } from './thing.ts';
+import { type HistoryEntry, isState, stepOf, type Thing } from './thing.ts';
 
-type Draft = { -readonly [Key in keyof Thing as Exclude<Key, 'emitted'>]: Thing[Key] } & { steps: Step[]; emitted?: Thing[] };
+type Draft = { -readonly [Key in keyof Thing as Exclude<Key, 'emitted'>]: Thing[Key] } & { steps: HistoryEntry[]; emitted?: Thing[] };
 
 /** O(observations) once per trace. A thing whose first record is missing is left out. */
 export const recordedThingsOf: (trace: Trace) => readonly Thing[] = oncePerTrace((trace) =>

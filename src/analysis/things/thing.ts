@@ -30,10 +30,10 @@ export interface Thing {
   readonly task: TaskIndex;
   readonly createdNs: Nanoseconds;
   /** In order of time. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly HistoryEntry[];
 }
 
-export interface Step {
+export interface HistoryEntry {
   readonly step: ThingStep;
   readonly timeNs: Nanoseconds;
   /** −1 for a state, which is read between callbacks. */
@@ -51,11 +51,11 @@ export function isState(step: ThingStep): boolean {
   return states.has(step);
 }
 
-export function stepOf(step: ThingStep, timeNs: Nanoseconds, task: TaskIndex = -1, source: SourceIndex = 0, detail = ''): Step {
+export function stepOf(step: ThingStep, timeNs: Nanoseconds, task: TaskIndex = -1, source: SourceIndex = 0, detail = ''): HistoryEntry {
   return { step, timeNs, task, source, amount: 0, detail };
 }
 
-export function stepsUntil({ steps }: Thing, atNs: Nanoseconds): readonly Step[] {
+export function stepsUntil({ steps }: Thing, atNs: Nanoseconds): readonly HistoryEntry[] {
   return steps.slice(
     0,
     countBefore(steps.length, (at) => steps[at].timeNs <= atNs),
@@ -63,6 +63,6 @@ export function stepsUntil({ steps }: Thing, atNs: Nanoseconds): readonly Step[]
 }
 
 /** Undefined if it has had none by then. */
-export function stateAt(thing: Thing, atNs: Nanoseconds): Step | undefined {
+export function stateAt(thing: Thing, atNs: Nanoseconds): HistoryEntry | undefined {
   return stepsUntil(thing, atNs).findLast(({ step }) => isState(step));
 }

@@ -73,7 +73,7 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
   const text = estimateTokens(whatIf) < spaceAfter(main) ? joinBlocks(main, whatIf) : main;
   return joinBlocks(
     text,
-    markdownSection(`Longest steps of the critical path${extentOfPath(report)}`, stepList(report.criticalPath, spaceAfter(text))),
+    markdownSection(`Longest parts of the critical path${extentOfPath(report)}`, stepList(report.criticalPath, spaceAfter(text))),
   );
 }
 

@@ -81,7 +81,7 @@ Exits with code 1 if the command failed, 0 if it didn't, and 130 if canceled.
 export const replayHelp = `Usage: trace-concurrency replay FILE [options] [-- command [args…]]
 
 Runs a command in the order that "explore" has saved in FILE. If the code has
-changed, it says at which step the run differs, and continues from there.
+changed, it says at which callback the run differs, and continues from there.
 
 Without a command, runs the one that you explored, in its folder. For a file
 from another machine, pass the command, which then runs in the current folder.

@@ -61,13 +61,13 @@ function listUncontrolled({ schedule, uncontrolled = [] }: Run, servers: readonl
 function describeKeptOrder({ schedule }: Run, uncontrolled: readonly string[]): string {
   const hasSeveralThreads = schedule.threads.filter((thread) => userSteps(thread).length > 0).length > 1;
   const open = hasSeveralThreads ? [...uncontrolled, 'the order between threads, beyond their messages'] : uncontrolled;
-  if (open.length === 0) return 'All recorded steps ran in their order.';
+  if (open.length === 0) return 'All recorded callbacks ran in their order.';
   return `The recorded callbacks kept their order, but the replay did not control ${open.join(', or ')}.`;
 }
 
 function describeDivergence({ step, steps, expected, found, otherData }: Divergence): readonly string[] {
   return [
-    `The run differs from the recording at step ${formatCount(step)} of ${formatCount(steps)}.`,
+    `The run differs from the recording at callback ${formatCount(step)} of ${formatCount(steps)}.`,
     `  Recorded: ${translateText(expected.text)}`,
     `  Now: ${found === null ? 'the thread ends' : translateText(found.text)}`,
     ...(otherData === null ? [] : [`  Before that, the bytes are different when ${translateText(otherData.text)}.`]),

@@ -54,13 +54,20 @@ function checkArguments(command: unknown, options: unknown): void {
 
 async function recordTo(path: string, command: readonly string[], options: api.RecordOptions): Promise<api.Recording> {
   const before = fileVersion(path);
-  const ending = await runCommandLine(['run', '--quiet', '--level=full', `--out=${path}`, ...(options.variables ? ['--variables'] : []), ...command], options);
+  const ending = await runCommandLine(
+    ['run', '--quiet', '--level=full', `--out=${path}`, ...(options.variables ? ['--variables'] : []), ...command],
+    options,
+  );
   if (fileVersion(path) !== before) return { ...readTrace(path), ...ending };
-  const reason = ending.stderr.trim().split('\n').at(-1) || `nothing was recorded in ${resolve(options.cwd ?? '')}; check cwd and timeoutMs`;
+  const reason =
+    ending.stderr.trim().split('\n').at(-1) || `nothing was recorded in ${resolve(options.cwd ?? '')}; check cwd and timeoutMs`;
   throw new LibraryError('RECORDING_FAILED', reason);
 }
 
-function runCommandLine(args: readonly string[], { cwd, env, timeoutMs }: api.RecordOptions): Promise<Omit<api.Recording, keyof api.Trace>> {
+function runCommandLine(
+  args: readonly string[],
+  { cwd, env, timeoutMs }: api.RecordOptions,
+): Promise<Omit<api.Recording, keyof api.Trace>> {
   const { commandLine } = installationIn(__dirname);
   return new Promise((done) => {
     // The option `timeout` would close the streams before the program has ended.

@@ -31,7 +31,10 @@ export function readTrace(path: string): api.Trace {
   const run = readRecordedRun(path);
   const records = countRecords(run);
   if (records > maxLoadedRecords)
-    throw new LibraryError('TRACE_TOO_LONG', `${path}: expected at most ${maxLoadedRecords} records, found ${records}; record a shorter run`);
+    throw new LibraryError(
+      'TRACE_TOO_LONG',
+      `${path}: expected at most ${maxLoadedRecords} records, found ${records}; record a shorter run`,
+    );
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
   const { damage } = run;
   return {
@@ -63,5 +66,8 @@ function eventOf(trace: Trace, id: unknown): EventIndex {
   const [, lane = '', sequence] = (typeof id === 'string' && /^(l\d+):([1-9]\d*)$/.exec(id)) || [];
   const thread = threadsById(trace).get(lane);
   if (thread !== undefined && Number(sequence) <= thread.eventCount) return eventAt(thread, Number(sequence));
-  throw new LibraryError('INVALID_ARGUMENT', `happensBefore: expected the id of an event of this trace, found ${inspect(id, { depth: -1 })}`);
+  throw new LibraryError(
+    'INVALID_ARGUMENT',
+    `happensBefore: expected the id of an event of this trace, found ${inspect(id, { depth: -1 })}`,
+  );
 }

@@ -17,7 +17,7 @@ const help = `Usage: trace-concurrency history [TRACE|PID] FILE:LINE|TABLE [--js
 
 Shows the history of each resource that a line has created or used: timers,
 streams, listeners, files, child processes, locks, generators and the tables of
-databases. Each step has its time, its call and its line. For a table, it lists
+databases. Each entry has its time, its call and its line. For a table, it lists
 the commands in their order, with their connections and transactions. In a
 trace with --variables, it also shows the objects of the line.
 

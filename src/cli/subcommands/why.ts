@@ -21,8 +21,8 @@ import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
 const help = `Usage: trace-concurrency why [TRACE|PID] [FILE:LINE|@ID] [options]
 
 Says where the values of a line came from, in a trace that was recorded with
---variables. A race comes first, as the story of two calls. Each step has an id
-such as @120, from which you can go on.
+--variables. A race comes first, as the story of two calls. Each origin has an
+id such as @120, from which you can go on.
 
 Of a line that ran several times, it takes the last run that has thrown, or else
 printed, or else the last one.
@@ -31,7 +31,7 @@ printed, or else the last one.
                  run of the line that has this value
   --output TEXT  Start at the code that has first printed this text
   --nth N        Take this recorded run of the line, counted from 1
-  --steps N      Show up to this many steps (default: ${defaultSteps})
+  --steps N      Show up to this many origins (default: ${defaultSteps})
   --json         Print one JSON object
 `;
 
@@ -78,11 +78,11 @@ function whyText(trace: Trace, { title, limit, story, values, origins, hasMore }
   return [
     colors.heading(printable(title)),
     ...(limit === undefined ? [] : wrap(printable(limitText(limit)), width)),
-    ...(steps.length === 0 ? ['No earlier step is recorded.'] : ['', ...steps.flat()]),
+    ...(steps.length === 0 ? ['No earlier origin is recorded.'] : ['', ...steps.flat()]),
     ...(`${title}${steps}`.includes(mask) ? wrap(`${mask} hides a text that has had a name such as token or password.`, width) : []),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),
-    ...(hasMore ? ['There are more steps. Ask for the id of one, or raise --steps.'] : []),
+    ...(hasMore ? ['There are more origins. Ask for the id of one, or raise --steps.'] : []),
   ].join('\n');
 }
 

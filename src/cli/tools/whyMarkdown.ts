@@ -18,9 +18,9 @@ export function whyMarkdown(trace: Trace, request: WhyRequest): string {
     markdownText(title, maxTokens.text),
     limit === undefined ? '' : markdownText(limitText(limit), maxTokens.text),
     story?.finding === undefined ? '' : markdownText(`Also a finding: ${story.finding}`, maxTokens.text),
-    fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier step is recorded.',
+    fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier origin is recorded.',
     values.length > 1 ? markdownSection('Values to follow', choices) : '',
-    hasMore ? 'There are more steps. Pass the id of one as target.' : '',
+    hasMore ? 'There are more origins. Pass the id of one as target.' : '',
   );
 }
 

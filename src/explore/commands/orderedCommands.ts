@@ -1,10 +1,10 @@
 // The commands of all threads of a run, in the order in which they have left for their servers.
 
-import type { CommandFacts, LoggedThread, Schedule, Step } from '../../model/schedule/schedule.ts';
+import type { CommandFacts, LoggedThread, Schedule, ScheduleStep } from '../../model/schedule/schedule.ts';
 
 export interface OrderedCommand extends CommandFacts {
   readonly thread: LoggedThread;
-  readonly step: Step;
+  readonly step: ScheduleStep;
   readonly turn: number;
 }
 

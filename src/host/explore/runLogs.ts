@@ -12,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Origin, Step, ThreadSchedule, Touch, Turn } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Origin, ScheduleStep, ThreadSchedule, Touch, Turn } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError, reportAsUnwritable } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -62,7 +62,7 @@ function parseLog(name: string, text: string, { touches, uncontrolled }: RunFact
     epochMs: 0,
     sites: {} as Record<string, OperationSite>,
     origins: {} as Record<string, Origin>,
-    steps: [] as Step[],
+    steps: [] as ScheduleStep[],
     delays: {} as Record<string, number>,
   };
   const turns: Record<string, Turn> = {};

@@ -53,7 +53,7 @@ function notesOf(text: string, { isGuessed, parser }: ShivizSyntax, executions: 
   const skipped = executions.map(({ events }) => events.skipped).filter(({ count }) => count > 0);
   const count = skipped.reduce((sum, each) => sum + each.count, 0);
   return [
-    'The log gives an order and no durations. Each step is shown as 1 ms.',
+    'The log gives an order and no durations. Each event is shown as 1 ms.',
     ...(isGuessed ? [`The parser was guessed, and --parser replaces it: ${parser.source}`] : []),
     ...leftOut(count, 'line', `that the parser does not match, first ${lineAt(text, skipped[0]?.offset ?? 0)}`),
   ];

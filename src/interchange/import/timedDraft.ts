@@ -5,7 +5,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import { checkCount, ImportError, importLimits, leftOut } from './importError.ts';
 import { type Imported, type SpanEnd, ThreadWriter } from './threadWriter.ts';
 
-interface Step {
+interface TimedRecord {
   readonly timeNs: number;
   readonly write: (writer: ThreadWriter, timeNs: number) => void;
 }
@@ -13,7 +13,7 @@ interface Step {
 export interface DraftThread {
   readonly process: string;
   readonly thread: string;
-  readonly steps: Step[];
+  readonly steps: TimedRecord[];
 }
 
 export interface Moment {

@@ -23,12 +23,12 @@ import { spotFields, valueShapes } from './spots.ts';
 
 /** What can still settle a promise, or call a continuation. */
 const holderFields = {
-    holder: holderKinds as typeof holderKinds,
-    variable: 'text',
-    className: 'text',
-    fields: 'text',
-    event: 'text',
-    packageName: 'text',
+  holder: holderKinds as typeof holderKinds,
+  variable: 'text',
+  className: 'text',
+  fields: 'text',
+  event: 'text',
+  packageName: 'text',
 } as const;
 
 /** `lock`, `obstacle`, `thing` and `group` identify an object, or the handles from one place, within the thread; 0 if unknown. */

@@ -1,7 +1,7 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
 import type { WritableFolders } from './lockstep.ts';
-import type { CommandFacts, Delays, OperationSite, Origin, Step, Touch, Turn } from './schedule.ts';
+import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -84,4 +84,4 @@ export type LogLine =
   | readonly ['userBuffer']
   | readonly ['command', step: string, turn: Turn, facts: CommandFacts]
   | readonly ['uncontrolled', name: string]
-  | readonly ['step', step: Step];
+  | readonly ['step', step: ScheduleStep];

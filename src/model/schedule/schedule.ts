@@ -27,7 +27,7 @@ export interface OperationSite {
 }
 
 /** One callback of the event loop, with the microtasks that follow it. */
-export interface Step {
+export interface ScheduleStep {
   readonly id: StepId;
   /**
    * A hash of the chain of its causes. If two calls of a function swap their order, their steps swap their ids, but keep their lineages.
@@ -56,7 +56,7 @@ export interface ThreadSchedule {
   /** `Date.now()` at the start. */
   readonly epochMs: number;
   readonly sites: Readonly<Record<string, OperationSite>>;
-  readonly steps: readonly Step[];
+  readonly steps: readonly ScheduleStep[];
   readonly delays: Delays;
   /** Set if the reads of sockets with the option `onread` are among its steps. */
   readonly holdsUserBuffers?: boolean;
@@ -119,7 +119,7 @@ export function siteOf({ sites }: Pick<ThreadSchedule, 'sites'>, id: string): Op
   return Object.hasOwn(sites, key) ? sites[key] : undefined;
 }
 
-export function isBackground(thread: Pick<ThreadSchedule, 'sites'>, { id }: Step): boolean {
+export function isBackground(thread: Pick<ThreadSchedule, 'sites'>, { id }: ScheduleStep): boolean {
   return siteOf(thread, id)?.isBackground !== false;
 }
 
@@ -143,6 +143,6 @@ export interface ScheduledRun {
 }
 
 /** The steps that don't belong to a test runner or to Node.js itself. */
-export function userSteps(thread: ThreadSchedule): readonly Step[] {
+export function userSteps(thread: ThreadSchedule): readonly ScheduleStep[] {
   return thread.steps.filter((step) => !isBackground(thread, step));
 }

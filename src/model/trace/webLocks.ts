@@ -5,10 +5,10 @@ import type { Observation, ObservationKind } from '../facts/observations.ts';
 import type { ThreadIndex } from './indexes.ts';
 import type { Trace } from './trace.ts';
 
-type Step = Extract<ObservationKind, `webLock${string}`>;
+type WebLockKind = Extract<ObservationKind, `webLock${string}`>;
 
 /** A step is absent if it has not happened, or lies in a gap. */
-export type WebLockRequest = { readonly thread: ThreadIndex } & { readonly [Kind in Step]?: Observation<Kind> };
+export type WebLockRequest = { readonly thread: ThreadIndex } & { readonly [Kind in WebLockKind]?: Observation<Kind> };
 
 /** The requests for each lock in the order of their grants, followed by those without one. O(observations + requests log requests). */
 export function groupWebLocks(
@@ -19,7 +19,7 @@ export function groupWebLocks(
   for (const row of observations) {
     if (!row.kind.startsWith('webLock')) continue;
     const thread = tasks.thread[row.task]!;
-    const request = entryOf(requests, `${thread} ${(row as Observation<Step>).request}`, () => ({ thread }));
+    const request = entryOf(requests, `${thread} ${(row as Observation<WebLockKind>).request}`, () => ({ thread }));
     Object.assign(request, { [row.kind]: row });
   }
   const keyOf = (request: WebLockRequest): string | undefined => (request.webLockGranted ?? request.webLockRequested)?.key;

@@ -7,7 +7,7 @@ import type { SampledSeries } from './sampledSeries.ts';
 
 const whole = 1 / counterScale.part;
 
-interface Step {
+interface Interval {
   readonly fromNs: number;
   readonly running: number;
   readonly runnable: number;
@@ -31,8 +31,8 @@ export function settleShares(series: readonly SampledSeries[]): readonly Sampled
 }
 
 /** One for each time at which either series changes. */
-function stepsOf(running: SampledSeries, runnable: SampledSeries): readonly Step[] {
-  const steps: Step[] = [];
+function stepsOf(running: SampledSeries, runnable: SampledSeries): readonly Interval[] {
+  const steps: Interval[] = [];
   for (let [ran, waited] = [0, 0]; ran < running.fromNs.length || waited < runnable.fromNs.length; ) {
     const fromNs = Math.min(running.fromNs[ran] ?? Infinity, runnable.fromNs[waited] ?? Infinity);
     if (running.fromNs[ran] === fromNs) ran++;
@@ -42,8 +42,8 @@ function stepsOf(running: SampledSeries, runnable: SampledSeries): readonly Step
   return steps;
 }
 
-function moveBack(steps: readonly Step[], endNs: number): readonly Step[] {
-  const moved: Step[] = [];
+function moveBack(steps: readonly Interval[], endNs: number): readonly Interval[] {
+  const moved: Interval[] = [];
   /** The excess, as share × time. */
   let [ran, waited] = [0, 0];
   for (let at = steps.length - 1; at >= 0; at--) {

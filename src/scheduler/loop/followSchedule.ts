@@ -1,7 +1,7 @@
 // Runs the steps of a recorded schedule in their order. What arrives early is held, and what is late is waited for.
 
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
-import { isBackground, type Step, type StepId, type ThreadSchedule } from '../../model/schedule/schedule.ts';
+import { isBackground, type ScheduleStep, type StepId, type ThreadSchedule } from '../../model/schedule/schedule.ts';
 import { crc32 } from '../../model/stored/crc32.ts';
 import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operations.ts';
 import { realMs } from '../virtualTime.ts';
@@ -14,7 +14,7 @@ const localTimeoutMs = 500;
 const chunkTimeoutMs = 500;
 const checkIntervalMs = 50;
 
-function operationOf({ id }: Step): string {
+function operationOf({ id }: ScheduleStep): string {
   return id.slice(0, id.indexOf('#'));
 }
 
@@ -76,14 +76,14 @@ export class Replay implements Order {
   }
 
   /** The next step of user code, after the background steps that were recorded before it. */
-  #candidates(): readonly Step[] {
+  #candidates(): readonly ScheduleStep[] {
     const { steps } = this.#recorded;
     let end = this.#position;
     while (end < steps.length && isBackground(this.#recorded, steps[end]!)) end++;
     return end < steps.length ? steps.slice(this.#position, end + 1) : [];
   }
 
-  #follow({ id }: Step, isInBackground: boolean): void {
+  #follow({ id }: ScheduleStep, isInBackground: boolean): void {
     const candidates = this.#candidates();
     // If this is the last step of the replay, its immediates must still come before the next timer.
     if (candidates.length > 0) this.#afterwards.onOtherCallback();
@@ -101,7 +101,7 @@ export class Replay implements Order {
     return realMs() - this.#waitingSinceMs!;
   }
 
-  #runIfReady(step: Step): Decision | undefined {
+  #runIfReady(step: ScheduleStep): Decision | undefined {
     const { operations, steps, timers } = this.#parts;
     if (step.kind === 'timer' || step.kind === 'immediate') {
       const dueMs = timers.dueMsOf(step.id);
@@ -122,7 +122,7 @@ export class Replay implements Order {
    * The operating system cuts a stream into chunks by chance, so the recorded ones are restored. If the bytes differ, for example by a
    * port number, the nearest boundary is used. Returns undefined if more bytes are expected.
    */
-  #chooseLength(held: readonly Callback[], [length, checksum]: NonNullable<Step['data']>): number | undefined {
+  #chooseLength(held: readonly Callback[], [length, checksum]: NonNullable<ScheduleStep['data']>): number | undefined {
     const chunks = leadingChunks(held);
     const ends: number[] = [];
     for (const { bytes } of chunks) ends.push((ends.at(-1) ?? 0) + bytes!.length);

@@ -45,7 +45,7 @@ const endTexts: Readonly<Record<ChainEnd, string>> = {
   sender: translatable('The chain begins with a message whose send is unknown: {0}.'),
   gap: translatable('Earlier causes are in a gap of the recording.'),
   unknown: translatable('No earlier cause was recorded.'),
-  limit: translatable('The chain is longer. Select its last step to continue.'),
+  limit: translatable('The chain is longer. Select its last link to continue.'),
 };
 
 /** Null for items that have no causes, such as lanes. */
@@ -79,7 +79,7 @@ export function historyOfWait(index: TraceIndex, wait: WaitIndex): Detail['histo
     const { time, text, select, source } = describeStep(index, step);
     return { time, text: [{ text, select }, ...(source === null ? [] : [{ text: ' ' }, { text: shortLocation(source), source }])] };
   });
-  return { title: t('Steps of the wait, the latest first'), lines };
+  return { title: t('Causes of the wait, the latest first'), lines };
 }
 
 /** The chain starts with the end of the wait, so its longest step can be far down. */
@@ -130,7 +130,7 @@ function titleOf(index: TraceIndex, selection: Selection, { step }: Anchor): str
 function endText({ trace, messages }: TraceIndex, { steps, end, block }: CauseChain, omitted: number): string {
   const last = steps.at(-1);
   const message = last?.kind === 'arrived' ? messages.receivedBy(last.event)[0] : undefined;
-  const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier step', 'earlier steps')}. ` : '';
+  const more = omitted > 0 && end !== 'limit' ? `${translateCount(omitted, 'earlier link', 'earlier links')}. ` : '';
   const level = !traceHas(trace, 'level full') ? ` ${t('What woke a task is recorded only at the full level.')}` : '';
   const detail =
     end === 'sender' ? unmatchedText(trace, message ?? -1) : displayName(trace.strings[trace.tasks.name[trace.slices.task[block]]] ?? '');

@@ -85,7 +85,7 @@ function queueRuleOf(trace: Trace, first: EventIndex, second: EventIndex): Queue
 }
 
 function causalVerdict(name: string, steps: number): string {
-  return steps === 0 ? t('{0} happened first', name) : t('{0} happened first, by {1}', name, translateCount(steps, 'step', 'steps'));
+  return steps === 0 ? t('{0} happened first', name) : t('{0} happened first, by {1}', name, translateCount(steps, 'link', 'links'));
 }
 
 function itemOf(index: TraceIndex, name: 'A' | 'B', selection: Selection): (PairOrder['items'][number] & { event: number }) | null {

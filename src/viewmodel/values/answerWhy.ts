@@ -36,13 +36,13 @@ function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Fi
   const answer = asked && askWhy(log, asked);
   if (answer === null) return unanswered(question.kind === 'value' ? notFound(question.text) : nothingHere());
   const { limit } = answer;
-  const more = answer.hasMore ? t('There are more steps. Ask about one of these to go on.') : null;
+  const more = answer.hasMore ? t('There are more origins. Ask about one of these to go on.') : null;
   return {
     title: translateText(answer.title),
     subjects: answer.subjects.map((row) => showValue(log, row)),
     steps: answer.origins.map((origin) => stepOf(log, origin, findings)),
     ...(limit && { limit: { files: limit.files, packageName: limit.packageName, text: translateText(limit.message) } }),
-    note: answer.origins.length === 0 ? t('No earlier step is recorded.') : more,
+    note: answer.origins.length === 0 ? t('No earlier origin is recorded.') : more,
   };
 }
 

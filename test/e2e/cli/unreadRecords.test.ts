@@ -15,5 +15,5 @@ it('export warns that records were not read', async () => {
 
 it('diff does not claim to have compared all of both runs', async () => {
   const { stdout } = await runCliHere(makeTrace(), 'diff', 'a.ctrace', 'a.ctrace', '--json');
-  expect(JSON.parse(stdout).missing).toContain('Only a part of A was recorded or loaded, so steps may be matched wrongly.');
+  expect(JSON.parse(stdout).missing).toContain('Only a part of A was recorded or loaded, so events may be matched wrongly.');
 });

@@ -48,7 +48,7 @@ describe('a comparison', () => {
   it('does not report a call that a damaged trace lacks', () => {
     expect(compare('enter(f) exit(f) settle(f)', '', 'truncated')).toEqual([
       'B is damaged, and was compared up to the damage: truncated',
-      'Steps that only one run contains are not listed.',
+      'Events that only one run contains are not listed.',
     ]);
   });
 

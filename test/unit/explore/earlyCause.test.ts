@@ -6,7 +6,7 @@ import { styleFor } from '../../../src/cli/terminal/style.ts';
 import { Exploration } from '../../../src/explore/exploration.ts';
 import { singleDelaysFor } from '../../../src/explore/shrink.ts';
 import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
-import type { Delays, Schedule, ScheduledRun, Step } from '../../../src/model/schedule/schedule.ts';
+import type { Delays, Schedule, ScheduledRun, ScheduleStep } from '../../../src/model/schedule/schedule.ts';
 
 function siteAt(api: string, line: number) {
   const call = { file: 'app.mjs', line, column: 1 };
@@ -15,9 +15,9 @@ function siteAt(api: string, line: number) {
 
 /** `stat` completes at 1 ms, and timers fire at these times. */
 function scheduleOf(timersMs: readonly number[], delays: Delays): Schedule {
-  const steps: Step[] = [
+  const steps: ScheduleStep[] = [
     { id: 'stat.1#0', lineage: 'stat', kind: 'completion', atMs: 1 + (delays['stat.1#0'] ?? 0) },
-    ...timersMs.map((atMs, index): Step => ({ id: `timer.${index}#0`, lineage: `timer${index}`, kind: 'timer', atMs })),
+    ...timersMs.map((atMs, index): ScheduleStep => ({ id: `timer.${index}#0`, lineage: `timer${index}`, kind: 'timer', atMs })),
   ];
   const sites = { stat: siteAt('stat', 1), timer: siteAt('setTimeout', 2) };
   return { seed: 0, threads: [{ name: 'main', epochMs: 0, sites, steps: steps.sort((a, b) => a.atMs - b.atMs), delays }] };

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { Exploration } from '../../../src/explore/exploration.ts';
 import type { Runner } from '../../../src/explore/run.ts';
 import type { Plan } from '../../../src/model/schedule/contract.ts';
-import type { ScheduledRun, Step } from '../../../src/model/schedule/schedule.ts';
+import type { ScheduledRun, ScheduleStep } from '../../../src/model/schedule/schedule.ts';
 import { translateText } from '../../../src/text/translate.ts';
 
 async function explain(runOf: (plan: Plan) => ScheduledRun): Promise<readonly string[]> {
@@ -34,7 +34,7 @@ function siteAt(api: string, line: number) {
 /** A program that fails if `stat` completes before its timer of 2 ms fires. */
 function raceOf({ seed, delays }: Plan): ScheduledRun {
   const lateMs = delays.main?.['stat.0#0'] ?? 0;
-  const steps: Step[] = [
+  const steps: ScheduleStep[] = [
     { id: 'stat.0#0', lineage: 'stat', kind: 'completion', atMs: 0.1 + lateMs },
     { id: 'timer.0#0', lineage: 'timer', kind: 'timer', atMs: 2 },
   ];

@@ -136,14 +136,14 @@ describe('order', () => {
 
   const twoSockets = 'A: init(g,TCPWRAP) init(h,TCPWRAP) before(g) a after(g) before(h) b send(m) after(h) before(h) c after(h) exit';
   it.each([
-    ['a cause and its effect', relay, 'a', 'x', 'A happened first, by 3 steps'],
-    ['an effect and its cause', relay, 'x', 'b', 'B happened first, by 1 step'],
+    ['a cause and its effect', relay, 'a', 'x', 'A happened first, by 3 links'],
+    ['an effect and its cause', relay, 'x', 'b', 'B happened first, by 1 link'],
     [
       'the start of a thread and the message of a later callback',
       `A: a init(h,MESSAGEPORT) before(h) after(h) before(h) send(m) after(h) exit\nB: ${' '.repeat(70)} recv(m) x exit`,
       'a',
       'x',
-      'A happened first, by 1 step',
+      'A happened first, by 1 link',
     ],
     ['two events of one slice', relay, 'b', 'c', 'A happened first'],
     ['concurrent events', relay, 'c', 'x', 'Neither happened before the other'],

@@ -116,7 +116,7 @@ function selectionEntries(): readonly LegendEntry[] {
     { meaning: t('The selected item.'), slices: slice(30, 70), focus: { selected: { interval: { fromNs: 30, toNs: 70 }, row: 0 } } },
     { meaning: t('The selected area.'), threads: [strip()], focus: { range: { area: { fromNs: 30, toNs: 70, rows: null }, rows: [] } } },
     { meaning: t('A finding, with its number in the panel.'), threads: [strip()], flag: '1' },
-    { meaning: t('A step on the way of a value, with its number in the panel.'), focus: { origins: [origin] } },
+    { meaning: t('An origin of a value, with its number in the panel.'), focus: { origins: [origin] } },
     {
       meaning: t('The chain of causes that led to the selection.'),
       rows: twoRows,

@@ -99,7 +99,7 @@ function createCaption(pathLength: HTMLElement): HTMLElement {
     line(
       t('Critical path'),
       pathLength,
-      t('The steps that determined how long the run took, in the colors of their threads. Solid: running. Tinted: waiting.'),
+      t('The work and the waits that determined how long the run took, in the colors of their threads. Solid: running. Tinted: waiting.'),
     ),
   );
 }

@@ -41,7 +41,7 @@ export function createStepCard(panel: HTMLElement, control: StepControl): HTMLEl
 
 function describeSegment({ fromNs, toNs, steps, largest: { action, ns } }: BandSegment): Child[] {
   const facts = [formatDuration(ns), ...(action.source === null ? [] : [shortLocation(action.source)])];
-  const combined = t('The largest part of {0} steps in {1}', formatCount(steps), formatDuration(toNs - fromNs));
+  const combined = t('The largest of {0} parts in {1}', formatCount(steps), formatDuration(toNs - fromNs));
   return [element('strong', {}, action.label), element('div', {}, facts.join(' · ')), steps === 1 ? null : element('div', {}, combined)];
 }
 
@@ -49,7 +49,7 @@ export function listenToStepKeys(box: HTMLElement, { bounds, story, select }: St
   let atNs = -1;
   box.setAttribute(
     'aria-description',
-    t('The up and down arrow keys select the steps of the critical path, or with Shift those of the program.'),
+    t('The up and down arrow keys select the parts of the critical path, or with Shift those of the program.'),
   );
   box.addEventListener('keydown', (event) => {
     if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;

@@ -46,7 +46,7 @@ function barOf(part: ActionTotal, fraction: number, actions: StoryActions): Bar 
   const { action, ns, hue, select } = part;
   const { id, source, state } = action;
   const label = withOffCpu(action.label, part);
-  const link = button({ class: 'link covering', 'data-key': id, title: t('Select the longest step') }, () => actions.select(select), label);
+  const link = button({ class: 'link covering', 'data-key': id, title: t('Select the longest part') }, () => actions.select(select), label);
   for (const type of ['pointerenter', 'focus']) link.addEventListener(type, () => actions.highlight(id));
   for (const type of ['pointerleave', 'blur', 'click']) link.addEventListener(type, () => actions.highlight(null));
   return {

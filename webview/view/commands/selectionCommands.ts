@@ -48,16 +48,16 @@ export function askWhy({ store, asking, announcer }: ViewContext): void {
   else announcer.showToast(t('Select a line of output or a failure, in a run with variables'));
 }
 
-type Step = 'next' | 'previous' | 'cause' | 'effect';
+type Move = 'next' | 'previous' | 'cause' | 'effect';
 
-const noNeighborTexts: Readonly<Record<Step, string>> = {
+const noNeighborTexts: Readonly<Record<Move, string>> = {
   next: translatable('No next item in this task'),
   previous: translatable('No previous item in this task'),
   cause: translatable('No known cause'),
   effect: translatable('No known effect'),
 };
 
-export function stepSelection(context: TimelineContext, direction: Step): void {
+export function stepSelection(context: TimelineContext, direction: Move): void {
   const shown = shownAnswer(context.store.get());
   if (shown !== null && (direction === 'cause' || direction === 'effect')) {
     context.asking.showStep(shown.step + (direction === 'cause' ? 1 : -1), 'zoom');

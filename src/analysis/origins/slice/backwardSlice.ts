@@ -6,9 +6,9 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { followRow } from './followRow.ts';
 import { followContents, followCopied } from './reads.ts';
 import type { Reason } from './reasons.ts';
-import type { Dependence, Handover, SliceNode, SliceRead, Slicer, Step } from './slicer.ts';
+import type { Dependence, Handover, OriginLink, SliceNode, SliceRead, Slicer } from './slicer.ts';
 
-export type SliceStep = Step & { readonly node: SliceNode };
+export type SliceStep = OriginLink & { readonly node: SliceNode };
 
 /** Each list is in the order in which it was found. */
 export interface Slice {

@@ -8,7 +8,7 @@ import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { argumentsAmong, inputsOf } from './operands.ts';
-import type { Read, Slicer, Step } from './slicer.ts';
+import type { OriginLink, Read, Slicer } from './slicer.ts';
 
 /** A shorter value is too often equal by chance. */
 const minPreviewLength = 10;
@@ -137,7 +137,7 @@ export function followRewrite(log: ValueLog, read: ValueIndex, owner: number, wr
   if (calls.length > 0) addEffects(log, calls, { given: 'holder', to: read }, slicer);
 }
 
-type Given = Pick<Extract<Step, { type: 'effects' }>, 'given' | 'to'>;
+type Given = Pick<Extract<OriginLink, { type: 'effects' }>, 'given' | 'to'>;
 
 function followCalls(log: ValueLog, read: Omit<Read, 'of' | 'source'>, given: Given, slicer: Slicer): void {
   const earlier = read.changes.filter(({ row }) => row < read.row && log.statementOf(row) !== log.statementOf(read.row));

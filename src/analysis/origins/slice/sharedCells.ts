@@ -5,7 +5,7 @@ import { entryOf } from '../../../model/entryOf.ts';
 import { isAccess } from '../../../model/kinds/memorySteps.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { isWrite } from '../../memory/findConflicts.ts';
-import { type ProcessMemory, type Step, sharedMemoryOf } from '../../memory/sharedMemory.ts';
+import { type MemoryOperation, type ProcessMemory, sharedMemoryOf } from '../../memory/sharedMemory.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { Change, Place } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -13,9 +13,9 @@ import { writersOf } from '../../values/writers.ts';
 import type { Slicer } from './slicer.ts';
 
 interface View {
-  readonly view: Step;
+  readonly view: MemoryOperation;
   /** All steps on the same memory. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly MemoryOperation[];
   readonly ranges: ProcessMemory['ranges'];
   /** By key. */
   readonly cells: Map<string, Cell>;
@@ -25,7 +25,7 @@ interface Cell {
   /** The assignments with values, in order of time, by view. */
   readonly assigned: readonly { readonly place: Place; readonly changes: readonly Change[] }[];
   /** All writes of its bytes, in order of time. */
-  readonly writes: readonly Step[];
+  readonly writes: readonly MemoryOperation[];
 }
 
 /** By object. */

@@ -99,7 +99,7 @@ type StepFacts =
   | { readonly type: 'command'; readonly command: Command; readonly isKnown: boolean; readonly earlier: readonly Change[] };
 
 /** A point of the slice that an answer can show. `from` and `to` are those of an `Origin`, and `to` is the subject by default. */
-export type Step = StepFacts & {
+export type OriginLink = StepFacts & {
   readonly kind: StepKind;
   readonly from: ValueIndex;
   readonly to?: ValueIndex;
@@ -109,7 +109,7 @@ export type Step = StepFacts & {
 
 /** Takes the dependences of one criterion. */
 export interface Slicer {
-  step(step: Step): void;
+  step(step: OriginLink): void;
   read(read: Read): void;
   handover(handover: Handover): void;
   /** The same value was at this row before. That costs no distance. */

@@ -7,7 +7,7 @@ import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { findDataRaces, type Race } from '../../memory/dataRaces.ts';
 import { isAtomic, isWrite } from '../../memory/findConflicts.ts';
-import type { Step } from '../../memory/sharedMemory.ts';
+import type { MemoryOperation } from '../../memory/sharedMemory.ts';
 import { threadName } from '../../threadNames.ts';
 
 export const dataRace: Rule = {
@@ -40,9 +40,9 @@ function merge(alike: readonly Found[]): Found {
 
 /** The finding is at the write that is not atomic, if there is one. */
 function describe(trace: Trace, { first, second, offset, count }: Race): Found {
-  const rankOf = (step: Step): number => (isAtomic(step) ? 2 : isWrite(step) ? 0 : 1);
-  const lineOf = ({ source }: Step): number => trace.sources.line[source];
-  const threadOf = ({ task }: Step): number => trace.tasks.thread[task];
+  const rankOf = (step: MemoryOperation): number => (isAtomic(step) ? 2 : isWrite(step) ? 0 : 1);
+  const lineOf = ({ source }: MemoryOperation): number => trace.sources.line[source];
+  const threadOf = ({ task }: MemoryOperation): number => trace.tasks.thread[task];
   const steps = [first.step, second.step].sort((a, b) => rankOf(a) - rankOf(b) || lineOf(a) - lineOf(b) || threadOf(a) - threadOf(b));
   const location = sourceLocation(trace, steps[0].source);
   return {
@@ -61,7 +61,7 @@ function describe(trace: Trace, { first, second, offset, count }: Race): Found {
   };
 }
 
-function accessText(trace: Trace, step: Step): TranslatableText {
+function accessText(trace: Trace, step: MemoryOperation): TranslatableText {
   const [thread, code] = [threadName(trace, trace.tasks.thread[step.task]), nameOfSource(trace, step.source) || 'Atomics'];
   if (code.endsWith(']'))
     return isWrite(step) ? translatableText('{0} wrote {1}', thread, code) : translatableText('{0} read {1}', thread, code);

@@ -10,7 +10,7 @@ import type { Found, Rule } from '../../findings/rule.ts';
 import { eventOn } from '../../things/describeThing.ts';
 import { type Pile, pileAt } from '../../things/piledListeners.ts';
 import { recordedThingsOf } from '../../things/recordedThings.ts';
-import type { Step } from '../../things/thing.ts';
+import type { HistoryEntry } from '../../things/thing.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 import { mergeAlike } from '../../waitGraph/describeWaits.ts';
 import { thresholds } from './thresholds.ts';
@@ -47,7 +47,7 @@ function isLeak(trace: Trace, { count, adds, hasShrunk }: Pile): boolean {
 }
 
 /** Of the request, or else of the async function that has waited after it added the listener. Infinite for other code, whose purpose may last. */
-function endOfWork(trace: Trace, { task, timeNs }: Step): number {
+function endOfWork(trace: Trace, { task, timeNs }: HistoryEntry): number {
   const { tasks, spans, waits } = trace;
   const owner = ownerAt(trace, task, timeNs);
   if (owner !== null && spans.status[owner.span] !== 0) return spans.endNs.at(owner.span) || Number.POSITIVE_INFINITY;

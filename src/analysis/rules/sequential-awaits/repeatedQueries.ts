@@ -17,7 +17,7 @@ import { waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { thresholds } from './thresholds.ts';
 
-interface Step {
+interface AwaitedQuery {
   /** Of the function with the loop. */
   readonly wait: WaitIndex;
   readonly command: Command;
@@ -45,9 +45,9 @@ export function findRepeatedQueries(trace: Trace): readonly Found[] {
 }
 
 /** The commands that each function has waited for, directly or in the functions that it has called. */
-function stepsByTask(trace: Trace): ReadonlyMap<TaskIndex, readonly Step[]> {
+function stepsByTask(trace: Trace): ReadonlyMap<TaskIndex, readonly AwaitedQuery[]> {
   const { tasks, waits } = trace;
-  const steps = new Map<TaskIndex, Step[]>();
+  const steps = new Map<TaskIndex, AwaitedQuery[]>();
   for (const [command, call] of callsOf(trace).byCommand) {
     if (!command.isAnswered || isSynchronous(command) || (command.role !== 'read' && command.role !== 'write')) continue;
     for (let { wait } = call, step = 0; wait >= 0 && step < maxCallers; step++) {
@@ -62,7 +62,7 @@ function stepsByTask(trace: Trace): ReadonlyMap<TaskIndex, readonly Step[]> {
 }
 
 /** In a request, or for each row of an earlier result. Other loops can be a migration, a consumer or a benchmark. */
-function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly Step[], all: readonly Step[]): boolean {
+function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly AwaitedQuery[], all: readonly AwaitedQuery[]): boolean {
   const { waits, spans } = trace;
   const [first, last] = [steps[0].wait, steps.at(-1)!.wait];
   const isPerRow = all.some(({ wait, command }) => wait < first && command.rows === steps.length);
@@ -83,7 +83,7 @@ function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {
   return spanKinds[trace.spans.kind[span]] === 'request' && trace.spans.endNs.at(span) >= untilNs;
 }
 
-function describe(trace: Trace, steps: readonly Step[], alike: readonly (readonly Step[])[]): Found {
+function describe(trace: Trace, steps: readonly AwaitedQuery[], alike: readonly (readonly AwaitedQuery[])[]): Found {
   const { waits } = trace;
   const [{ wait, command }] = steps;
   const found = foundAt(trace, 'sequentialAwaits', waits.task[wait], waits.source[wait]);

@@ -70,7 +70,7 @@ function hasLongWait({ waits }: Trace): boolean {
   return false;
 }
 
-/** A wait for a package can consist of many short steps, of which none stands out on the critical path. */
+/** A wait for a package can consist of many short parts, of which none stands out on the critical path. */
 function findExplainedWait(trace: Trace): readonly Found[] {
   const { waits, tasks } = trace;
   let [wait, ns] = [-1, longWaitNs];

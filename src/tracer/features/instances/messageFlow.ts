@@ -126,7 +126,8 @@ export function passUp({ transit: { envelope }, result }: Frame, caller: Frame, 
 
 /** A variable or a parameter has got a value. `array`: what its loop goes through. `isAwaited`: it comes from a promise. */
 export function see(frame: Frame, value: unknown, site: number, parts: InstanceParts, array?: unknown, isAwaited = false): void {
-  const isMessage = frame.owner === undefined ? seeOutsideNodes(frame, value, site, array) : seeInNode(frame, value, site, parts, array, isAwaited);
+  const isMessage =
+    frame.owner === undefined ? seeOutsideNodes(frame, value, site, array) : seeInNode(frame, value, site, parts, array, isAwaited);
   if (!isMessage && array !== undefined) noteFound(frame, value);
 }
 

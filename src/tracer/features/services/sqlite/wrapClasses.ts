@@ -2,7 +2,7 @@
 
 import { getPrototypeOf, SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty } from '../../../base/properties.ts';
-import { type SqliteLibrary, type Hooks, wrapMethod } from '../../../sources/sqlite.ts';
+import { type Hooks, type SqliteLibrary, wrapMethod } from '../../../sources/sqlite.ts';
 import { codeOfError } from './errorCodes.ts';
 import type { Connection, Query } from './query.ts';
 import type { Call, QueryRecorder } from './queryRecorder.ts';
