@@ -113,7 +113,7 @@ describe('a race that cannot be checked', () => {
     ['run --variables', [], ''],
     ['WebAssembly', ['--variables'], 'new WebAssembly.Memory({ initial: 1, maximum: 1, shared: true });'],
     ['vm context', ['--variables'], `process.getBuiltinModule('vm').runInNewContext('new Int8Array(b)', { b: a.buffer })[0];`],
-    ['first 200,000 steps', ['--variables'], 'for (let i = 0; i < 200_000; i++) Atomics.add(a, 0, 1);'],
+    ['first 200,000 operations', ['--variables'], 'for (let i = 0; i < 200_000; i++) Atomics.add(a, 0, 1);'],
   ])('says "%s", and is no finding @variant %#', async (reason, options, code) => {
     const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
       const a = workerData ?? new Int32Array(new SharedArrayBuffer(4));

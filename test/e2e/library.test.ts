@@ -56,7 +56,7 @@ it.each([
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeoutMs: -1 })],
   ['INVALID_ARGUMENT', () => record('app.cjs')],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeout: 5 })],
-  ['RECORDING_FAILED', (cwd) => record(['missing.ts'], { cwd, out: 'a.ctrace' })],
+  ['RECORDING_FAILED', (cwd) => record(['--', 'no-such-command'], { cwd, out: 'a.ctrace' })],
   ['INPUT_MISSING', (cwd) => openTrace(join(cwd, 'missing.ctrace'))],
   ['TRACE_NOT_A_TRACE', (cwd) => openTrace(join(cwd, 'app.cjs'))],
 ])('rejects bad input with %s (%#)', async (code, call) => await expect(call((await recorded()).cwd)).rejects.toMatchObject({ code }));

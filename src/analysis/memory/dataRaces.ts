@@ -19,7 +19,7 @@ export type Race = Conflict & { count: number };
 
 const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' | 'size', string>> = {
   'no variables': 'in the memory that your code shares between threads. To check it, use run --variables, or Run Again with Variables',
-  budget: `after the first ${maxMemorySteps / 1000},000 steps on shared memory. Try fewer rounds`,
+  budget: `after the first ${maxMemorySteps / 1000},000 operations on shared memory. Try fewer rounds`,
   WebAssembly: 'because WebAssembly has shared memory, and can order threads without records',
   addon: 'because a native addon was loaded, which can order threads without records',
   context: 'because code in a vm context uses shared memory, and can order threads without records',
