@@ -1,23 +1,26 @@
-// The cost of the whole command on three large published programs: a server, a build and a test suite. Needs Linux and GNU time.
+// The cost of the whole command on three large published programs and a small application. Needs Linux, GNU time and Postgres.
 //
 // BENCH_ONLY selects programs and variants: `BENCH_ONLY=build,warm npm run bench -- projects`.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { startPostgres } from '../support/serviceServers.ts';
 import { type BenchmarkResult, createResult, percentile } from './benchmarkResult.ts';
 import { ratios, rounds, selected } from './pairs.ts';
-import { programs } from './projects/programs.ts';
+import { application, createApplicationWorkspace } from './projects/application.ts';
+import { type Program, programs } from './projects/programs.ts';
 import { measureSampleMs } from './projects/sample.ts';
-import { measure, provideFor, reference, type Usage, type Variant, variants } from './projects/variants.ts';
+import { measure, optionsOf, provideFor, reference, type Usage, type Variant, variants } from './projects/variants.ts';
 import { type Load, measureWatchedServer } from './projects/watchedServer.ts';
 import { createWorkspace } from './projects/workspace.ts';
 import { referenceBuild, root } from './reference.ts';
 
-type Name = keyof typeof programs;
+type Name = keyof typeof programs | keyof typeof applicationRequests;
 type Figure = Exclude<keyof Usage, 'work'>;
 type Run = Usage & { readonly variant: Variant };
 
+const applicationRequests = { application: 2000, short: 10 };
 const caches = ['warm', 'empty'] as const;
 const loads = {
   watch: { levels: ['watch'], warmUpRequests: 8000, measuredRequests: 3000 },
@@ -27,11 +30,11 @@ const loads = {
 } as const satisfies Record<string, Load>;
 
 /** Runs the variants in their order, always two at a time. */
-async function measureAll(name: Name, order: readonly Variant[], workspace: string): Promise<readonly Run[]> {
+async function measureAll(program: Program, order: readonly Variant[], workspace: string): Promise<readonly Run[]> {
   const runs: Run[] = [];
   const queue = order.entries();
   const work = async (): Promise<void> => {
-    for (const [at, variant] of queue) runs[at] = { variant, ...(await measure(programs[name], variant, workspace)) };
+    for (const [at, variant] of queue) runs[at] = { variant, ...(await measure(program, variant, workspace)) };
   };
   // After a failure, the other run must end before its folder is deleted.
   for (const result of await Promise.allSettled([work(), work()])) if (result.status === 'rejected') throw result.reason;
@@ -40,7 +43,7 @@ async function measureAll(name: Name, order: readonly Variant[], workspace: stri
 
 function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[] {
   const values = (variant: Variant, figure: Figure): readonly number[] =>
-    runs.filter((run) => run.variant === variant).map((run) => run[figure]!);
+    runs.filter((run) => run.variant === variant).flatMap((run) => run[figure] ?? []);
   const compare = (label: string, figure: Figure, variant: Variant, other: Variant, target?: number): readonly BenchmarkResult[] => {
     const [own, others] = [values(variant, figure), values(other, figure)];
     if (own.length === 0 || others.length === 0) return [];
@@ -60,7 +63,13 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
     createResult(`projects/${name}: CPU alone`, 's', values('alone', 'cpuSeconds'), { note: runs[0].work }),
     ...tools.flatMap((variant) => compare('CPU', 'cpuSeconds', variant, 'alone')),
     ...caches.flatMap((cache) => compare('CPU', 'cpuSeconds', cache, `reference ${cache}`, 0.95)),
+    ...compare('CPU', 'cpuSeconds', 'warm', 'OpenTelemetry', name in applicationRequests ? 1 : undefined),
+    ...compare('CPU', 'cpuSeconds', '--deep', 'reference --deep'),
+    ...compare('CPU', 'cpuSeconds', '--deep empty', 'reference --deep empty'),
     ...profileCost,
+    ...compare('wait after the end', 'waitSeconds', 'warm', 'reference warm'),
+    ...compare('wait after the end', 'waitSeconds', '--deep', 'reference --deep'),
+    ...compare('CPU of check', 'checkSeconds', 'warm', 'reference warm'),
     ...compare('CPU of the report', 'reportSeconds', 'warm', 'reference warm', name === 'build' ? 0.35 : undefined),
     ...tools.flatMap((variant) => compare('peak memory', 'peakKiB', variant, 'alone')),
     ...compare('peak memory', 'peakKiB', 'warm', 'reference warm', 1),
@@ -69,19 +78,30 @@ function resultsOf(name: Name, runs: readonly Run[]): readonly BenchmarkResult[]
   ];
 }
 
-async function measureProgram(name: Name, workspace: string): Promise<readonly BenchmarkResult[]> {
-  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, ['--profile', '--deep']).includes(variant));
-  provideFor(chosen);
-  const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile' || variant === '--deep');
-  await measureAll(name, fillingCaches, workspace);
+async function measureProgram(name: Name, program: Program, workspace: string): Promise<readonly BenchmarkResult[]> {
+  const withOptions = variants.filter((variant) => optionsOf(variant).length > 0);
+  const chosen = variants.filter((variant) => variant === 'alone' || selected(variants, withOptions).includes(variant));
+  provideFor(program, chosen);
+  const fillingCaches = chosen.filter((variant) => variant.endsWith('warm') || variant === '--profile' || variant.endsWith('--deep'));
+  await measureAll(program, fillingCaches, workspace);
   const runs = await measureAll(
-    name,
+    program,
     Array.from({ length: rounds }, (_, round) => (round % 2 === 0 ? chosen : chosen.toReversed())).flat(),
     workspace,
   );
   const other = runs.find(({ work }) => work !== runs[0].work);
   if (other !== undefined) throw new Error(`The work differs. ${runs[0].variant}: ${runs[0].work}; ${other.variant}: ${other.work}`);
   return resultsOf(name, runs);
+}
+
+async function measureApplication(name: keyof typeof applicationRequests, folder: string): Promise<readonly BenchmarkResult[]> {
+  const workspace = createApplicationWorkspace(folder);
+  const postgres = await startPostgres();
+  try {
+    return await measureProgram(name, application(applicationRequests[name], postgres.port), workspace);
+  } finally {
+    await postgres.stop();
+  }
 }
 
 async function measureLoad(name: keyof typeof loads, workspace: string): Promise<readonly BenchmarkResult[]> {
@@ -107,11 +127,12 @@ function measureSample(folder: string): readonly BenchmarkResult[] {
   return [createResult('projects/sample: the tracer on the critical path ÷ reference', '×', ratios(own, old), { target: 0.5, note })];
 }
 
-/** Of the medians of the programs. */
+/** Of the medians of the published programs. */
 function geometricMeans(results: readonly BenchmarkResult[]): readonly BenchmarkResult[] {
   return caches.flatMap((cache) => {
     const label = `CPU, ${cache} ÷ reference ${cache}`;
-    const medians = results.filter(({ name }) => name.endsWith(label)).map(({ median }) => median);
+    const names = Object.keys(programs).map((program) => `projects/${program}: ${label}`);
+    const medians = results.filter(({ name }) => names.includes(name)).map(({ median }) => median);
     const mean = medians.reduce((product, median) => product * median, 1) ** (1 / medians.length);
     return medians.length < 2 ? [] : [createResult(`projects: geometric mean of ${label}`, '×', [mean], { target: 0.8 })];
   });
@@ -122,10 +143,13 @@ export async function benchmark(): Promise<readonly BenchmarkResult[]> {
   try {
     const workspace = createWorkspace(folder);
     const results: BenchmarkResult[] = [];
-    for (const name of selected(['server', 'build', 'tests', 'watch', 'paced', 'sample', 'control'] as const, ['control'])) {
+    for (const name of selected(['server', 'build', 'tests', 'application', 'short', 'watch', 'paced', 'sample', 'control'] as const, [
+      'control',
+    ])) {
       if (name === 'sample') results.push(...measureSample(folder));
       else if (name === 'watch' || name === 'paced' || name === 'control') results.push(...(await measureLoad(name, workspace)));
-      else results.push(...(await measureProgram(name, workspace)));
+      else if (name === 'application' || name === 'short') results.push(...(await measureApplication(name, folder)));
+      else results.push(...(await measureProgram(name, programs[name], workspace)));
     }
     return [...results, ...geometricMeans(results)];
   } finally {

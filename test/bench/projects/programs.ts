@@ -1,4 +1,4 @@
-// The three programs of the benchmark `projects`, and how their work is checked.
+// The three published programs of the benchmark `projects`, and how their work is checked.
 
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
@@ -13,6 +13,9 @@ import { pageCount } from './workspace.ts';
 export interface Program {
   /** The arguments of Node.js. `output` is an empty folder. */
   args(output: string): readonly string[];
+  readonly environment?: NodeJS.ProcessEnv;
+  /** Whether its packages include OpenTelemetry with all instrumentations. Other programs get only that for HTTP. */
+  readonly hasOwnOpenTelemetry?: boolean;
   /** Accompanies a run, and describes the work that it has done. All variants must give the same text. */
   work(stdout: Readable, output: string): Promise<string>;
 }
@@ -22,12 +25,17 @@ const requestsPerConnection = 250;
 /** These need few other packages, and listen only on the loopback interface. */
 const testFiles = ['404s', 'decorator', 'hooks-async', 'route-prefix'];
 
+export async function readPort(stdout: Readable): Promise<string> {
+  const port = String((await once(stdout, 'data'))[0]).trim();
+  assert.match(port, /^\d+$/);
+  return port;
+}
+
 export const programs: Readonly<Record<'server' | 'build' | 'tests', Program>> = {
   server: {
     args: () => ['server.cjs'],
     async work(stdout) {
-      const port = String((await once(stdout, 'data'))[0]).trim();
-      assert.match(port, /^\d+$/);
+      const port = await readPort(stdout);
       const agent = new Agent({ keepAlive: true });
       const request = async (path: string): Promise<string> =>
         text((await once(get({ host: '127.0.0.1', port, path, agent }), 'response'))[0]);
