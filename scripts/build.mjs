@@ -134,7 +134,7 @@ await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNod
 // Both steps move code, which would make a source map wrong.
 if (!isDevelopment) {
   await Promise.all(['dist/tracer.cjs', 'dist/scheduler.cjs'].map(hideFromExcerpts));
-  await Promise.all(['dist/commandLine.cjs', 'dist/transform.cjs'].map(escapeToAscii));
+  await Promise.all(['dist/commandLine.cjs', 'dist/tracer.cjs', 'dist/transform.cjs'].map(escapeToAscii));
 }
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
 await Promise.all(versionedFiles.map(keepIfUnchanged));

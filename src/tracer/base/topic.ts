@@ -1,6 +1,6 @@
 // Passes one kind of event from its source to the features that listen to it.
 
-import { guarded, type Part } from './guard.ts';
+import { fail, guarded, type Part } from './guard.ts';
 
 /** The listeners of an event, and of those that it causes, share one stack. That is null until the first of them needs it. */
 export const currentEvent: { stack: readonly object[] | null | undefined } = { stack: undefined };
@@ -13,14 +13,22 @@ export class Topic<Args extends unknown[]> {
   }
 
   /** A listener that fails does not keep the event from the others. @returns whether any of them has returned true */
-  publish(...args: Args): boolean {
+  publish<Given extends Args>(...args: Given): boolean;
+  publish(a?: unknown, b?: unknown, c?: unknown, d?: unknown, e?: unknown): boolean {
     const listeners = this.#listeners;
     const isOutermost = currentEvent.stack === undefined;
     let isTrue = false;
     if (isOutermost) currentEvent.stack = null;
     try {
-      for (let at = 0; at < listeners.length; at++)
-        isTrue = guarded(listeners[at]!.part, listeners[at]!.listener, args[0], args[1], args[2], args[3], args[4]) === true || isTrue;
+      for (let at = 0; at < listeners.length; at++) {
+        const { part, listener } = listeners[at]!;
+        // Not through `guarded`, which would add a call to each event and a frame to each stack.
+        try {
+          if (listener(a, b, c, d, e) === true) isTrue = true;
+        } catch (error) {
+          guarded(part, fail, part, error);
+        }
+      }
     } finally {
       if (isOutermost) currentEvent.stack = undefined;
     }

@@ -9,7 +9,7 @@ import { guarded } from '../base/guard.ts';
 import { util } from '../base/nodeUtil.ts';
 import { printAs } from '../base/patch.ts';
 import { programLimit } from '../base/stackTraceLimit.ts';
-import { currentEvent } from '../base/topic.ts';
+import { currentEvent, Topic } from '../base/topic.ts';
 import { originalText } from './functionText.ts';
 import type { HookFrames } from './hookFrames.ts';
 import type { LoadedSources } from './loadedSources.ts';
@@ -22,6 +22,7 @@ const nodeErrorsScript = 'node:internal/errors';
 const quotation = 'The expression evaluated to a falsy value:';
 const { getCallSites } = util;
 const originalError = Error;
+const { captureStackTrace } = Error;
 
 export interface CallSites {
   readonly corrector: StackCorrector;
@@ -40,12 +41,15 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames): 
   if (sample === undefined || typeof nodeInternal !== 'function') return undefined;
   const corrector = new StackCorrector(sample, files, hookFrames);
   let capture: StackFormatter | undefined;
-  const captureStack = (): readonly object[] => {
+  /** With `boundary`, only the frames below the innermost call of that function. */
+  const captureStack = (boundary?: Native): readonly object[] => {
     const limit = Error.stackTraceLimit;
     if (!Reflect.set(Error, 'stackTraceLimit', maxStackFrames)) return [];
     try {
       capture = returnFrames;
-      const frames: unknown = new Error().stack;
+      const holder: { readonly stack?: unknown } = {};
+      captureStackTrace(holder, boundary);
+      const frames = holder.stack;
       return Array.isArray(frames) ? (frames as readonly object[]) : [];
     } finally {
       capture = undefined;
@@ -87,8 +91,9 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames): 
     configurable: true,
   });
   const installed = readFormatterGetter();
+  const isIntact = (): boolean => globalThis.Error === originalError && readFormatterGetter() === installed;
   const readWith = (format: StackFormatter, read: () => unknown): unknown => {
-    if (globalThis.Error !== originalError || readFormatterGetter() !== installed) return undefined;
+    if (!isIntact()) return undefined;
     try {
       capture = format;
       return read();
@@ -97,8 +102,11 @@ export function installCallSites(files: LoadedSources, hookFrames: HookFrames): 
     }
   };
   const current = (): readonly object[] => {
-    const stack = currentEvent.stack ?? (readWith(returnFrames, captureStack) as readonly object[] | undefined) ?? [];
-    if (currentEvent.stack === null) currentEvent.stack = stack;
+    if (currentEvent.stack) return currentEvent.stack;
+    const isInEvent = currentEvent.stack === null;
+    // About half of the frames are those of the tracer's listener, and V8 would create two objects for each.
+    const stack = isIntact() ? captureStack(isInEvent ? Topic.prototype.publish : current) : [];
+    if (isInEvent) currentEvent.stack = stack;
     return stack;
   };
   return {

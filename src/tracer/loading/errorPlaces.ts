@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { isProxy } from '../base/intrinsics.ts';
+import { makeRoom } from '../base/refusals.ts';
 import type { CallSites } from './callSites.ts';
 import { type LoadedSources, maxMapLength } from './loadedSources.ts';
 import { readSource } from './sourceFiles.ts';
@@ -38,10 +39,12 @@ const getStack = Object.getOwnPropertyDescriptor(new Error(), 'stack')?.get;
 /** Maximum length of the script and function name of a place, in UTF-16 units. Places stay in memory. */
 const maxPlaceLength = 1000;
 const excerptLength = 80;
+const maxCachedPaths = 2000;
 
 export class ErrorPlaces {
   readonly #files: LoadedSources;
   readonly #callSites: CallSites;
+  readonly #pathsByUrl = new Map<string, string>();
 
   constructor(files: LoadedSources, callSites: CallSites) {
     this.#files = files;
@@ -105,7 +108,7 @@ export class ErrorPlaces {
   /** The text to which the positions of {@link callers} refer; undefined if it can't be read. */
   sourceOf(script: string): string | undefined {
     if (!this.#files.has(script)) return undefined;
-    return this.#files.get(script)?.loaded.source ?? readSource(script.startsWith('file:') ? fileURLToPath(script) : script);
+    return this.#files.get(script)?.loaded.source ?? readSource(this.#pathOf(script));
   }
 
   /** All frames outside of the tracer, at their positions in the instrumented text. */
@@ -115,7 +118,7 @@ export class ErrorPlaces {
 
   /** A part of the line of one of the {@link runningFrames}; empty if it can't be read. O(file). */
   textAround({ script, line, column }: Frame): { readonly before: string; readonly after: string } {
-    const file = script.startsWith('file:') ? fileURLToPath(script) : script;
+    const file = this.#pathOf(script);
     const code = this.#files.get(script)?.code ?? (isAbsolute(file) ? readSource(file) : undefined) ?? '';
     const start = lineStarts(code)[line - 1] ?? code.length;
     const at = start + column - 1;
@@ -126,7 +129,7 @@ export class ErrorPlaces {
     const frames: Frame[] = [];
     for (let index = 0; index < sites.length && frames.length < count; index++) {
       if (frames.length > 0 && this.#callSites.corrector.isPromiseAll(sites[index]!)) break;
-      const frame = this.#callSites.corrector.locateInUserCode(sites[index]!, sites[index - 1]);
+      const frame = this.#callSites.corrector.locateInUserCode(sites[index]!, index > 0 ? sites[index - 1] : undefined);
       if (frame !== undefined) frames[frames.length] = frame;
     }
     return frames;
@@ -138,7 +141,7 @@ export class ErrorPlaces {
     const sites = this.#callSites.current();
     const through: Frame[] = [];
     for (let index = 0; index < sites.length; index++) {
-      const frame = corrector.locateInUserCode(sites[index]!, sites[index - 1]);
+      const frame = corrector.locateInUserCode(sites[index]!, index > 0 ? sites[index - 1] : undefined);
       if (frame !== undefined) return { frame, through };
       const callee = corrector.locate(sites[index]!);
       if (callee !== undefined) through[through.length] = callee;
@@ -190,7 +193,7 @@ export class ErrorPlaces {
   /** `isFormatted`: whether the frame comes from the text of a stack. `isFirst`: whether no frame of user code is above it in that text. */
   #placeOf({ script, line, column, name: qualifiedName }: Frame, isFormatted: boolean, isFirst = false): ErrorPlace | undefined {
     if (script.length + qualifiedName.length > maxPlaceLength || this.#callSites.corrector.isOwnScript(script)) return undefined;
-    const file = script.startsWith('file:') ? fileURLToPath(script) : script;
+    const file = this.#pathOf(script);
     if (!isAbsolute(file) && this.#files.get(script) === undefined) return undefined;
     const name = simpleName(qualifiedName);
     const map = this.#mapOf(script, file, isFormatted);
@@ -200,6 +203,16 @@ export class ErrorPlaces {
     if (map !== undefined && isHelperFrame(qualifiedName, isUnmapped)) return undefined;
     // Compilers that replace a file while it is loaded also map the positions in the text.
     return original === undefined || (isFormatted && original.file === file) ? { file, line, column, name } : { ...original, name };
+  }
+
+  #pathOf(script: string): string {
+    if (!script.startsWith('file:')) return script;
+    const known = this.#pathsByUrl.get(script);
+    if (known !== undefined) return known;
+    const path = fileURLToPath(script);
+    makeRoom(this.#pathsByUrl, maxCachedPaths, null);
+    this.#pathsByUrl.set(script, path);
+    return path;
   }
 
   #mapOf(script: string, file: string, isFormatted: boolean): SourceMapLookup | undefined {

@@ -3,6 +3,7 @@
 import { dirname, sep } from 'node:path';
 import { lineStarts } from '../../model/source/lines.ts';
 import { isInPackage } from '../../model/userCode.ts';
+import { makeRoom } from '../base/refusals.ts';
 import { exceedsProgramLimit } from '../base/stackTraceLimit.ts';
 import { define, isBodyName, nameBody } from './heldBodies.ts';
 import type { HookFrames } from './hookFrames.ts';
@@ -26,13 +27,15 @@ const methodNames = [
 ] as const;
 type CallSiteMethods = Readonly<Record<(typeof methodNames)[number], Native | undefined>>;
 
+const maxCachedScripts = 2000;
+
 export interface Frame extends Position {
   /** Path or URL, as V8 names the script. */
   readonly script: string;
   /** As V8 or the text of a stack names the function, for example `Pool.load`; empty if unknown. */
   readonly name: string;
   /** Of a frame of the user: the script of the function that it has called, unless that is the tracer. */
-  readonly callee?: string;
+  readonly callee?: string | undefined;
 }
 
 export class StackCorrector {
@@ -43,6 +46,7 @@ export class StackCorrector {
   /** The file name in the tracer's own frames. */
   readonly tracerFile: unknown;
   readonly #ownFolder: string;
+  readonly #isOfProgram = new Map<string, boolean>();
 
   /** @param sample - a call site in the tracer */
   constructor(sample: object, files: LoadedSources, hookFrames: HookFrames) {
@@ -78,14 +82,15 @@ export class StackCorrector {
   /** Returns the original position of a call site; undefined if it has none, or is in the tracer. */
   locate(site: object): Frame | undefined {
     const script = this.#scriptOf(site);
+    return typeof script === 'string' && !this.isOwnScript(script) ? this.#frameOf(site, script, undefined) : undefined;
+  }
+
+  #frameOf(site: object, script: string, callee: string | undefined): Frame | undefined {
     const line = this.#call('getLineNumber', site);
     const column = this.#call('getColumnNumber', site);
-    if (typeof script !== 'string' || this.isOwnScript(script) || typeof line !== 'number' || typeof column !== 'number') return undefined;
-    return {
-      script,
-      name: this.functionNameOf(site),
-      ...(this.#files.get(script)?.originalPosition({ line, column }) ?? { line, column }),
-    };
+    if (typeof line !== 'number' || typeof column !== 'number') return undefined;
+    const original = this.#files.get(script)?.originalPosition({ line, column }) ?? { line, column };
+    return { script, name: this.functionNameOf(site), line: original.line, column: original.column, callee };
   }
 
   /** Returns the position in the running script, which is empty for a built-in function; undefined in the tracer. */
@@ -130,10 +135,19 @@ export class StackCorrector {
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
   locateInUserCode(site: object, above?: object): Frame | undefined {
     const script = this.#scriptOf(site);
-    if (typeof script !== 'string' || script.startsWith('node:') || isInPackage(script) || this.isOwnScript(script)) return undefined;
-    const frame = this.locate(site);
+    if (typeof script !== 'string' || !this.#isProgramScript(script) || isInPackage(script)) return undefined;
     const callee = above && this.#scriptOf(above);
-    return frame && typeof callee === 'string' && !this.isOwnScript(callee) ? { ...frame, callee } : frame;
+    return this.#frameOf(site, script, typeof callee === 'string' && !this.isOwnScript(callee) ? callee : undefined);
+  }
+
+  /** Whether it belongs neither to Node.js nor to the tracer. */
+  #isProgramScript(script: string): boolean {
+    const known = this.#isOfProgram.get(script);
+    if (known !== undefined) return known;
+    const isOfProgram = !script.startsWith('node:') && !this.isOwnScript(script);
+    makeRoom(this.#isOfProgram, maxCachedScripts, null);
+    this.#isOfProgram.set(script, isOfProgram);
+    return isOfProgram;
   }
 
   /** Returns the frames that are not hidden, corrected. */

@@ -4,7 +4,10 @@
 // is read at the call, and kept until they leave.
 
 import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { dataProperty } from '../../base/properties.ts';
+import { skipFiles } from '../../loading/skipFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { Registry } from '../../resources/registry.ts';
 import { Shares } from '../../resources/stackBudget.ts';
 import type { UserStacks } from '../../resources/userStacks.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
@@ -16,11 +19,13 @@ export const sendSitesOf: (tracer: Tracer) => SendSites = shared((tracer) => new
 
 export class SendSites {
   readonly #recorder: Recorder;
+  readonly #registry: Registry;
   readonly #stacks: UserStacks;
   readonly #shares = new Shares('medium');
   readonly #kept = new SafeWeakMap<object, number>();
 
-  constructor({ recorder, stacks }: Tracer) {
+  constructor({ recorder, registry, stacks }: Tracer) {
+    this.#registry = registry;
     this.#recorder = recorder;
     this.#stacks = stacks;
   }
@@ -28,6 +33,15 @@ export class SendSites {
   /** 0 if the level or the budget allows no stack, or if that has no user code. */
   current(channel: Channel): number {
     return this.#recorder.hasFullDetail ? this.#stacks.senderSite(this.#shares.of(channel)) : 0;
+  }
+
+  /** As {@link current}. Most HTTP messages are written within their `end`, whose stack has just been read. */
+  ofWrite(httpMessage: object | undefined): number {
+    const endFrames = this.#registry.of(httpMessage)?.ended;
+    const isWithinEnd = endFrames !== undefined && dataProperty(httpMessage, 'finished') === false;
+    // With `skipFiles`, the sender can be further out than the frames that were kept.
+    if (!isWithinEnd || skipFiles.isInUse) return this.current('stream');
+    return this.#stacks.take(this.#shares.of('stream')) ? this.#stacks.siteOf(endFrames[0]) : 0;
   }
 
   /** `owner`: the request or the socket whose next send is meant. */

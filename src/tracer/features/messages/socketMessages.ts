@@ -32,7 +32,7 @@ function recordSockets(tracer: Tracer): Listening {
     const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
     const start = streams.writing(stream, recorder.now(), bytes, isInternal);
     if (start >= 0 && !isInternal && recorder.hasFullDetail)
-      sites.record(sites.take(stream.httpMessage ?? (ownerOf(handle) as object)) || sites.current('stream'));
+      sites.record(sites.take(stream.httpMessage ?? (ownerOf(handle) as object)) || sites.ofWrite(stream.httpMessage));
     if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
       nameWrite(names, stream, data, areBuffers, start, bytes);
   };
