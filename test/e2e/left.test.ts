@@ -40,6 +40,11 @@ const leftOf = (path: string) => createCheckReport(loadTrace(path).trace, null).
 const snapshotsOf = (path: string) => observationsOf(loadTrace(path).trace, 'heapSnapshot').map(({ outcome }) => outcome);
 
 describe.each(nodes)('under Node $version', ({ path }) => {
+  it('an unread clone of a response is left, but not the copy of a request that fetch keeps', async () => {
+    const { trace } = await record(['bodies.mjs'], { node: path, cwd: makeProject() });
+    expectAnnounced(leftOf(trace), 'bodies.mjs');
+  });
+
   it('a run ends with what is still there, and each thing has its history', async () => {
     const { trace: file } = await record(['leftovers.mjs'], { node: path, cwd: makeProject() });
     const { trace } = loadTrace(file);

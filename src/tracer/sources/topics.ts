@@ -61,7 +61,7 @@ export interface Events {
   /** A write has left a buffer far above its mark. This is also published at level `watch`. */
   overfilled: [resource: Resource | undefined, buffer: object, fill: Fill];
   /** It is the result of `tee` or `pipeThrough`. Nothing tells when other web streams are constructed. */
-  webStreamCreated: [stream: object];
+  webStreamCreated: [stream: object, method: 'tee' | 'pipeThrough'];
   webStreamUsed: [stream: object, step: ThingStep, detail?: string];
   /** The transform stream with this readable side has got a writer. */
   webTransformFed: [readable: object];

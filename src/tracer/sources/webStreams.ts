@@ -39,7 +39,8 @@ function patchClasses(): void {
   const web = process.getBuiltinModule('node:stream/web');
   const after = (owner: object, method: string, action: NonNullable<Observer['after']>): void =>
     observe(name, owner, method, { after: action });
-  const created = (stream: unknown): unknown => topicOf('webStreamCreated').publish(stream as object);
+  const created = (stream: unknown, method: 'tee' | 'pipeThrough'): unknown =>
+    topicOf('webStreamCreated').publish(stream as object, method);
   const used = (stream: unknown, step: ThingStep, detail?: string): unknown =>
     isObject(stream) && topicOf('webStreamUsed').publish(stream, step, detail);
   const fed = (readable: unknown): unknown => isObject(readable) && topicOf('webTransformFed').publish(readable);
@@ -69,7 +70,7 @@ function patchClasses(): void {
   after(web.ReadableStream.prototype, 'pipeThrough', (self, _args, readable) => {
     fed(readable);
     used(self, 'pipe');
-    created(readable);
+    created(readable, 'pipeThrough');
   });
   after(web.ReadableStream.prototype, 'pipeTo', (self, args) => {
     fed(otherSides.get(args[0] as object));
@@ -77,8 +78,8 @@ function patchClasses(): void {
     used(args[0], 'pipe', 'target');
   });
   after(web.ReadableStream.prototype, 'tee', (_self, _args, branches) => {
-    created((branches as object[])[0]);
-    created((branches as object[])[1]);
+    created((branches as object[])[0], 'tee');
+    created((branches as object[])[1], 'tee');
   });
   after(web.ReadableStream.prototype, 'getReader', (self) => used(self, 'listen', 'getReader'));
   after(web.WritableStreamDefaultWriter.prototype, 'close', (self) => used(webStateOf(self, 'stream'), 'end'));

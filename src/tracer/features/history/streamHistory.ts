@@ -6,6 +6,7 @@ import { Budget } from '../../base/budget.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { hasRoom } from '../../base/refusals.ts';
+import type { Frame } from '../../loading/stackCorrector.ts';
 import type { EmitterClass } from '../../resources/emitterClass.ts';
 import type { Resource } from '../../resources/resource.ts';
 import { ByEvent } from '../../resources/resource.ts';
@@ -88,6 +89,16 @@ function recordEvent(history: History | undefined, emitter: object, event: strin
   history.step(step, undefined, typeof detail === 'string' ? basename(detail) : '');
 }
 
+/**
+ * `fetch` splits the body of each request, and keeps a branch that nobody can read. Node.js hands out a branch only from `clone`.
+ * @param callers - of `tee`, from the innermost one
+ */
+function isBranchForProgram(callers: readonly Frame[]): boolean {
+  let entry: Frame | undefined;
+  for (let at = 0; at < callers.length && callers[at]!.script.startsWith('node:'); at++) entry = callers[at];
+  return entry === undefined || entry.name.endsWith('clone');
+}
+
 /** A web stream is followed from its first use. The burst is small, because each stays alive until the running callback ends. */
 function followWebStreams(tracer: Tracer): Listening {
   const { recorder, registry, stacks } = tracer;
@@ -101,7 +112,11 @@ function followWebStreams(tracer: Tracer): Listening {
     return new History(tracer, resource, 'stream', stateOfWebStream).start(stream);
   };
   return {
-    webStreamCreated: (stream) => follow(stream, true),
+    webStreamCreated(stream, method) {
+      if (method !== 'tee' || !recorder.isFollowing) follow(stream, true);
+      else if (!stacks.take(share)) omit(tracer, stream);
+      else if (isBranchForProgram(stacks.places?.callerAndCallees().through ?? [])) follow(stream, true);
+    },
     webStreamUsed(stream, step, detail) {
       const history = follow(stream, false);
       if (history?.takes(step)) history.step(step, stacks.capture(share)?.[0], detail);
