@@ -88,9 +88,11 @@ export class EditList {
 }
 
 function mergeEdits(first: Edit, second: Edit): Edit {
-  const edit = { at: first.at, remove: Math.max(first.remove, second.remove), text: first.text + second.text };
-  const sites = [...(first.sites ?? []), ...(second.sites ?? [])];
-  return sites.length === 0 ? edit : { ...edit, sites };
+  const { at } = first;
+  const remove = Math.max(first.remove, second.remove);
+  const text = first.text + second.text;
+  const sites = first.sites?.concat(second.sites ?? []) ?? second.sites;
+  return sites === undefined ? { at, remove, text } : { at, remove, text, sites };
 }
 
 /** Replaces non-ASCII characters of an identifier or string literal by code point escapes. */

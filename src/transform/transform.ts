@@ -75,8 +75,10 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   const tree = compiled.restored.size === 0 ? parsed : new TreeIndex(program);
   const lines = new LineIndex(source);
   const isLibrary = (node: Node): boolean => {
+    if (helpers?.contains(node)) return true;
+    if (isLibraryAt === undefined) return false;
     const { line, column } = lines.positionAt(node.start);
-    return helpers?.contains(node) === true || isLibraryAt?.(line, column) === true;
+    return isLibraryAt(line, column);
   };
   const walk = createWalk(
     {

@@ -1,6 +1,6 @@
 // Starting and ending a run: its terminal, its timeline, the status bar and the trace file.
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pauseFileName } from '../../src/model/contract/launch.ts';
@@ -241,13 +241,17 @@ describe('a running program', () => {
     await expect.poll(() => w.contexts.canLookCloser).toBe(looks);
   });
 
-  it('runs again with --deep after Look Deeper', async () => {
+  it('runs again with --deep after Look Deeper, and shows which package is being prepared', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     const first = await w.startRun('slow.ts');
     (await w.timeline()).send({ kind: 'lookDeeper' });
     await until(first.isStopped);
     await first.end('words');
-    expect((await w.nextRun()).args).toEqual(['--deep', w.path('slow.ts')]);
+    const deep = await w.nextRun();
+    expect(deep.args).toEqual(['--deep', w.path('slow.ts')]);
+    mkdirSync(deep.folder, { recursive: true });
+    writeFileSync(join(deep.folder, 'preparing'), 'zod\n\npg\n');
+    expect((await w.prompt('Preparing packages')).reports[0]).toEqual({ message: 'file 2, in pg' });
   });
 
   it('is stopped by the buttons of its timeline, and runs again only when it has ended', async () => {

@@ -32,6 +32,7 @@ import { runHelp } from '../recordingHelp.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { RunWithTrace } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
+import { printPreparation } from '../terminal/printPreparation.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
 export const runSubcommand: Subcommand = {
@@ -54,13 +55,18 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   if (killed?.isRunning === false)
     printNotice(`${request.out}: its last run ended without writing it; those records stay in ${killed.folder}`);
   if (!isQuiet && request.variablesIn !== undefined) noteValuesLeftOut(parsed);
+  // In a file or a pipe, these lines would be mixed into the errors of the program.
+  const showsPreparation = request.isDeep && process.stderr.isTTY && !isQuiet && stopProgress === undefined;
+  let stopPreparation: (() => void) | undefined;
   const onStart = (paths: RunPaths): void => {
     stopProgress?.started(paths);
+    if (showsPreparation) stopPreparation = printPreparation(paths.folder);
     // Loaded while the program runs.
     if (!isQuiet) void import('../summary/runReport.ts');
   };
   const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart });
   stopProgress?.stop();
+  stopPreparation?.();
   // Later errors are printed, but do not change the exit code.
   if (result.failure !== null) printNotice(result.failure);
   if (trace !== null) {

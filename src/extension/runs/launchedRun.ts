@@ -20,6 +20,7 @@ import type { ActiveRun, RunEnd } from './activeRun.ts';
 import { linkOutput } from './outputLinks.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
+import { showPreparation } from './showPreparation.ts';
 import { keyOf } from './watchFindings.ts';
 
 const pollMs = 100;
@@ -81,6 +82,7 @@ export class LaunchedRun implements ActiveRun {
     if (readsInput(program)) this.show();
     this.ended = this.#awaitEnd();
     this.visible = Promise.race([this.ended.then(({ trace }) => trace), waitForFile(join(runFolderOf(file), manifestFileName))]);
+    if (options.recording.args.includes('--deep')) showPreparation(this);
   }
 
   get isOver(): boolean {

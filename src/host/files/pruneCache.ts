@@ -8,7 +8,8 @@ import { openPrivateFolder } from './cacheFolder.ts';
 
 const dayMs = 86_400_000;
 const maxUnusedMs = 30 * dayMs;
-const maxBytes = 100e6;
+/** With `--deep`, the packages of one small application take about 60 MB. */
+const maxBytes = 1e9;
 /** Its modification time is that of the last pruning. */
 const stampName = 'pruned';
 

@@ -1,5 +1,5 @@
 // The edit list that turns user code into instrumented code.
-// The transformer creates it; the tracer caches it as JSON, applies it, and uses it to map positions back.
+// The transformer creates it; the tracer caches it, applies it, and uses it to map positions back.
 
 import type { Site } from '../facts/sites.ts';
 
@@ -42,9 +42,16 @@ export function applyEdits(source: string, edits: readonly Edit[], firstSite: nu
 /** Returns the text of an edit with site ids in place of its placeholders. */
 export function textOf(edit: Edit, firstSite: number): string {
   if (edit.sites === undefined) return edit.text;
-  const sites = edit.sites;
-  let next = 0;
-  return edit.text.replaceAll('\u0000', () => String(firstSite + sites[next++]!));
+  const { text, sites } = edit;
+  let filled = '';
+  let done = 0;
+  for (let index = 0; index < sites.length; index++) {
+    const placeholder = text.indexOf('\u0000', done);
+    if (placeholder < 0) break;
+    filled += `${text.slice(done, placeholder)}${firstSite + sites[index]!}`;
+    done = placeholder + 1;
+  }
+  return filled + text.slice(done);
 }
 
 export type SourceFormat = 'module' | 'commonjs' | 'unambiguous';
@@ -71,6 +78,8 @@ export interface TransformRequest {
   readonly probesHandlers?: boolean | undefined;
   /** Whether the file is in an included package. */
   readonly isOfPackage?: boolean | undefined;
+  /** The name of that package, only for showing progress. */
+  readonly packageName?: string | undefined;
   /** Whether a simulation can hold the messages between the instances. */
   readonly holdsMessages?: boolean | undefined;
   /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */

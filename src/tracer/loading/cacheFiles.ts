@@ -20,9 +20,6 @@ export function readCacheFile<T>(file: string, read: (descriptor: number, status
   }
 }
 
-/** How to create a file of the cache. */
-export const newCacheFile = { flag: 'wx', mode: 0o600 } as const;
-
 /**
  * Lets `write` create a temporary file, and renames it, so that other processes never read an incomplete one. Never throws.
  * Does not create the folder: the launcher has, and has checked who can write it.
@@ -44,7 +41,7 @@ export function writeCacheFile(file: string, write: (temporary: string) => void)
 
 /** Not `writeFileSync`: for a buffer, it calls functions of `node:fs` that the program may have replaced. */
 export function writeParts(file: string, parts: readonly Buffer[]): void {
-  const descriptor = openSync(file, newCacheFile.flag, newCacheFile.mode);
+  const descriptor = openSync(file, 'wx', 0o600);
   try {
     for (let at = 0; at < parts.length; at++) writeSync(descriptor, parts[at]!);
   } finally {

@@ -1,7 +1,6 @@
 // Patches `Function.prototype.toString`: instrumented functions print their original source, and patches the function that they replace.
 
 import { runtimeGlobal } from '../../model/contract/launch.ts';
-import { type Edit, textOf } from '../../model/source/edits.ts';
 import { fail } from '../base/guard.ts';
 import { intercept, originals } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources } from './loadedSources.ts';
@@ -10,7 +9,7 @@ const probeSite = /__tc\$\??\.(?:(?:[nGV]\.)?\w\)?\((?:__tc\$c,)?|d\.(?:G\.)?[CN
 
 /** Returns false if the function can't be replaced, as in a realm whose built-in objects are frozen. */
 export function installFunctionText(files: LoadedSources, prototype: object = Function.prototype): boolean {
-  /** Restoring a text takes time in proportion to its whole file. At most one entry for each instrumented function. */
+  /** Restoring a text searches its file. At most one entry for each instrumented function. */
   const restored = new Map<string, string>();
   intercept(prototype, 'toString', (native, self, args) => {
     const shown = typeof self === 'function' ? (originals.get(self) ?? self) : self;
@@ -28,9 +27,8 @@ export function originalText(text: string, files: LoadedSources): string {
     const probe = probeSite.exec(text);
     const file = probe === null ? undefined : files.findBySite(Number(probe[1]));
     if (probe === null || file === undefined) return text;
-    const { source, edits, firstSite } = file.loaded;
     const start = findStart(text, probe, file);
-    return start === undefined ? text : undoEdits(text, start, source, edits, firstSite);
+    return start === undefined ? text : file.loaded.edited.undoEdits(text, start);
   } catch (error) {
     fail('functions', error);
     return text;
@@ -58,29 +56,4 @@ function matchesExceptTypes(text: string, code: string, start: number): boolean 
     if (text[i] !== code[start + i] && !strippedCharacters.includes(text[i]!)) return false;
   }
   return true;
-}
-
-/**
- * Restores the original text of a part of the instrumented source.
- * @param text - the text at offset `start` of the instrumented source; its types may have been replaced by spaces
- * @returns `text` without the edits; stripped types are not restored
- */
-export function undoEdits(text: string, start: number, source: string, edits: readonly Edit[], firstSite: number): string {
-  const end = start + text.length;
-  let original = '';
-  let done = start;
-  let shift = 0;
-  for (let index = 0; index < edits.length; index++) {
-    const edit = edits[index]!;
-    const from = edit.at + shift;
-    if (from >= end) break;
-    const added = textOf(edit, firstSite).length;
-    shift += added - edit.remove;
-    const to = Math.min(from + added, end);
-    if (to <= start) continue;
-    if (from >= done) original += text.slice(done - start, from - start) + source.slice(edit.at, edit.at + edit.remove);
-    done = Math.max(done, to);
-  }
-  // Types after the body of an arrow function leave trailing spaces, which don't belong to the function.
-  return (original + text.slice(done - start)).trimEnd();
 }

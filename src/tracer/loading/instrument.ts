@@ -3,6 +3,7 @@
 import { dirname } from 'node:path';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import type { Site } from '../../model/facts/sites.ts';
+import { innermostPackageOf } from '../../model/packageName.ts';
 import { columnEditsOf } from '../../model/source/columnEdits.ts';
 import type { SourceFormat } from '../../model/source/edits.ts';
 import { applyEdits, type Edit, type Instrumentation } from '../../model/source/edits.ts';
@@ -12,14 +13,15 @@ import { debugSyntax } from '../../model/source/probeSyntax.ts';
 import { isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { editBundlerFile, isLibrarySource } from './bundles.ts';
+import { EditedSource } from './editedSource.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import { matchSites } from './matchSites.ts';
-import type { Transform } from './resultCache.ts';
 import { shiftSourceMap } from './shiftSourceMap.ts';
 import { groupSitesBySource } from './sitesBySource.ts';
 import { skipFiles } from './skipFiles.ts';
 import { readSource } from './sourceFiles.ts';
 import { onlyExistingSources, parseSourceMap, readRegularFile, readSourceMap, type SourceMapLookup } from './sourceMap.ts';
+import type { Transform } from './transformCache.ts';
 import type { NoteUninstrumented } from './uninstrumented.ts';
 import type { VariableFiles } from './variableFiles.ts';
 
@@ -69,7 +71,7 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   const usedMap = wholeMap && dependencies.variables && isInPackageFolder(path) ? onlyExistingSources(wholeMap) : wholeMap;
   if (usedMap === undefined) recordIgnoredRules(path, source, defineSourceFile);
   // A top-level `await` in CommonJS is a syntax error, which must show the original line.
-  if (transformed === undefined || (format === 'commonjs' && hasTopLevelAwait(transformed.edits))) return undefined;
+  if (transformed === undefined || (format === 'commonjs' && hasTopLevelAwait(source, transformed.edits))) return undefined;
   for (const { name, line, column, reason } of transformed.skipped ?? []) {
     const place = map()?.find(line, column) ?? { file: path, line };
     if (!isInPackage(path)) noteUninstrumented(`${name} at ${place.file}:${place.line}`, reason);
@@ -86,9 +88,10 @@ export function instrument(request: InstrumentRequest, dependencies: InstrumentD
   const mapEdit = isDebugged && codeEdits.length > 0 ? shiftSourceMap(source, columnEditsOf(source, codeEdits, firstSite)) : undefined;
   const edits = codeEdits.concat(mapEdit ?? []);
   if (edits.length === 0) return undefined;
-  const loaded = { source, edits, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined };
+  const edited = new EditedSource(source, edits, firstSite);
+  const loaded = { source, edited, firstSite, sites: transformed.sites.length, typescript, hasShiftedMap: mapEdit !== undefined };
   files.add(path, url, loaded, map);
-  return applyEdits(source, edits, firstSite);
+  return edited.code;
 }
 
 type LazyMap = () => SourceMapLookup | undefined;
@@ -106,7 +109,7 @@ function findEdits(
   const probesHandlers = getsHandlerProbes(path, isDebugged);
   if (!instances && !recordsVariables && !probesHandlers && !needsTransform(source, typescript, stateFields)) return undefined;
   const isLibraryAt = (line: number, column: number): boolean =>
-    !isInPackage(path) && map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
+    map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
   // The extension selects the syntax, and a compiler has removed the types.
   const fileName = typescript ? path : 'compiled.js';
   return (
@@ -114,10 +117,11 @@ function findEdits(
       source,
       fileName,
       isOfPackage: isInPackageFolder(path),
+      packageName: innermostPackageOf(path),
       format,
       typescript: typescript && request.keepsSyntax !== true,
       removesUnusedImports,
-      isLibraryAt,
+      isLibraryAt: isInPackage(path) ? undefined : isLibraryAt,
       recordsVariables,
       probesHandlers,
     }) ?? undefined
@@ -183,8 +187,8 @@ export function selectEdits(transform: Transform, select: SelectEdits): Transfor
 /** The start of the probe at which top-level code resumes, in each of its spellings. */
 const topLevelAwait = [`.r(${runtimeGlobal}.m,`, `.r)(${runtimeGlobal}.m,`, debugSyntax.open('r', `${runtimeGlobal}.m`)];
 
-function hasTopLevelAwait(edits: readonly Edit[]): boolean {
-  return edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)));
+function hasTopLevelAwait(source: string, edits: readonly Edit[]): boolean {
+  return source.includes('await') && edits.some(({ text }) => topLevelAwait.some((probe) => text.includes(probe)));
 }
 
 /**
@@ -192,7 +196,7 @@ function hasTopLevelAwait(edits: readonly Edit[]): boolean {
  * `await` statement causes such an error, but an `await` in the arguments of a probe doesn't. Inserting `export{}` does.
  */
 function keepDetectable(source: string, edits: readonly Edit[]): readonly Edit[] {
-  if (!hasTopLevelAwait(edits)) return edits;
+  if (!hasTopLevelAwait(source, edits)) return edits;
   const at = /^#!.*(?:\r\n|[\n\r\u2028\u2029])/.exec(source)?.[0].length ?? 0;
   const first = edits[0]!;
   const joined = first.at === at ? { ...first, text: `export{};${first.text}` } : { at, remove: 0, text: 'export{};' };
@@ -228,7 +232,8 @@ export function acceptHandover(
 ): void {
   const { source, sites, edits } = JSON.parse(handover) as { readonly source: string } & Instrumentation;
   const firstSite = defineSourceFile(workerEvalName, sites);
-  files.add(workerEvalName, workerEvalName, { source, edits, firstSite, sites: sites.length, typescript: false });
+  const edited = new EditedSource(source, edits, firstSite);
+  files.add(workerEvalName, workerEvalName, { source, edited, firstSite, sites: sites.length, typescript: false });
 }
 
 const maxSourceBytes = 2e6;

@@ -2,8 +2,8 @@
 
 import { findSourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';
-import { type ColumnEdits, columnEditsOf, originalColumn } from '../../model/source/columnEdits.ts';
-import { applyEdits, type Edit } from '../../model/source/edits.ts';
+import { type ColumnEdits, columnEditsOf } from '../../model/source/columnEdits.ts';
+import type { EditedSource } from './editedSource.ts';
 import type { SourceMapLookup } from './sourceMap.ts';
 
 export interface Position {
@@ -15,7 +15,7 @@ export interface Position {
 
 export interface LoadedSource {
   readonly source: string;
-  readonly edits: readonly Edit[];
+  readonly edited: EditedSource;
   readonly firstSite: number;
   readonly sites: number;
   /** Whether Node strips the file's types. */
@@ -38,7 +38,7 @@ export class LoadedFile {
 
   /** The instrumented text. */
   get code(): string {
-    return applyEdits(this.loaded.source, this.loaded.edits, this.loaded.firstSite);
+    return this.loaded.edited.code;
   }
 
   /** Whether the original source is itself compiled, and has a source map. */
@@ -53,22 +53,22 @@ export class LoadedFile {
 
   /** Whether that line of the original source was changed. */
   isEdited(line: number): boolean {
-    return line in this.columnEdits;
+    return this.loaded.edited.isEdited(line);
   }
 
   /** Maps a position in the running script to the original source. */
   originalPosition({ line, column }: Position): Position {
-    return { line, column: originalColumn(this.columnEdits, line, column) };
+    return { line, column: this.loaded.edited.originalColumn(line, column) };
   }
 
   get columnEdits(): ColumnEdits {
-    const { source, edits, firstSite } = this.loaded;
-    this.#columns ??= columnEditsOf(source, edits, firstSite);
+    const { source, edited, firstSite } = this.loaded;
+    this.#columns ??= columnEditsOf(source, edited.listEdits(), firstSite);
     return this.#columns;
   }
 }
 
-/** From this length on, the mappings of a file are made while it is loaded, so that no callback of the program has to. */
+/** From this length on, the source map of a file is parsed while the file is loaded, so that no callback of the program has to. */
 const largeSourceLength = 65_536;
 /** A larger source map would block the program too long, or take too much of its memory. The position in the compiled file is then shown. */
 export const maxMapLength: number = 4 * 1024 * 1024;
@@ -89,9 +89,11 @@ export class LoadedSources {
   /** `map` returns the file's source map, which instrumenting has usually parsed. */
   add(path: string, url: string | undefined, loaded: LoadedSource, map?: () => SourceMapLookup | undefined): void {
     const file = new LoadedFile(url ?? pathToFileURL(path).href, loaded);
-    if (loaded.source.length >= largeSourceLength) {
-      void file.columnEdits;
-      if (map) this.parsedMaps.set(path, (map()?.length ?? 0) <= maxMapLength ? map() : undefined);
+    if (map && loaded.source.length >= largeSourceLength) {
+      const parsed = (map()?.length ?? 0) <= maxMapLength ? map() : undefined;
+      // The first search decodes the mappings.
+      parsed?.find(1, 1);
+      this.parsedMaps.set(path, parsed);
     }
     this.#byName.set(path, file);
     this.#byName.set(file.url, file);

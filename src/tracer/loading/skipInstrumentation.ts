@@ -3,7 +3,7 @@
 import { observe } from '../base/patch.ts';
 import { isStartedWith } from '../base/startOptions.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
-import type { Transform } from './resultCache.ts';
+import type { Transform } from './transformCache.ts';
 
 /** Returns the sentence for the report if files must run without probes now. */
 export type FindObstacle = () => string | undefined;

@@ -43,22 +43,29 @@ export function readSourceMap(source: string, path: string, maxLength: number = 
 /** `folder`: the base of relative paths in the map. @throws SyntaxError if the JSON is invalid */
 export function parseSourceMap(json: string, folder: string): SourceMapLookup {
   const payload = JSON.parse(json);
-  const map = new SourceMap(payload);
+  let decoded: SourceMap | undefined;
+  // Of most maps in packages, only the list of sources is needed.
+  const map = (): SourceMap => {
+    decoded ??= attempt(() => new SourceMap(payload)) ?? new SourceMap({ ...payload, sections: [] });
+    return decoded;
+  };
   const sources: readonly unknown[] = payload.sources ?? [];
   const paths = new Map<string, string>();
   const pathOf = (source: unknown): string => entryOf(paths, String(source), () => toAbsolute(String(source), folder));
   const nameAt = (line: number, column: number): string | undefined => {
-    const entry: { generatedLine?: number; generatedColumn?: number; name?: unknown } = map.findEntry(line - 1, column - 1);
+    const entry: { generatedLine?: number; generatedColumn?: number; name?: unknown } = map().findEntry(line - 1, column - 1);
     const isExact = entry.generatedLine === line - 1 && entry.generatedColumn === column - 1;
     return isExact && typeof entry.name === 'string' ? entry.name : undefined;
   };
-  return { nameAt, length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map, pathOf, line, column) };
+  return { nameAt, length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map(), pathOf, line, column) };
 }
 
-/** A map that does not cover the code of sources which are not on the disk. */
-export function onlyExistingSources(map: SourceMapLookup): SourceMapLookup {
+/** A map that does not cover the code of sources which are not on the disk. Undefined if none of them is. */
+export function onlyExistingSources(map: SourceMapLookup): SourceMapLookup | undefined {
   const existing = new Map<string, boolean>();
   const exists = (file: string): boolean => entryOf(existing, file, () => attempt(() => existsSync(file)) === true);
+  const files = attempt(() => map.files?.()) ?? [];
+  if (files.length > 0 && !files.some(exists)) return undefined;
   return {
     find(line, column) {
       const found = map.find(line, column);

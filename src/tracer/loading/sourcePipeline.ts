@@ -22,9 +22,10 @@ import type { LoadedSources } from './loadedSources.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { PrepareDependencies } from './prepareSource.ts';
 import { ImportResolution } from './resolution.ts';
-import { cacheTransform, ResultCache, type Transform } from './resultCache.ts';
+import { ResultCache } from './resultCache.ts';
 import { type FindObstacle, skipInstrumentation } from './skipInstrumentation.ts';
 import { readSource } from './sourceFiles.ts';
+import { cacheTransform, type Transform } from './transformCache.ts';
 import { type Compiler, cacheCompiler, cacheFacts, type FactFinder, type Resolver } from './typescript/tools.ts';
 import { adviseOwnCommand, TypeScriptFiles, type TypeScriptPlan } from './typescript/typeScriptFiles.ts';
 import { canNodeParse, createUninstrumentedNotes, type NoteUninstrumented } from './uninstrumented.ts';
@@ -45,6 +46,8 @@ export interface SourceDependencies {
   /** See `LaunchContract.includedPaths`. */
   readonly includedPaths?: readonly string[] | undefined;
   readonly isDeep?: boolean | undefined;
+  /** With `--deep`: adds a line to the file of model/contract/preparing.ts. Must not throw. */
+  notePreparing?(line: string): void;
   /** Gets the path or URL of each module, also of packages, at least once. */
   onModule?(name: string): void;
   /** See `UserCodeFacts.noteFile`. */
@@ -81,7 +84,7 @@ export class SourcePipeline implements PrepareDependencies {
     const uncached: Transform = (request) =>
       transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages }));
     const cached = cacheTransform(
-      uncached,
+      withProgress(uncached, dependencies),
       dependencies.cache,
       `${transformer.version} ${isDebugged} ${stateFields ?? ''} ${instances ?? ''} ${holdsMessages} ${includedPaths ?? ''}`,
     );
@@ -195,6 +198,19 @@ export class SourcePipeline implements PrepareDependencies {
       return undefined;
     }
   }
+}
+
+function withProgress(transform: Transform, { isDeep, notePreparing }: SourceDependencies): Transform {
+  if (!isDeep || notePreparing === undefined) return transform;
+  return (request) => {
+    if (!request.packageName) return transform(request);
+    notePreparing(request.packageName);
+    try {
+      return transform(request);
+    } finally {
+      notePreparing('');
+    }
+  };
 }
 
 function missingPackageOf(error: Error): string | undefined {

@@ -1,7 +1,9 @@
 // The source of the events of loading. It connects the loader, which rewrites the program's files, to the recorder.
 
-import { dirname, isAbsolute } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
+import { attempt } from '../../model/attempt.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
+import { preparingFileName } from '../../model/contract/preparing.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { autoInstances } from '../../model/trace/survey.ts';
 import { isInPackage } from '../../model/userCode.ts';
@@ -11,6 +13,7 @@ import type { ModuleScope } from '../loading/moduleScope.ts';
 import { skipFiles } from '../loading/skipFiles.ts';
 import { keyOfFile } from '../loading/sourceFiles.ts';
 import { VariableFiles } from '../loading/variableFiles.ts';
+import { appendLine } from '../recording/appendLine.ts';
 import { recordOwnWork } from '../recording/ownWork.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { topicOf } from './topics.ts';
@@ -30,6 +33,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     isAttached,
     includedPaths: contract.includedPaths,
     isDeep: contract.isDeep,
+    notePreparing: (line) => attempt(() => appendLine(join(contract.folder, preparingFileName), line)),
     onSource: (source, path) => (contract.isDeep && isInPackage(path)) || topicOf('userSourceLoaded').publish(source, path),
     onModule: (name) => topicOf('moduleLoaded').publish(name),
     onRead: (path, source) => topicOf('moduleRead').publish(path, source),

@@ -4,7 +4,6 @@
 // operand instead: `a.f(x)` → `(id&&p(site,2,id,[a]), a.f(R(x)))`.
 
 import type { SpotRole } from '../../model/facts/spots.ts';
-import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { replacesExports } from '../exportForms.ts';
 import { operandOf } from '../operands.ts';
 import { hiddenCallee, outermost, takesName } from '../probePlaces.ts';
@@ -17,6 +16,7 @@ import { planCall } from './planCall.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { planAssignment, planUpdate } from './planWrite.ts';
 import { type Context, type Draft, type Facts, joined, peek, probe } from './region.ts';
+import { isSecretName } from './secretNames.ts';
 import { formulaFacts } from './tests.ts';
 import { classOfPrivate, contextOfValue, variableAt } from './variables.ts';
 
@@ -26,13 +26,15 @@ export const planner: Planner = { wrapped, quoted, member };
 
 function wrapped(outer: IndexedPath, context: Context, facts: Facts = {}): Draft | undefined {
   const { region } = context;
-  const [path, first, anchor] = [innermost(outer), region.next, anchorAt(region)];
+  const path = innermost(outer);
+  const first = region.next;
+  const anchor = anchorAt(region);
   if (isLeftAlone(path, context)) return undefined;
   const found = describe(path, context, anchor, false);
   const open = (): string => `(${joined(anchor.probes)},`;
   if (anchor.probes.length > 0) region.surround(outer.node, open, () => ')');
   if (found === undefined && (facts.use === undefined || facts.use === 'dropped')) return undefined;
-  const spot = addSpot(path, found ?? { role: isConstant(path.node) ? 'literal' : 'computed' }, { first, ...facts }, context);
+  const spot = addSpot(path, found ?? { role: isConstant(path.node) ? 'literal' : 'computed' }, first, facts, context);
   // A call has its result even if it returns from a pass without records.
   region.record(outer.node, spot, facts.use === 'returned' ? region.id : context.id, found?.scope);
   return spot;
@@ -40,35 +42,35 @@ function wrapped(outer: IndexedPath, context: Context, facts: Facts = {}): Draft
 
 function quoted(outer: IndexedPath, context: Context, anchor: Anchor, facts: Facts = {}): Draft | undefined {
   const { region, id } = context;
-  const [path, first] = [innermost(outer), region.next];
+  const path = innermost(outer);
+  const first = region.next;
   if (isLeftAlone(path, context)) return undefined;
   const operand = anchor.effects === region.effects ? operandOf(path.node, path) : undefined;
   const found = describe(path, context, anchor, true) ?? (facts.use === 'key' ? constant : undefined);
   if (found?.same !== undefined) return found.same;
   if (found === undefined || (operand === undefined && found.role !== 'await')) return undefined;
-  const spot = addSpot(path, found, { first, ...facts }, context);
+  const spot = addSpot(path, found, first, facts, context);
   if (operand !== undefined) anchor.probes.push(peek(spot, id, operand, found.scope));
   else region.recordByCall(path.node, spot, id, '', (name) => hiddenCallee(probe(name), facts.use === 'iterated'));
   return spot;
 }
 
-function addSpot(path: IndexedPath, { role, facts: own }: Found, facts: Facts, { region, isSecret, walk }: Context): Draft {
+function addSpot(path: IndexedPath, { role, facts: own }: Found, first: number, facts: Facts, { region, isSecret, walk }: Context): Draft {
   const { node } = path;
   const packageName = packageAt(path, walk.tree);
   const name = nameOfExpression(node);
   const at = is(node, 'CallExpression') ? node.callee : node;
-  const hasSecret = isSecret || own?.isSecret === true || namesSecretValue(own?.key ?? '');
+  const hasSecret = isSecret || own?.isSecret === true || isSecretName(own?.key ?? '');
   region.spotsByNode.set(node, region.next);
   // In a chain of calls, each has a line of its own.
-  return region.add(role, is(at, 'MemberExpression') && walk.lines.lineAt(at.end) > walk.lines.lineAt(at.start) ? at.property : node, {
-    ...(name && { name }),
-    ...(packageName && { packageName }),
-    ...formulaFacts(node, region),
-    ...own,
-    ...facts,
-    isSecret: hasSecret,
-    isDerived: isDerived(node),
-  });
+  const place = is(at, 'MemberExpression') && walk.lines.lineAt(at.end) > walk.lines.lineAt(at.start) ? at.property : node;
+  const found: Facts = { first };
+  if (name) found.name = name;
+  if (packageName) found.packageName = packageName;
+  const spot = region.add(role, place, found, formulaFacts(node, region), own, facts);
+  if (hasSecret) spot.isSecret = true;
+  if (isDerived(node)) spot.isDerived = true;
+  return spot;
 }
 
 function isLeftAlone(path: IndexedPath, context: Context): boolean {
@@ -137,21 +139,20 @@ function member(path: IndexedPath, context: Context, quotedAt: Anchor | undefine
   const { object, property, computed, type } = path.node as NodeOf<'MemberExpression' | 'OptionalMemberExpression'>;
   // A probe within an optional chain would end it.
   const isInChain = type === 'OptionalMemberExpression' && unwrap(object).type.startsWith('Optional');
-  const [plain, key] = [{ ...context, isSecret: false }, literalKey(property, computed)];
+  const plain = context.isSecret ? { ...context, isSecret: false } : context;
+  const key = literalKey(property, computed);
   const plan = (node: Node, facts: Facts, at: Anchor | undefined): Draft | undefined =>
     at === undefined ? wrapped(childOf(path, node), plain, facts) : quoted(childOf(path, node), plain, at, facts);
   const holder = plan(object, { use: 'holder' }, isInChain ? anchor : quotedAt);
   const mayThrow = type === 'OptionalMemberExpression' && operandOf(property, path, true) === undefined;
   const keyAt = quotedAt && mayThrow ? conditional(quotedAt) : quotedAt;
   const keySpot = key === undefined && computed ? plan(property, { use: 'key' }, keyAt) : undefined;
-  return {
-    ...(holder && { holder: holder.index }),
-    ...(keySpot && { keySpot: keySpot.index }),
-    ...(key && { key }),
-    ...classOfPrivate(property, path),
-    // As in `passwords[user]`.
-    isSecret: namesSecretValue(key ?? holder?.key ?? ''),
-  };
+  // As in `passwords[user]`.
+  const facts: Facts = { isSecret: isSecretName(key ?? holder?.key ?? '') };
+  if (holder) facts.holder = holder.index;
+  if (keySpot) facts.keySpot = keySpot.index;
+  if (key) facts.key = key;
+  return Object.assign(facts, classOfPrivate(property, path));
 }
 
 function planSuspension(path: IndexedPath, context: Context, anchor: Anchor): Found {

@@ -1,7 +1,6 @@
 // Plans the probes of the receiver and the arguments of a call, and marks the calls that can change a collection.
 
 import { changingMethods } from '../../model/facts/spots.ts';
-import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { originsOf } from '../bindings.ts';
 import { isRequire } from '../exportForms.ts';
 import { lastSegment, withoutReceiver } from '../names.ts';
@@ -14,6 +13,7 @@ import { nameOfExpression } from './describe.ts';
 import { planHandedArguments, planMemoryCall } from './memoryProbes.ts';
 import { type Anchor, conditional, type Found, type Planner } from './planner.ts';
 import type { Context, Draft, Facts } from './region.ts';
+import { isSecretName } from './secretNames.ts';
 
 const changing: ReadonlySet<string> = new Set(changingMethods);
 
@@ -27,7 +27,7 @@ export function planCall(path: IndexedPath, context: Context, anchor: Anchor, is
     path.type === 'NewExpression' || callee.type === 'Super' ? 'constructor' : (lastSegment(innermost(callee).node)?.name ?? '');
   const topic = args[0]?.node;
   // As in `headers.set('authorization', value)`.
-  const isSecret = (is(topic, 'StringLiteral') && namesSecretValue(topic.value)) || facts.isSecret === true;
+  const isSecret = (is(topic, 'StringLiteral') && isSecretName(topic.value)) || facts.isSecret === true;
   // The result of `map.get(key)` is then read before the call, and so is its key.
   const isLookup = isQuoted && anchor.effects === region.effects && operandOf(path.node, path) !== undefined;
   const spots = args.map((argument, at): Draft | undefined => {
@@ -74,7 +74,7 @@ function planCallee(callee: IndexedPath, context: Context, anchor: Anchor, plann
   const isMade = is(callee.node, 'Identifier') && originsOf(context.walk.bindings, callee.node.name).some((call) => !isRequire(call));
   if (!isMade && holdsAnyFunction(callee, context)) planner.quoted(callee, context, anchor);
   const holder = isName && !isMade ? undefined : planner.quoted(callee, context, anchor, { use: 'holder' });
-  return { holder: holder?.index ?? 0, isSecret: namesSecretValue(nameOfExpression(callee.node)) };
+  return { holder: holder?.index ?? 0, isSecret: isSecretName(nameOfExpression(callee.node)) };
 }
 
 /** Whether the callee is a variable whose function is known only at run time. */

@@ -1,6 +1,5 @@
 // Plans the probes of assignments: `a.b = X` → `R(a).b = R(X)`, and `n += X` → `(p(site,2,id,[n]), R(n += X))`. See expressions.ts.
 
-import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { isExports } from '../exportForms.ts';
 import { operandOf } from '../operands.ts';
 import { takesName } from '../probePlaces.ts';
@@ -11,6 +10,7 @@ import { isDerived, nameOfExpression } from './describe.ts';
 import { planElement, planQuotedElement } from './memoryProbes.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { type Context, type Draft, joined, peek, probe } from './region.ts';
+import { isSecretName } from './secretNames.ts';
 import { bindingProbes, classOfPrivate, targetsIn, variableAt } from './variables.ts';
 
 interface Target extends Required<Pick<Found, 'role' | 'facts' | 'scope'>> {
@@ -86,7 +86,7 @@ function planTarget(
   const old = isRead && canPeek ? planner.quoted(path, context, anchor) : undefined;
   if (is(node, 'Identifier')) {
     const { facts, scope } = variableAt(node.name, path, context);
-    return { role: 'setVariable', facts: { ...facts, isSecret: namesSecretValue(node.name) }, scope, old };
+    return { role: 'setVariable', facts: { ...facts, isSecret: isSecretName(node.name) }, scope, old };
   }
   if (!is(node, 'MemberExpression')) return void context.planInner(path, context);
   const isKept = keepsText || isExports(node) || isExports(node.object);

@@ -40,7 +40,7 @@ export const counter: string = `${G}N`;
 /** For each function. They enlarge its frame, and so lower the depth to which it can recurse. */
 const maxCaches = 16;
 
-const placeholders = /\0(?:<(\d+)>)?/g;
+const furtherSites = /\0<\d+>/g;
 
 export class Region {
   readonly spots: Draft[] = [];
@@ -54,7 +54,7 @@ export class Region {
   #caches = 0;
   readonly #site: number;
   readonly #walk: Walk;
-  readonly #wrappers: (readonly [Node, LateText, LateText])[] = [];
+  readonly #wrappers: { readonly node: Node; readonly open: LateText; readonly close: LateText }[] = [];
 
   constructor(node: Node, facts: Facts, id: string, walk: Walk) {
     this.id = id;
@@ -70,8 +70,11 @@ export class Region {
     return this.spots.length;
   }
 
-  add(role: SpotRole, { start }: Node, facts: Facts = {}): Draft {
-    const spot: Draft = { index: this.next, role, use: 'operand', ...this.#walk.lines.positionAt(start), first: this.next, ...facts };
+  /** Later facts replace earlier ones. */
+  add(role: SpotRole, { start }: Node, ...facts: readonly (Facts | undefined)[]): Draft {
+    const { line, column } = this.#walk.lines.positionAt(start);
+    const spot: Draft = { index: this.next, role, use: 'operand', line, column, first: this.next };
+    for (const each of facts) if (each !== undefined) copyFacts(each, spot);
     if (spot.name?.includes('__vi')) spot.name = withoutViteNames(spot.name, this.#walk.bindings);
     this.spots.push(spot);
     return spot;
@@ -79,8 +82,14 @@ export class Region {
 
   /** Each `\0` in `text` stands for the site of the function. */
   code(text: string): Code {
-    const sites = Array.from(text.matchAll(placeholders), ([, own]) => (own === undefined ? this.#site : Number(own)));
-    return { text: text.replaceAll(placeholders, '\0'), sites };
+    const sites: number[] = [];
+    let hasFurtherSite = false;
+    for (let at = text.indexOf('\0'); at >= 0; at = text.indexOf('\0', at + 1)) {
+      const isFurtherSite = text[at + 1] === '<';
+      sites.push(isFurtherSite ? Number.parseInt(text.slice(at + 2), 10) : this.#site);
+      hasFurtherSite ||= isFurtherSite;
+    }
+    return { text: hasFurtherSite ? text.replaceAll(furtherSites, '\0') : text, sites };
   }
 
   /** Adds a further site. @returns what stands for it in {@link code} */
@@ -108,13 +117,13 @@ export class Region {
 
   /** Plans `X` → `open X close`, outside of what was planned before. */
   surround(node: Node, open: LateText, close: LateText): void {
-    this.#wrappers.push([node, open, close]);
+    this.#wrappers.push({ node, open, close });
   }
 
   /** Plans `X` → `(t=X, id&&r(site,spot,id,t,scope), t)`, which costs only a branch in hot code. */
   record(node: Node, spot: Draft, id: string, scope = ''): void {
     if (this.id === lastId || this.revealsTemporary(node)) return this.recordByCall(node, spot, id, scope);
-    const [open, close] = node.type === 'SequenceExpression' ? '()' : ['', ''];
+    const { open, close } = parenthesesFor(node);
     const cache = isNoted(spot, id, scope) ? this.declareCache(id) : undefined;
     this.surround(
       node,
@@ -125,7 +134,7 @@ export class Region {
 
   /** Plans `X` → `r(site,spot,id,X,scope)`. `callee` makes the callee from the name of the probe. */
   recordByCall(node: Node, spot: Draft, id: string, scope = '', callee: (name: string) => string = probe): void {
-    const [open, close] = node.type === 'SequenceExpression' ? '()' : ['', ''];
+    const { open, close } = parenthesesFor(node);
     this.surround(
       node,
       () => `${callee(isNoted(spot, id, scope) ? 'w' : 'r')}(\0,${spot.index},${id},${open}`,
@@ -146,9 +155,23 @@ export class Region {
   }
 
   finish(): void {
-    for (const [node, open, close] of this.#wrappers) wrapOutside(node, this.code(open()), this.code(close()), this.#walk);
-    this.#walk.edits.describe(this.#site, { spots: JSON.stringify(this.spots, (_, value) => (value === false ? undefined : value)) });
+    for (const { node, open, close } of this.#wrappers) wrapOutside(node, this.code(open()), this.code(close()), this.#walk);
+    // Without its ellipses, the text mostly takes one byte for each character instead of two.
+    this.#walk.edits.describe(this.#site, { spots: JSON.stringify(this.spots).replaceAll('…', '\\u2026') });
   }
+}
+
+/** Adds no field for what is not set, which keeps the JSON short. */
+function copyFacts(facts: Readonly<Record<string, unknown>>, spot: Record<string, unknown>): void {
+  for (const field of Object.keys(facts)) {
+    const value = facts[field];
+    const isSet = value !== false && value !== undefined;
+    if (isSet || field in spot) spot[field] = value;
+  }
+}
+
+function parenthesesFor({ type }: Node): { readonly open: string; readonly close: string } {
+  return type === 'SequenceExpression' ? { open: '(', close: ')' } : { open: '', close: '' };
 }
 
 /** `paths`: in the order of the source. */

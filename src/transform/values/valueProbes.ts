@@ -33,7 +33,7 @@ export function planValueProbes(walk: Walk): void {
   const id = isWrapper ? lastId : `${G}v0`;
   const region = new Region(statements[0]!.node, { name: topLevelName }, id, walk);
   region.spots[exitSpot]!.line = walk.lines.lineAt(statements.at(-1)!.node.end);
-  const enter = `${probe('o')}(\0,0)`;
+  const enter = `${probe('o')}(\0)`;
   walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${id}=${enter}`};`));
   planStatement(root, { walk, region, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });
   walk.statements.add(
@@ -68,7 +68,7 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   const parameters = node.params
     .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
     .flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
-  const start = `${id}=${probe(node.async ? 'o' : 'e')}(\0,${outerScopeOf(outer)});${joined(parameters)};`;
+  const start = `${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined(parameters)};`;
   const [open, close] = canBeBlock(node) ? [`${start}try{`, `}finally{${exitProbe(id)}}`] : [start, `;${exitProbe(id)}`];
   if (is(body.node, 'BlockStatement')) planStatement(body, context);
   else planResult(body, contextOfValue(name, context));

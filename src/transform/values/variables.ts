@@ -1,7 +1,6 @@
 // Which variable a name stands for, and the probes of the variables that a pattern gives their values.
 
 import { globalScope, type SpotRole } from '../../model/facts/spots.ts';
-import { namesSecretValue } from '../../model/texts/secrets.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { closest, type Path } from '../paths.ts';
 import { canRead } from '../probePlaces.ts';
@@ -10,6 +9,7 @@ import { keyOf } from '../state/writes.ts';
 import { is, isFunction, type Node } from '../syntax.ts';
 import { literalKey } from './describe.ts';
 import { type Context, type Facts, type LateText, peek } from './region.ts';
+import { isSecretName } from './secretNames.ts';
 
 export interface Variable {
   readonly facts: Facts;
@@ -49,14 +49,9 @@ export function bindingProbes(role: SpotRole, pattern: Node, at: Path, facts: Fa
     if (!is(target, 'Identifier') || !canRead(target.name, at)) return [];
     const { name } = target;
     const variable = variableAt(name, at, context);
-    const isSecret = namesSecretValue(name) || namesSecretValue(memberKey);
-    const spot = context.region.add(role, target, {
-      ...variable.facts,
-      ...extentOf(scopeOf(name, at), context),
-      ...(memberKey && { memberKey }),
-      isSecret,
-      ...facts,
-    });
+    const isSecret = isSecretName(name) || isSecretName(memberKey);
+    const own = memberKey ? { memberKey, isSecret } : { isSecret };
+    const spot = context.region.add(role, target, variable.facts, extentOf(scopeOf(name, at), context), own, facts);
     return [peek(spot, context.id, `[${escapeNonAscii(name)}]`, variable.scope)];
   });
 }
@@ -70,7 +65,7 @@ function extentOf(block: Path | undefined, { walk: { lines } }: Context): Facts 
 /** The context for the value that a name gets. */
 export function contextOfValue(target: Node | string | undefined, context: Context): Context {
   const name = typeof target === 'string' ? target : is(target, 'Identifier') ? target.name : '';
-  return namesSecretValue(name) ? { ...context, isSecret: true } : context;
+  return isSecretName(name) ? { ...context, isSecret: true } : context;
 }
 
 /** A class and its base class can each have a private field of one name. */

@@ -7,7 +7,7 @@ import { parseOptions } from '../../../src/host/options/parseOptions.ts';
 import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
 import { makeFolder, programs, rejectTracerFailures, root, type TracedEnding } from './runs.ts';
 
-interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput'> {
+interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput' | 'out'> {
   readonly node: string;
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
@@ -24,11 +24,11 @@ interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput'> {
  */
 export async function record(
   args: readonly string[],
-  { node, cwd = programs, env = process.env, thresholds, onOutput, takesHeapSnapshot = false }: RecordOptions,
+  { node, cwd = programs, env = process.env, thresholds, onOutput, out, takesHeapSnapshot = false }: RecordOptions,
 ): Promise<TracedEnding> {
   const parsed = parseOptions(args, recordingKinds, true);
   const [first, ...rest] = parsed.positionals;
-  const trace = join(makeFolder(), 'run.ctrace');
+  const trace = out ?? join(makeFolder(), 'run.ctrace');
   const output = { stdout: '', stderr: '' };
   const { ended, failure } = await runTraced({
     ...readRecordingOptions(parsed),

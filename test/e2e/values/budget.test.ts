@@ -3,12 +3,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { askWhy } from '../../../src/analysis/origins/askWhy.ts';
 import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { record } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
-/** `render` is async, so it is always recorded. `settings` is older than the requests. */
+/** `render` is async, so it is recorded long after other code. `settings` is older than the requests. */
 const program = `const settings = new Map();
 const choose = (key, language) => settings.set(key, language);
 const chosen = (key) => settings.get(key);
@@ -39,4 +40,30 @@ it('records each use of a shared place, and all code once two uses come in a new
   expect([callsOf('choose').length, callsOf('chosen').length]).toEqual([1202, 1202]);
   expect(callsOf('greet')).not.toContain("'language 1199'");
   expect(callsOf('greet').slice(-2)).toEqual(["'pt'", "'pt'"]);
+});
+
+/** `hot` waits for `rare`, and returns the same value only by chance. */
+const hotAsync = `const hot = async (size, other) => { await other; return [${'size, '.repeat(600)}][0]; };
+const rare = async (size) => { await null; return size; };
+const ask = async (size) => {
+  const one = await hot(size, rare(size));
+  const all = await Promise.all([hot(size, rare(size))]);
+};
+for (let at = 0; at < 3000; at++) {
+  await hot(1);
+  if (at === 0 || at > 2997) await ask(at);
+}`;
+
+it('stops recording a hot async function, and says that the origin of its result is unknown', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'main.mjs'), hotAsync);
+  const { trace } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
+  const log = valueLogOf(loadTrace(trace).trace);
+  expect(log.rows.count).toBeLessThan(1e6);
+  for (const line of [4, 5]) {
+    // Now and then, a call is still recorded.
+    const origins = [2, 3].flatMap((nth) => askWhy(log, { kind: 'line', file: 'main.mjs', line, nth }).origins);
+    expect(JSON.stringify(origins)).toContain('ran too often');
+    expect(JSON.stringify(origins)).not.toContain('"line":2,');
+  }
 });

@@ -29,12 +29,12 @@ it('deletes the entries that were not used for 30 days, and no other files', () 
   expect(prune([...old.map((name) => [name, 31] as const), [`${b}.json`, 29]])).toEqual(['history.ndjson', `${b}.json`]);
 });
 
-it('keeps the 100 MB that were used last', () => {
+it('keeps the gigabyte that was used last', () => {
   expect(
     prune([
-      [`${a}.code`, 1, 40],
-      [`${b}.code`, 3, 40],
-      [`${c}.code`, 2, 40],
+      [`${a}.code`, 1, 400],
+      [`${b}.code`, 3, 400],
+      [`${c}.code`, 2, 400],
     ]),
   ).toEqual([`${a}.code`, `${c}.code`]);
 });

@@ -16,6 +16,7 @@ import { actorOf, pointOfEvent, waitBefore } from '../../blocks/blocks.ts';
 import { findWaitCauses } from '../../blocks/waitCauses.ts';
 import { activityOf } from '../../values/callTree.ts';
 import { rowDuring } from '../../values/flows.ts';
+import { missedStartOf } from '../../values/missedCalls.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { followCommand } from './commands.ts';
 import { followMessage } from './messages.ts';
@@ -56,12 +57,17 @@ export function followMemberOf(log: ValueLog, all: ValueIndex, index: number, cr
 export function followAwait(log: ValueLog, criterion: Criterion, slicer: Slicer): boolean {
   const [wait, settles] = [waitOf(log, criterion.row), membersOf(log, criterion.row)];
   if (settles.length === 0) return wait >= 0 && followWait(log, criterion, wait, slicer);
+  let hasMissedMember = false;
   const members = settles.slice(0, maxMembers).map((settle) => {
-    const results = causesOf(log, settle).map((event) => (returnedAt(log, event) >= 0 ? returnedAt(log, event) : rowDuring(log, event)));
+    const causes = causesOf(log, settle);
+    const missed = causes.findIndex((event) => missedCallAt(log, event) >= 0);
+    const known = missed < 0 ? causes : causes.slice(0, missed);
+    const results = known.map((event) => (returnedAt(log, event) >= 0 ? returnedAt(log, event) : rowDuring(log, event)));
+    if (missed >= 0 && results.every((row) => row < 0)) hasMissedMember ||= endsAtMissedCall(log, criterion, causes[missed], slicer);
     return results.find((row) => row >= 0 && log.shapeOf(row) !== 'promise') ?? results.findLast((row) => row >= 0) ?? -1;
   });
   for (const [rank, row] of members.entries()) slicer.depend(row, 'data', { asOf: criterion.asOf, rank });
-  return members.some((row) => row >= 0);
+  return hasMissedMember || members.some((row) => row >= 0);
 }
 
 function hopsOf({ trace }: ValueLog, wait: WaitIndex, first: EventIndex): readonly EventIndex[] {
@@ -85,9 +91,28 @@ function returnedAt(log: ValueLog, event: EventIndex): ValueIndex {
   return frame < 0 ? -1 : log.resultOf(frame) >= 0 ? log.resultOf(frame) : log.frames.last[frame];
 }
 
+/** See {@link missedStartOf}, for the call that ends with the event, or else for the one that has caused it. */
+function missedCallAt(log: ValueLog, event: EventIndex): ValueIndex {
+  const { trace } = log;
+  if (returnedAt(log, event) >= 0 || trace.events.kind[event] !== eventCode.settle) return -1;
+  const ended = missedStartOf(log, trace.events.task[event]);
+  return ended >= 0 || rowDuring(log, event) >= 0 ? ended : missedStartOf(log, actorOf(trace, event));
+}
+
+/** What has woken an async call without records says nothing about its result. */
+function endsAtMissedCall(log: ValueLog, { row }: Criterion, event: EventIndex, slicer: Slicer): boolean {
+  const doubt = missedCallAt(log, event);
+  if (doubt < 0) return false;
+  const { role, index } = log.spotOf(row);
+  const awaited = role === 'await' ? log.operandAt(row, index - 1) : -1;
+  slicer.step({ type: 'hot', kind: 'unknown', from: awaited < 0 ? row : awaited, change: null, doubt });
+  return true;
+}
+
 function followCauses(log: ValueLog, criterion: Criterion, hops: readonly EventIndex[], slicer: Slicer): boolean {
   const { trace } = log;
   for (const event of [...hops, ...causesOf(log, hops.at(-1) ?? -1).slice(1)]) {
+    if (endsAtMissedCall(log, criterion, event, slicer)) return true;
     const [returned, command] = [returnedAt(log, event), bySettle(trace).get(event)];
     // A call without a result has only preceded the code that has made the value.
     if (returned >= 0 && !log.hasValue(returned) && log.previewOf(criterion.row) !== 'undefined') return false;

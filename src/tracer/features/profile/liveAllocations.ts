@@ -16,7 +16,8 @@ import { connectTo } from './v8Profiler.ts';
 type Allocated = Omit<FieldsOf<'liveAllocation'>, 'bytes'> & { bytes: number };
 
 const part = 'live allocations';
-const samplingInterval = 2 ** 17;
+/** Each sample reads the stack, and the tracer itself allocates gigabytes. The smallest pile that is reported has about 30 samples. */
+const samplingInterval = 2 ** 19;
 /** A reading collects garbage, so the next one waits until the heap is larger by this factor. */
 const growth = 1.25;
 const firstReadingBytes = 32e6;

@@ -3,6 +3,7 @@
 // Each function and each loop has an account, from which it pays for a recorded call or pass. The cost rises once the thread has more
 // values than it may, but later for a sharer, which is a function that uses a shared place (see sharing.ts). Something new, such as a
 // line that runs for the first time, starts a burst: a stretch of values at the usual cost, in which the requests in progress are whole.
+// A call of an async function is free until its cost rises, which is as late as for a sharer.
 
 /** An account starts with this credit, and never has more. */
 const maxCredit = 1000;
@@ -14,12 +15,14 @@ const usualCost = 20;
 /** The values that a thread may have at the usual cost: so many, and some for each other record. */
 const allowedValues = 400_000;
 const allowedPerRecord = 1;
+/** Once async calls have had to pay. Most other records are then their own, and must not pay for them. */
+const allowedPerLateRecord = 0.1;
 /** Beyond that, the cost doubles with each such number of values. The hottest code then loses its records first. */
 const valuesPerDoubling = 15_000;
 const maxCost = 200_000;
-/** The cost of a sharer starts to rise only when other code has almost lost its records. */
+/** The cost of a sharer or an async call starts to rise only when other code has almost lost its records. */
 const sharerMargin = 10 * valuesPerDoubling;
-/** Sharers have so many values in any case, because async functions and missed writes don't pay, and can take all that is allowed. */
+/** Sharers have so many values in any case, and async ones as many again, because other code can take all that is allowed. */
 const sharerReserve = 300_000;
 /** About 20 requests of a web framework. */
 const valuesPerBurst = 25_000;
@@ -32,33 +35,50 @@ export class ValueBudget {
   records = 0;
   /** The values for which sharers have paid. */
   sharerValues = 0;
+  asyncSharerValues = 0;
   bursts = 0;
   #burstValues = 0;
   #burstEnd = 0;
+  /** The number of other records when an async call first had to pay. */
+  #lateFrom = Infinity;
+  readonly #cheapValues: number;
 
-  /** Both methods take the numbers of the thread's records of values, and of its others. */
-  costOf(isSharer: boolean, values: number, others: number): number {
-    if (values < cheapValues) return 1;
-    const ofThread = excessOf(values, others);
-    const ofSharers = this.sharerValues - sharerReserve;
-    const excess = !isSharer ? ofThread : ofSharers < ofThread - sharerMargin ? ofSharers : ofThread - sharerMargin;
-    if (excess <= 0 || values < this.#burstEnd) return usualCost;
+  constructor(cheap: number = cheapValues) {
+    this.#cheapValues = cheap;
+  }
+
+  /** @param others - the number of the thread's records that are not those of values */
+  costOf(isSharer: boolean, isAsync: boolean, others: number): number {
+    const excess = this.#excessFor(isSharer, isAsync, others);
+    const isRaised = excess > 0 && this.records >= this.#burstEnd;
+    if (!isRaised && isAsync) return 0;
+    if (!isRaised) return this.records < this.#cheapValues ? 1 : usualCost;
+    if (isAsync && others < this.#lateFrom) this.#lateFrom = others;
     const cost = usualCost * 2 ** (excess / valuesPerDoubling);
     return cost > maxCost ? maxCost : cost | 0;
   }
 
+  #excessFor(isSharer: boolean, isAsync: boolean, others: number): number {
+    const ofThread = this.#excess(others) - (isSharer || isAsync ? sharerMargin : 0);
+    if (!isSharer) return ofThread;
+    const ofSharers = (isAsync ? this.asyncSharerValues : this.sharerValues) - sharerReserve;
+    return ofSharers < ofThread ? ofSharers : ofThread;
+  }
+
+  #excess(others: number): number {
+    const late = others > this.#lateFrom ? others - this.#lateFrom : 0;
+    return this.records - allowedValues - allowedPerRecord * (others - late) - allowedPerLateRecord * late;
+  }
+
   /** Prolongs a burst that is in progress. */
-  startBurst(values: number, others: number): void {
-    if (excessOf(values, others) <= 0 || this.#burstValues >= burstReserve + burstValuesPerRecord * others) return;
+  startBurst(others: number): void {
+    const values = this.records;
+    if (this.#excess(others) <= 0 || this.#burstValues >= burstReserve + burstValuesPerRecord * others) return;
     const left = values < this.#burstEnd ? this.#burstEnd - values : 0;
     if (left === 0) this.bursts++;
     this.#burstValues += valuesPerBurst - left;
     this.#burstEnd = values + valuesPerBurst;
   }
-}
-
-function excessOf(values: number, others: number): number {
-  return values - allowedValues - allowedPerRecord * others;
 }
 
 export class Account {
@@ -68,20 +88,27 @@ export class Account {
   readonly missedAt: number[] = [0];
   /** The id of its last start. */
   lastId = 0;
+  #forLoading: Account | undefined;
   #credit = maxCredit;
   #earnedAt = 0;
   /** At its last payment: the number of bursts, plus 1 for a sharer, and what it has paid above the usual cost. */
   #discounts = 0;
   #surcharge = 0;
 
+  /** Pays instead of this account while a package is being loaded. */
+  get forLoading(): Account {
+    this.#forLoading ??= new Account();
+    return this.#forLoading;
+  }
+
   /** @returns whether the next call or pass is recorded */
-  pay(budget: ValueBudget, isSharer: boolean, values: number, others: number): boolean {
+  pay(budget: ValueBudget, isSharer: boolean, isAsync: boolean, others: number): boolean {
     // A debt from a raised cost would outlast a burst, or the rise of the function to a sharer. So the usual cost replaces that cost.
     const discounts = budget.bursts + (isSharer ? 1 : 0);
     const refund = discounts === this.#discounts ? 0 : this.#surcharge;
     const credit = this.#credit + refund + earnedPerRecord * (others - this.#earnedAt);
     if (credit <= 0) return false;
-    const cost = budget.costOf(isSharer, values, others);
+    const cost = budget.costOf(isSharer, isAsync, others);
     this.#discounts = discounts;
     this.#surcharge = cost > usualCost ? cost - usualCost : 0;
     this.#earnedAt = others;

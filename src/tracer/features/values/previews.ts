@@ -2,6 +2,7 @@
 
 import { getOwnPropertyDescriptor, getPrototypeOf, hasOwn } from '../../base/intrinsics.ts';
 import { dataProperty, getterOf, isObject } from '../../base/properties.ts';
+import { makeRoom } from '../../base/refusals.ts';
 import type { KnownObject, KnownObjects } from './objectKinds.ts';
 import { type Realm, slice, unbound } from './realm.ts';
 import type { SecretValues } from './secretValues.ts';
@@ -11,6 +12,7 @@ import type { TextPreviews } from './textPreviews.ts';
 export const previewLength = 100;
 const maxInnerText = 40;
 const maxDepth = 2;
+const maxCachedKeys = 4096;
 /** Listing the keys takes time for each, so a larger object skips one preview for each further key. */
 const maxKeys = 200;
 /** The other fields of a request or a response are the state of its stream. */
@@ -29,12 +31,15 @@ export class Previews {
   readonly #realm: Realm;
   readonly #plainKey: RegExp;
   readonly #shortWord: RegExp;
+  /** The previews of keys, each valid until there is a new secret. */
+  readonly #keys: Map<string, { readonly preview: string; readonly secrets: number }>;
 
   constructor(objects: KnownObjects, texts: TextPreviews, secrets: SecretValues, realm: Realm) {
     this.#objects = objects;
     this.#texts = texts;
     this.#secrets = secrets;
     this.#realm = realm;
+    this.#keys = new realm.Map();
     this.#shortWord = new realm.RegExp('^(?:[A-Z]?[a-z]{0,11}|.{0,7})$');
     this.#plainKey = new realm.RegExp('^[\\w$]+$');
   }
@@ -128,7 +133,12 @@ export class Previews {
   }
 
   #ofKey(key: string): string {
+    const known = this.#keys.get(key);
+    if (known?.secrets === this.#secrets.count) return known.preview;
     const quoted = this.#texts.of(key, maxInnerText, false);
-    return this.#texts.identity === 0 && this.#plainKey.test(key) ? key : quoted;
+    const preview = this.#texts.identity === 0 && this.#plainKey.test(key) ? key : quoted;
+    makeRoom(this.#keys, maxCachedKeys, null);
+    if (key.length <= maxInnerText) this.#keys.set(key, { preview, secrets: this.#secrets.count });
+    return preview;
   }
 }

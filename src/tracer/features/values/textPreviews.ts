@@ -1,6 +1,6 @@
 // The previews of strings: quoted, shortened and masked, with a number that tells apart those with the same preview.
 
-import { hashOfPart } from '../../../model/texts/fingerprints.ts';
+import { hashOfPart, minSecretLength } from '../../../model/texts/fingerprints.ts';
 import { mask } from '../../../model/texts/secrets.ts';
 import { unitAt } from '../../../model/wire/utf8.ts';
 import { type Realm, slice } from './realm.ts';
@@ -11,8 +11,10 @@ import { escapeForPreview } from './spellings.ts';
 const maxReadLength = 400;
 /** Reading a string makes V8 join its parts, which would be quadratic for one that grows. */
 const maxJoinedLength = 100_000;
-const minCachedLength = 14;
-const cacheSlots = 16;
+/** A longer text can be a slice, which keeps a large string alive. So the cache has few slots for those. */
+const maxCopiedLength = 12;
+const shortSlots = 1024;
+const cacheSlots = shortSlots + 16;
 /** Hashing a longer text takes microseconds, so the hashes of the last ones are kept. */
 const minLongLength = 2048;
 const longSlots = 8;
@@ -40,8 +42,8 @@ export class TextPreviews {
 
   /** A text mostly passes through several spots, and searching it for secrets takes long. */
   of(text: string, maxLength: number, isSecret: boolean): string {
-    if (isSecret || text.length < minCachedLength || text.length > maxJoinedLength) return this.#create(text, maxLength, isSecret);
-    const slot = (text.length + maxLength) % cacheSlots;
+    if (isSecret || text.length < minSecretLength || text.length > maxJoinedLength) return this.#create(text, maxLength, isSecret);
+    const slot = slotOf(text, maxLength);
     const known = this.#cache[slot];
     if (known?.text === text && known.maxLength === maxLength && known.secrets === this.#secrets.count) {
       this.identity = known.identity;
@@ -75,6 +77,12 @@ export class TextPreviews {
     if (this.#longTexts[slot]?.text !== text) this.#longTexts[slot] = { text, hash: hash(text) };
     return this.#longTexts[slot]!.hash;
   }
+}
+
+function slotOf(text: string, maxLength: number): number {
+  const { length } = text;
+  if (length > maxCopiedLength) return shortSlots + ((length + maxLength) % (cacheSlots - shortSlots));
+  return (hashOfPart(text, 0, length) + maxLength) % shortSlots;
 }
 
 function isPlain(text: string): boolean {

@@ -68,11 +68,14 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
     else miss(site, spot);
     return value;
   };
+  // A loop of promises never returns to the event loop. While packages are loaded, the heap grows by their code.
+  const countStart = (): void => {
+    if (++starts % 256 === 0 && !values.budgets.isLoading) watchHeap();
+  };
   const start = (site: number, outer = 0): number => {
     const id = ++values.objects.lastId;
     accounts[site]!.lastId = id;
-    // A loop of promises never returns to the event loop.
-    if (++starts % 256 === 0) watchHeap();
+    countStart();
     write(writeStep, site, enterSpot, id, outer);
     return id;
   };
@@ -82,11 +85,12 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
     return pass;
   };
   /** `payer`: the site of the function, or that of the loop. */
-  const admits = (site: number, spot: number, payer: number): boolean => {
+  const admits = (site: number, spot: number, payer: number, isAsync = false): boolean => {
     const account = accounts[payer]!;
     if (isWriting || recorder.isBusy) return false;
     const budget = values.budgetAt(site);
-    if (account.pay(budget, values.isSharer(site), budget.records, values.otherRecords)) return true;
+    const paying = budget === values.budgets.loading ? account.forLoading : account;
+    if (paying.pay(budget, values.isSharer(site), isAsync, values.otherRecords)) return true;
     miss(site, spot);
     account.refusedAt = recorder.records;
     return false;
@@ -98,8 +102,17 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
   return {
     /** A call starts. */
     e: enter,
-    /** An async call or top-level code starts. These have other records as well, and need no budget. */
-    o: start,
+    /** An async call starts. */
+    y(site: number, outer: number): number {
+      if (admits(site, enterSpot, site, true)) return start(site, outer);
+      countStart();
+      return 0;
+    },
+    /** Top-level code starts. It runs once, and is always recorded. */
+    o(site: number): number {
+      if (files.isOfPackage(site)) values.budgets.startLoading(values.objects.lastId + 1);
+      return start(site);
+    },
     /** The initial value of a field starts, and ends. */
     f: (site: number, outer: number): number => (accounts[site]!.lastId = enter(site, outer)),
     z(site: number, id: number, _self: unknown, value: unknown): unknown {

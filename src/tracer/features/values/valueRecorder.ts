@@ -7,7 +7,8 @@ import { isObject } from '../../base/properties.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { MemoryLog } from '../memory/memoryLog.ts';
-import { cheapValues, ValueBudget } from './account.ts';
+import { cheapValues, type ValueBudget } from './account.ts';
+import { Budgets } from './budgets.ts';
 import { type KnownObject, KnownObjects } from './objectKinds.ts';
 import { Previews, previewLength } from './previews.ts';
 import { createRealm } from './realm.ts';
@@ -39,8 +40,8 @@ interface RunningFunction {
   checkpoints: number;
   /** Whether it has used a shared place. */
   isSharer: boolean;
-  /** The first spot whose records are paid for. An async function pays only for its loops. */
-  readonly firstPaid: number;
+  /** The spots before this one count as async. Those from the first loop on don't, because each pass pays for itself. */
+  readonly asyncEnd: number;
 }
 
 /** Before that, the objects of the first requests would count as old. */
@@ -54,9 +55,8 @@ export class ValueRecorder {
   /** The number of its records, and of those among them that are neither spots nor missed. */
   records = 0;
   values = 1;
-  /** The packages of `--deep` have their own budget, so that they take nothing from the user's code. */
-  readonly #budgets = { own: new ValueBudget(), packages: new ValueBudget() };
-  #lastBudget = this.#budgets.own;
+  readonly budgets: Budgets = new Budgets();
+  #lastBudget = this.budgets.of(false);
   readonly #recorder: Recorder;
   readonly #memory: MemoryLog;
   readonly #files: VariableFiles;
@@ -89,7 +89,7 @@ export class ValueRecorder {
   }
 
   budgetAt(site: number): ValueBudget {
-    return this.#files.isOfPackage(site) ? this.#budgets.packages : this.#budgets.own;
+    return this.budgets.of(this.#files.isOfPackage(site));
   }
 
   isSharer(site: number): boolean {
@@ -98,6 +98,7 @@ export class ValueRecorder {
 
   /** For a spot without a value. */
   step(site: number, spot: number, id: number, scope: number): void {
+    this.budgets.noteStep(this.#files.isOfPackage(site), spot, id);
     this.spotsAt(site);
     this.#recorder.clock.read();
     this.#write(site, spot, id, shapes.none, scope, 0, '');
@@ -139,7 +140,7 @@ export class ValueRecorder {
   }
 
   #observeSharing(site: number, index: number, scope: number, preview: string, object?: KnownObject): void {
-    if (this.records < valuesBeforeSharing) return;
+    if (this.records < valuesBeforeSharing || this.budgets.isLoading) return;
     const running = this.#functions[site]!;
     const access = running.accesses[index]!;
     access.object = object;
@@ -148,7 +149,7 @@ export class ValueRecorder {
   }
 
   #startBurst(): void {
-    this.#lastBudget.startBurst(this.#lastBudget.records, this.otherRecords);
+    this.#lastBudget.startBurst(this.otherRecords);
   }
 
   /** Records them first if a reader may lack them. */
@@ -160,7 +161,8 @@ export class ValueRecorder {
     const planned: readonly PlannedSpot[] = this.#parse(this.#files.spotsAt(site));
     for (let at = 0; at < planned.length; at++) recorder.observe('spot', site, planned[at] as SpotFacts, true);
     this.records += planned.length;
-    this.budgetAt(site).records += planned.length;
+    // When spots are repeated depends on the timing of the run, which the budget must not.
+    if (known === undefined) this.budgetAt(site).records += planned.length;
     const running = known ?? toRunningFunction(planned);
     this.#functions[site] = running;
     running.checkpoints = checkpoints;
@@ -182,8 +184,9 @@ export class ValueRecorder {
     this.values++;
     this.#lastBudget = this.budgetAt(site);
     this.#lastBudget.records++;
-    const { spots, isSharer, firstPaid } = this.#functions[site]!;
-    if (isSharer && spot >= firstPaid) this.#lastBudget.sharerValues++;
+    const { spots, isSharer, asyncEnd } = this.#functions[site]!;
+    if (isSharer && spot >= asyncEnd) this.#lastBudget.sharerValues++;
+    else if (isSharer) this.#lastBudget.asyncSharerValues++;
     if (!spots[spot]!.hasRun) this.#startBurst();
     spots[spot]!.hasRun = true;
   }
@@ -196,9 +199,9 @@ function toRunningFunction(planned: readonly PlannedSpot[]): RunningFunction {
     spots[at] = toRunning(planned[at]!);
     accesses[at] = accessOf(planned[at]!);
   }
-  let firstPaid = 0;
-  if (planned[0]!.isAsync) while (firstPaid < planned.length && planned[firstPaid]!.role !== 'pass') firstPaid++;
-  return { spots, accesses, checkpoints: -1, isSharer: false, firstPaid };
+  let asyncEnd = 0;
+  if (planned[0]!.isAsync) while (asyncEnd < planned.length && planned[asyncEnd]!.role !== 'pass') asyncEnd++;
+  return { spots, accesses, checkpoints: -1, isSharer: false, asyncEnd };
 }
 
 function toRunning(planned: PlannedSpot): RunningSpot {

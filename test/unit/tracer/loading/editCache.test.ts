@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { TransformRequest } from '../../../../src/model/source/edits.ts';
-import { cacheTransform, type Transform } from '../../../../src/tracer/loading/resultCache.ts';
+import { cacheTransform, type Transform } from '../../../../src/tracer/loading/transformCache.ts';
 
 let folder: string;
 beforeEach(() => {
@@ -30,6 +30,21 @@ it('cacheTransform transforms the same content once, for any file name', () => {
   const first = cacheTransform(transform, folder, '1')(request);
   expect(cacheTransform(transform, folder, '1')({ ...request, fileName: '/b.ts' })).toEqual(first);
   expect(requests).toHaveLength(1);
+});
+
+it('cacheTransform restores the edits, the spots and the skipped functions', () => {
+  const site = { kind: 1, name: 'größe', line: 1, column: 1 };
+  const result = {
+    sites: [{ ...site, spots: '["ä😀"]' }, site, { ...site, spots: '[2]' }],
+    edits: [
+      { at: 0, remove: 0, text: 'r(\0,\0,', sites: [2, 0] },
+      { at: 1, remove: 2, text: '' },
+      { at: 3, remove: 0, text: ',\0)', sites: [1] },
+    ],
+    skipped: [{ name: 'f', line: 1, column: 1, reason: 'it uses eval' }],
+  };
+  cacheTransform(() => result, folder, '1')(request);
+  expect(cacheTransform(() => null, folder, '1')(request)).toStrictEqual(result);
 });
 
 it('cacheTransform remembers that a file needs no edits', () => {
@@ -57,8 +72,8 @@ it('cacheTransform transforms again when the source, extension, format, type str
 
 it.each<[string, (file: string) => void]>([
   ['is damaged', (file) => writeFileSync(file, '{"sites":[')],
-  ['has one changed character', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('edits', 'edit5'))],
-  ['is valid JSON, but changed', (file) => writeFileSync(file, readFileSync(file, 'utf8').replace('[]', '[1]'))],
+  ['has one changed character', (file) => writeFileSync(file, readFileSync(file, 'latin1').replace('edits', 'edit5'), 'latin1')],
+  ['is valid JSON, but changed', (file) => writeFileSync(file, readFileSync(file, 'latin1').replace('[]', '{}'), 'latin1')],
 ])('cacheTransform transforms again and replaces the cache file when it %s', (_, damage) => {
   const { transform, requests } = countingTransform();
   const once = cacheTransform(transform, folder, '1');

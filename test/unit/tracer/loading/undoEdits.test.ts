@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { columnEditsOf, originalColumn } from '../../../../src/model/source/columnEdits.ts';
 import { applyEdits, type Edit } from '../../../../src/model/source/edits.ts';
 import { lineStarts } from '../../../../src/model/source/lines.ts';
-import { undoEdits } from '../../../../src/tracer/loading/functionText.ts';
+import { EditedSource } from '../../../../src/tracer/loading/editedSource.ts';
 
 interface Edited {
   readonly source: string;
@@ -44,7 +44,7 @@ describe('undoEdits', () => {
   it('property: restores a whole file', () => {
     fc.assert(
       fc.property(edited, ({ source, edits, firstSite }) => {
-        expect(undoEdits(applyEdits(source, edits, firstSite), 0, source, edits, firstSite)).toBe(source.trimEnd());
+        expect(new EditedSource(source, edits, firstSite).undoEdits(applyEdits(source, edits, firstSite), 0)).toBe(source.trimEnd());
       }),
     );
   });
@@ -58,7 +58,7 @@ describe('undoEdits', () => {
         const inCode = [...code.matchAll(/\./g)].map(({ index }) => index);
         const [from, to] = [first % places.length, second % places.length].sort((a, b) => a - b);
         const text = code.slice(inCode[from], inCode[to] + 1);
-        expect(undoEdits(text, inCode[from], source, edits, firstSite)).toBe(source.slice(places[from], places[to] + 1));
+        expect(new EditedSource(source, edits, firstSite).undoEdits(text, inCode[from])).toBe(source.slice(places[from], places[to] + 1));
       }),
     );
   });
@@ -70,7 +70,7 @@ describe('undoEdits', () => {
       { at: 32, remove: 0, text: '}finally{}}' },
     ];
     const stripped = 'async (x   ) => {try{return x     }finally{}}';
-    expect(undoEdits(stripped, 10, source, edits, 1)).toBe('async (x   ) => x');
+    expect(new EditedSource(source, edits, 1).undoEdits(stripped, 10)).toBe('async (x   ) => x');
   });
 });
 
@@ -88,6 +88,18 @@ describe('originalColumn', () => {
         const inCode = [...code.matchAll(/\./g)].map(({ index }) => position(code, index));
         const inSource = [...source.matchAll(/\./g)].map(({ index }) => position(source, index));
         expect(inCode.map(([line, column]) => [line, originalColumn(columns, line, column)])).toEqual(inSource);
+      }),
+    );
+  });
+
+  it('property: is the same for the tracer and for a debugger', () => {
+    fc.assert(
+      fc.property(edited, fc.nat(4), fc.nat(40), ({ source, edits, firstSite }, line, offset) => {
+        const file = new EditedSource(source, edits, firstSite);
+        const columns = columnEditsOf(source, edits, firstSite);
+        expect(columnEditsOf(source, file.listEdits(), firstSite)).toEqual(columns);
+        expect(file.isEdited(line)).toBe(line in columns);
+        expect(file.originalColumn(line, offset + 1)).toBe(originalColumn(columns, line, offset + 1));
       }),
     );
   });
