@@ -10,6 +10,7 @@ import { valueShapes } from '../../model/facts/spots.ts';
 import type { RecordedRun, RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
 import { fingerprintFileName } from '../../model/texts/fingerprints.ts';
+import { mask } from '../../model/texts/secrets.ts';
 import { op } from '../../model/wire/opcodes.ts';
 import { openSource } from '../files/fileBytes.ts';
 import { rewriteTexts, type TextRewriter } from './rewriteTexts.ts';
@@ -86,9 +87,10 @@ function createRewriter(secrets: RunSecrets, thread: string, identities: Map<str
       if (opcode === op.string) return maskAfterFirstWord(text, secrets);
       return structuralRecords.has(opcode) ? text : secrets.mask(text);
     },
+    mayChangeKind: (code) => !structuralObservations.has(code),
+    mayChangeText: (text) => text.includes(mask) || secrets.mask(text) !== text,
     observation(code, fields) {
       if (code === observationTypes.value.code) return maskValue(fields);
-      if (structuralObservations.has(code)) return fields;
       return fields.map((field) => (typeof field === 'string' ? secrets.mask(field) : field));
     },
   };

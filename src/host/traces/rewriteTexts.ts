@@ -9,6 +9,9 @@ import { readIds, readSites, readValues } from '../../model/wire/readRecords.ts'
 
 export interface TextRewriter {
   text(opcode: number, text: string): string;
+  /** Whether observations with this code can change at all, and whether one with this text can. Decoding all of them would take long. */
+  mayChangeKind(code: number): boolean;
+  mayChangeText(text: string): boolean;
   observation(code: number, fields: readonly StoredValue[]): readonly StoredValue[];
 }
 
@@ -58,10 +61,23 @@ function rewriteObservation(input: ByteReader, rewriter: TextRewriter, replace: 
   const code = input.unsigned();
   skip(input, 'unsigned');
   const start = input.at;
+  if (!scanValues(input, rewriter.mayChangeKind(code) ? rewriter : null)) return;
+  input.at = start;
   const fields = readValues(input);
   const rewritten = rewriter.observation(code, fields);
   if (rewritten === fields || rewritten.every((field, at) => field === fields[at])) return;
   replace(start, [encodeUnsigned(rewritten.length), ...rewritten.flatMap(encodeValue)]);
+}
+
+/** @returns whether `rewriter` may change one of the values. If not, the reader is behind them. */
+function scanValues(input: ByteReader, rewriter: TextRewriter | null): boolean {
+  for (let rest = input.unsigned(); rest > 0; rest--) {
+    const isText = input.unsigned() % 2 === 1;
+    if (!isText) continue;
+    if (rewriter === null) input.skipText();
+    else if (rewriter.mayChangeText(input.text())) return true;
+  }
+  return false;
 }
 
 function skip(input: ByteReader, type: Exclude<FieldType, 'text'>): void {

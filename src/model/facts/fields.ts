@@ -39,10 +39,12 @@ const OriginalArray = Array;
 export class Fields {
   readonly names: readonly string[];
   readonly types: readonly FieldTypes[string][];
+  readonly #positions: Record<string, number | undefined> = Object.create(null);
 
   constructor(types: FieldTypes) {
     this.names = Object.keys(types);
     this.types = Object.values(types);
+    for (let at = 0; at < this.names.length; at++) this.#positions[this.names[at]!] = at;
   }
 
   /** Omits the values after the last one that is set. */
@@ -52,11 +54,25 @@ export class Fields {
     for (let at = this.names.length - 1; at >= 0; at--) {
       const type = this.types[at]!;
       const given = (values as Readonly<Record<string, unknown>>)[this.names[at]!];
-      const value = typeof type !== 'string' ? codeIn(type, given) : typeof given === 'string' ? shortened(given) : +(given ?? 0);
+      const value = encodeValue(type, given);
       if (value) stored ??= new OriginalArray<StoredValue>(at + 1);
       if (stored !== undefined) stored[at] = value;
     }
     return stored ?? [];
+  }
+
+  /** As {@link encode}, but faster for a plain object that has few of many fields. */
+  encodeSparse(values: object): readonly StoredValue[] {
+    const stored: StoredValue[] = [];
+    for (const name in values) {
+      const at = this.#positions[name];
+      if (at === undefined) continue;
+      const value = encodeValue(this.types[at]!, (values as Readonly<Record<string, unknown>>)[name]);
+      if (!value) continue;
+      while (stored.length < at) stored[stored.length] = 0;
+      stored[at] = value;
+    }
+    return stored;
   }
 
   /** Adds all fields to `into`. A name that this release does not know is undefined. */
@@ -78,6 +94,11 @@ export class Fields {
     }
     return fields;
   }
+}
+
+function encodeValue(type: FieldTypes[string], given: unknown): StoredValue {
+  if (typeof type !== 'string') return codeIn(type, given);
+  return typeof given === 'string' ? shortened(given) : +(given ?? 0);
 }
 
 function shortened(text: string): string {

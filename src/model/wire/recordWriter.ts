@@ -87,7 +87,7 @@ export class RecordWriter extends CustomRecordWriter {
       output.text(name);
       output.unsigned(line);
       output.unsigned(column);
-      this.#writeValues(siteFields.encode(sites[index]!));
+      this.#writeValues(siteFields.encodeSparse(sites[index]!));
     }
   }
 

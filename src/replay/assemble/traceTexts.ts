@@ -58,7 +58,7 @@ export class TraceTexts {
       this.#fileOf.push(file);
       this.#nameOf.push(this.intern(site.name));
       // An export lists all strings, so that it shows everything that a trace reveals.
-      for (const value of siteFields.encode(site)) if (typeof value === 'string') this.intern(value);
+      for (const value of siteFields.encodeSparse(site)) if (typeof value === 'string') this.intern(value);
     }
     this.#linkVersions(file, sites);
     return firstSource;

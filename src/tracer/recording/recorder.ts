@@ -7,6 +7,7 @@ import type { FieldsOf, ObservationKind } from '../../model/facts/observations.t
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
+import type { PlannedSpot } from '../../model/facts/spots.ts';
 import { maskUrls } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
@@ -168,7 +169,8 @@ export class Recorder extends TaskRecorder {
     const name = this.recordedPath(path);
     let units = name.length;
     // The other fields of a site take at most 24 bytes: 8 units of 3 bytes.
-    for (let index = 0; index < sites.length; index++) units += sites[index]!.name.length + 8 + unitsOf(siteFields.encode(sites[index]!));
+    for (let index = 0; index < sites.length; index++)
+      units += sites[index]!.name.length + 8 + unitsOf(siteFields.encodeSparse(sites[index]!));
     this.begin(units).sourceFile(name, sites);
     const first = this.#sites + 1;
     this.#sites += sites.length;
@@ -202,6 +204,16 @@ export class Recorder extends TaskRecorder {
     const type = observationTypes[kind];
     const values = type.fields.encode(fields);
     this.begin(unitsOf(values)).observation(isAtLastReading ? this.clock.time : this.clock.read(), type.code, site, values);
+  }
+
+  /** As {@link observe} for each spot of a function, but faster. */
+  defineSpots(site: number, spots: readonly PlannedSpot[]): void {
+    const { code, fields } = observationTypes.spot;
+    this.#segments.countSpots(spots.length);
+    for (let at = 0; at < spots.length; at++) {
+      const values = fields.encodeSparse(spots[at]!);
+      this.begin(unitsOf(values)).observation(this.clock.time, code, site, values);
+    }
   }
 
   /** As {@link observe} for a name alone, but faster. To be called after the record of a send or write. */

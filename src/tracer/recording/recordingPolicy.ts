@@ -13,6 +13,8 @@ const minCheckIntervalNs = 100e6;
 const second = 1e9;
 /** Each file repeats all definitions. It becomes at least this many times as large. */
 const minDefinitionsRatio = 16;
+/** The same for the spots of `--variables`, which take about 50 bytes each. Each file repeats those of the functions that run in it. */
+const minBytesPerSpot = 500;
 /** Number of files that cover the time to keep. Only whole files are deleted, so up to one file more than that time is kept. */
 const filesPerKeptTime = 4;
 
@@ -25,6 +27,8 @@ export class RecordingPolicy {
   #secondStart = 0;
   #recordsBefore = 0;
   #minFileBytes = 0;
+  /** In the current file. */
+  #spots = 0;
 
   constructor(folder: string, limits: RecordingLimits) {
     this.#folder = folder;
@@ -47,7 +51,12 @@ export class RecordingPolicy {
   shouldRotate(startedAt: number, time: number, bytes: number): boolean {
     const { keepNs } = this.#limits;
     if (keepNs !== null && time - startedAt > keepNs / filesPerKeptTime) return true;
-    return bytes > Math.max(this.#minFileBytes, fullFileBytes(this.#limits));
+    const forSpots = Math.min(this.#spots * minBytesPerSpot, maxFileBytes(this.#limits));
+    return bytes > Math.max(this.#minFileBytes, forSpots, fullFileBytes(this.#limits));
+  }
+
+  countSpots(count: number): void {
+    this.#spots += count;
   }
 
   /** Whether a file has its maximum size. It must not grow then, even if no new one can be created. */
@@ -57,6 +66,7 @@ export class RecordingPolicy {
 
   /** Called when a new file has been started. `bytes`: size of the definitions that it repeats. */
   onRotate(bytes: number): void {
+    this.#spots = 0;
     // The size limit has priority, as long as half of a file remains for new records.
     this.#minFileBytes = Math.min(bytes * minDefinitionsRatio, Math.max(2 * bytes, maxFileBytes(this.#limits)));
     // Deletes files of all threads, because idle threads can't delete their own. The launcher deletes those of threads that have ended.

@@ -239,6 +239,10 @@ export class SegmentWriter {
     this.#ensureRoom(textBytes);
   }
 
+  countSpots(count: number): void {
+    this.#policy.countSpots(count);
+  }
+
   /** Used if the next part of the file can't be mapped: the disk is full, or the file was deleted. */
   #switchToBuffering(): void {
     // Written into the last window, so that readers know about the buffer even if it is never written.

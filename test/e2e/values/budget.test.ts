@@ -62,7 +62,7 @@ it('stops recording a hot async function, and says that the origin of its result
   expect(log.rows.count).toBeLessThan(1e6);
   for (const line of [4, 5]) {
     // Now and then, a call is still recorded.
-    const origins = [2, 3].flatMap((nth) => askWhy(log, { kind: 'line', file: 'main.mjs', line, nth }).origins);
+    const origins = [2, 3].flatMap((nth) => askWhy(log, { kind: 'line', file: log.files[0], line, nth }).origins);
     expect(JSON.stringify(origins)).toContain('ran too often');
     expect(JSON.stringify(origins)).not.toContain('"line":2,');
   }

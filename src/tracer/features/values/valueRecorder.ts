@@ -2,7 +2,7 @@
 
 import { codeIn, type StoredValue } from '../../../model/facts/fields.ts';
 import { observationTypes } from '../../../model/facts/observations.ts';
-import { isBrief, type PlannedSpot, type SpotFacts, type ValueShape, valueShapes } from '../../../model/facts/spots.ts';
+import { isBrief, type PlannedSpot, type ValueShape, valueShapes } from '../../../model/facts/spots.ts';
 import { isObject } from '../../base/properties.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -159,7 +159,7 @@ export class ValueRecorder {
     if (known?.checkpoints === recorder.checkpoints) return known.spots;
     const { checkpoints } = recorder;
     const planned: readonly PlannedSpot[] = this.#parse(this.#files.spotsAt(site));
-    for (let at = 0; at < planned.length; at++) recorder.observe('spot', site, planned[at] as SpotFacts, true);
+    recorder.defineSpots(site, planned);
     this.records += planned.length;
     // When spots are repeated depends on the timing of the run, which the budget must not.
     if (known === undefined) this.budgetAt(site).records += planned.length;
