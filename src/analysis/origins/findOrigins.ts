@@ -41,7 +41,9 @@ export function findOrigins(
   // With `--deep`, the user's lines still come first.
   const eligible = isUsersQuestion ? ranked.filter(({ from }) => isUserRow(log, from)) : ranked;
   const chain = eligible.slice(0, Math.min(maxSteps, chainSteps) - anomalies.length).sort((a, b) => a.node.distance - b.node.distance);
-  const shown = [...new Set([...chain, ...ranked])].slice(0, maxSteps - anomalies.length);
+  // The many steps within a driver must not displace the answer of its database.
+  const command = ranked.filter(({ kind, from }) => kind === 'command' && !isUserRow(log, from)).slice(0, 1);
+  const shown = [...new Set([...chain, ...command, ...ranked])].slice(0, maxSteps - anomalies.length);
   const ends = isUsersQuestion && anomalies.length > 0 ? slice.steps.filter((step) => !endsInPackage(log, step)) : slice.steps;
   const limit = anomalies[0]?.rank === 0 && anomalies[0].isRecorded ? undefined : wordLimit(log, ends, anomalies.at(0));
   return {

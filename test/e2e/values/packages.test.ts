@@ -7,7 +7,7 @@ import { packageOf } from '../../../src/analysis/values/packages.ts';
 import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { askWhy } from '../../support/valueFlows.ts';
-import { record } from '../support/record.ts';
+import { record, recordSource } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
 const library = 'module.exports = class Store { get() { return 1; } static async open() { return new Store(); } static list = () => [1]; }';
@@ -55,4 +55,14 @@ it('proves a race in a package with the option that why has named, also if the p
   const { origins, limit } = await ask(...(await ask()).limit.option.split(' '));
   expect(origins[0].message).toMatch(/^A foreign value: chosen was 'es'/);
   expect(limit).toBeUndefined();
+});
+
+it('sees no foreign value in a copy that one call has made for the next', async () => {
+  const source = `const clone = (options) => copy(options);
+const copy = (options) => { const made = {}; made.id = JSON.stringify(Object(options)); return made; };
+const findAll = async (options) => clone(options).id;
+const findOne = async (options) => await findAll(clone(options));
+console.log('found', await findOne({ id: 7 }));`;
+  const { trace } = await recordSource('main.mjs', source, ['--variables']);
+  expect(JSON.stringify(await askWhy(trace, '--output', 'found'))).not.toContain('A foreign value');
 });

@@ -32,7 +32,7 @@ export function pairOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Pa
   const frames = new Set(own.frames);
   const isOwn = (each: ValueIndex): boolean => each > own.start && ancestorsOf(log, each).some((frame) => frames.has(frame));
   // A function that returns before its callbacks have run is as asynchronous as one that awaits.
-  const hasReturned = other.frames.some((frame) => functions.has(log.functionOf(frame)) && log.frames.last[frame] < other.end);
+  const hasReturned = other.frames.some((frame) => functions.has(log.functionOf(frame)) && log.frames.last[frame] < otherRow);
   const areAsync = shared.some(({ isAsync }) => isAsync);
   return { own, other, areRivals: hasReturned || areAsync, areAsync, isOwn };
 }
