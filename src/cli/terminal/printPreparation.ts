@@ -4,7 +4,7 @@ import { watchPreparation } from '../../host/runFolder/watchPreparation.ts';
 import { formatQuantity } from '../../text/format.ts';
 import { printNotice } from './warnings.ts';
 
-/** The first line comes in the second second of work, so that a few new files print nothing. */
+/** The first line comes after two seconds of work, so that a few new files print nothing. */
 const firstSecond = 2;
 const secondsPerLine = 4;
 

@@ -24,6 +24,8 @@ const maxCost = 200_000;
 const sharerMargin = 10 * valuesPerDoubling;
 /** Sharers have so many values in any case, and async ones as many again, because other code can take all that is allowed. */
 const sharerReserve = 300_000;
+/** So many calls of each async function are free at a raised cost too, so that two rare calls that overlap are both recorded. */
+const spareAsyncCalls = 50;
 /** About 20 requests of a web framework. */
 const valuesPerBurst = 25_000;
 /** The values of all bursts: so many, and some for each other record. */
@@ -91,6 +93,7 @@ export class Account {
   #forLoading: Account | undefined;
   #credit = maxCredit;
   #earnedAt = 0;
+  #spareCalls = spareAsyncCalls;
   /** At its last payment: the number of bursts, plus 1 for a sharer, and what it has paid above the usual cost. */
   #discounts = 0;
   #surcharge = 0;
@@ -107,12 +110,18 @@ export class Account {
     const discounts = budget.bursts + (isSharer ? 1 : 0);
     const refund = discounts === this.#discounts ? 0 : this.#surcharge;
     const credit = this.#credit + refund + earnedPerRecord * (others - this.#earnedAt);
-    if (credit <= 0) return false;
+    if (credit <= 0) return isAsync && this.#takeSpareCall();
     const cost = budget.costOf(isSharer, isAsync, others);
     this.#discounts = discounts;
     this.#surcharge = cost > usualCost ? cost - usualCost : 0;
     this.#earnedAt = others;
     this.#credit = (credit > maxCredit ? maxCredit : credit) - cost;
+    return true;
+  }
+
+  #takeSpareCall(): boolean {
+    if (this.#spareCalls === 0) return false;
+    this.#spareCalls--;
     return true;
   }
 }
