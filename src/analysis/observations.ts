@@ -1,9 +1,9 @@
 // Selects observations by kind.
 
-import { oncePerTrace } from './oncePerTrace.ts';
 import type { Observation, ObservationKind } from '../model/facts/observations.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
+import { oncePerTrace } from './oncePerTrace.ts';
 
 const positionsByKind = oncePerTrace(({ observations }) => Map.groupBy(observations.keys(), (at) => observations[at].kind));
 

@@ -1,13 +1,12 @@
 // The timeline source of one view of a recorded run. Changes to the whole trace when it is loaded, and to other excerpts of a long run.
 
-import { earlyStoryOf } from './run/earlyStory.ts';
 import { defaultRowOptions } from '../layout/rows.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
-
 import type { TimelineSource } from '../protocol/timelineSource.ts';
 import { bookmarkRows, findRows } from './bookmarks.ts';
 import { createTimelineSource } from './createTimelineSource.ts';
 import type { OpenTrace } from './openTrace.ts';
+import { earlyStoryOf } from './run/earlyStory.ts';
 import type { AnalysisPart, TraceAnalysis } from './traceAnalysis.ts';
 
 /** Resolves after pending work, such as requests, has run. */

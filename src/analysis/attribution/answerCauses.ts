@@ -24,19 +24,22 @@ export const bySettle: (trace: Trace) => ReadonlyMap<EventIndex, Command> = once
   (trace): ReadonlyMap<EventIndex, Command> => new Map(commandsOf(trace).flatMap((each) => (each.settle < 0 ? [] : [[each.settle, each]]))),
 );
 
-/** The latest answer in the chain of causes of a wait, possibly by way of other functions. O(hops). */
-export function answerThatEnded(trace: Trace, wait: WaitIndex): AnswerCause | undefined {
+/** The latest answer in the chain of causes of a wait, by way of other functions too unless `onlyDirect`. O(hops). */
+export function answerThatEnded(trace: Trace, wait: WaitIndex, onlyDirect = false): AnswerCause | undefined {
   const { waits, tasks, events } = trace;
   const answers = bySettle(trace);
   if (answers.size === 0) return undefined;
+  const isDetour = (event: number): boolean =>
+    functionCodes.has(tasks.kind[events.task[event]]) || events.kind[event] === eventCode.receive;
+  const isLast = (event: number): boolean => answers.has(event) || (onlyDirect && isDetour(event));
   let distance = 0;
   let isDirect = true;
-  for (const hop of findWaitCauses(trace, wait, maxHops)) {
+  for (const hop of findWaitCauses(trace, wait, maxHops, waits.wokenBy[wait], isLast)) {
     if (hop.kind === 'wait') continue;
     if (hop.otherThread || hop.timeNs < waits.startNs.at(wait)) break;
     const command = answers.get(hop.event);
     if (command !== undefined) return { command, distance, isDirect };
-    if (functionCodes.has(tasks.kind[hop.task]) || events.kind[hop.event] === eventCode.receive) isDirect = false;
+    if (isDetour(hop.event)) isDirect = false;
     distance++;
   }
   return undefined;

@@ -26,16 +26,16 @@ const mergedCallsOf = oncePerTrace((trace) => {
   const { byWait } = callsOf(trace);
   for (let wait = 0; wait < trace.waits.count; wait++) {
     if (byWait.has(wait) || !isLibraryWait(trace, wait)) continue;
-    const answer = answerThatEnded(trace, wait);
+    const answer = answerThatEnded(trace, wait, true);
     if (answer === undefined || !isMerged(trace, wait, answer)) continue;
     entryOf(merged, answer.command, () => []).push({ task: trace.waits.task[wait], wait });
   }
   return merged;
 });
 
-function isMerged(trace: Trace, wait: WaitIndex, { command, distance, isDirect }: AnswerCause): boolean {
+function isMerged(trace: Trace, wait: WaitIndex, { command, distance }: AnswerCause): boolean {
   const { waits } = trace;
-  if (!isDirect || command.role !== 'read' || waits.startNs.at(wait) > sentAt(trace, command)) return false;
+  if (command.role !== 'read' || waits.startNs.at(wait) > sentAt(trace, command)) return false;
   const ownWait = callsOf(trace).byCommand.get(command)?.wait ?? -1;
   if (ownWait < 0) return false;
   const callee = factsAt(trace, waits.source[wait]).awaitedName;

@@ -52,6 +52,7 @@ export function findWaitCauses(
   wait: WaitIndex,
   maxLength: number = maxHops,
   first: EventIndex = trace.waits.wokenBy[wait],
+  isLast?: (event: EventIndex) => boolean,
 ): readonly CauseHop[] {
   const { waits, events } = trace;
   const startNs = waits.startNs.at(wait);
@@ -65,7 +66,7 @@ export function findWaitCauses(
     timeNs = Math.min(timeNs, events.timeNs.at(event));
     hops.push({ kind: 'event', event, task, source: events.source[event], timeNs, otherThread: here !== thread });
     thread = here;
-    if (events.timeNs.at(event) < startNs) break;
+    if (events.timeNs.at(event) < startNs || isLast?.(event)) break;
     const cause = events.cause[event];
     if (cause >= 0) {
       event = cause;
@@ -112,7 +113,8 @@ function receivedBefore(trace: Trace, event: EventIndex, actor: number): EventIn
   const known = knownReceives(trace);
   const passed: EventIndex[] = [];
   let found: EventIndex | undefined;
-  let [foreign, sinceKept] = [0, 0];
+  let foreign = 0;
+  let sinceKept = 0;
   for (let at = adjacentEvent(trace, event, -1); found === undefined; at = adjacentEvent(trace, at, -1), sinceKept++) {
     if (at < 0 || foreign === maxForeignEvents) found = -1;
     else if (events.task[at] === actor && events.kind[at] === eventCode.receive) found = at;

@@ -1,7 +1,5 @@
 // `trace-concurrency check`: reports the problems that a trace shows, as text or for other tools.
 
-import { asShortWork } from '../../host/system/shortWork.ts';
-import { countRecords } from '../../model/stored/recordedRun.ts';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { pidsWithLongWaits } from '../../analysis/left/findLeft.ts';
@@ -11,7 +9,9 @@ import { requestSnapshots } from '../../host/holders/requestSnapshot.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { readRunUntilNow } from '../../host/runFolder/present.ts';
+import { asShortWork } from '../../host/system/shortWork.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
+import { countRecords } from '../../model/stored/recordedRun.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { choosePart } from '../arguments/choosePart.ts';
@@ -77,7 +77,8 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   const invariants = invariantsOption(parsed.values.get('invariants'));
   const chosen = choosePart(readRunUntilNow(path), range);
   const run = format === 'sarif' || format === 'markdown' ? runToShare(chosen, parsed) : chosen;
-  const work = (): ReturnType<typeof checkRun> => checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
+  const work = (): ReturnType<typeof checkRun> =>
+    checkRun(run, maxLoadedRecords, (part) => Object.assign(replayRun(path, part), { invariants }));
   const { report: whole, trace } = countRecords(run) <= maxShortRecords ? asShortWork(work) : work();
   const broken = whole.invariants?.find(({ result }) => result === 'broken');
   if (broken !== undefined) throw new UsageError(printable(`--invariants: ${broken.message}`));

@@ -1,6 +1,5 @@
 // `trace-concurrency run`: records a program, prints a summary, and exits like the program.
 
-import type { EarlyReplay } from '../summary/earlyReplay.ts';
 import { accessSync, constants } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { describeSystemError, reportAsUnwritable } from '../../host/errors.ts';
@@ -31,6 +30,7 @@ import { switchedFlag } from '../nodes/switchNode.ts';
 import { writeOutput } from '../output/output.ts';
 import { runHelp } from '../recordingHelp.ts';
 import type { Subcommand } from '../subcommand.ts';
+import type { EarlyReplay } from '../summary/earlyReplay.ts';
 import type { RunWithTrace } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
 import { printPreparation } from '../terminal/printPreparation.ts';

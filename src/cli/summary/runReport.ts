@@ -1,7 +1,5 @@
 // The report that `run` prints after the program has ended: short, so that the program's own output stays on the screen.
 
-import { EarlyReplay } from './earlyReplay.ts';
-import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { statSync } from 'node:fs';
 import { describeCutSearches } from '../../analysis/cutSearches.ts';
 import { summarizeTrace } from '../../analysis/summary/summary.ts';
@@ -9,6 +7,7 @@ import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
@@ -29,6 +28,7 @@ import { leftAfterRun } from '../check/leftText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
+import { EarlyReplay } from './earlyReplay.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
@@ -45,7 +45,11 @@ const maxMissing = 2;
 const maxFailedRoutes = 2;
 const maxComputed = 3;
 
-export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined; readonly early?: EarlyReplay | undefined };
+export type RunWithTrace = PackedRun & {
+  readonly trace: string;
+  readonly found?: FoundNodes | undefined;
+  readonly early?: EarlyReplay | undefined;
+};
 
 export function startEarlyReplay(folder: string): EarlyReplay {
   return new EarlyReplay(folder, maxRecords);

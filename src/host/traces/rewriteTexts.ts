@@ -72,7 +72,7 @@ function rewriteObservation(input: ByteReader, rewriter: TextRewriter, replace: 
 /** @returns whether `rewriter` may change one of the values. If not, the reader is behind them. */
 function scanValues(input: ByteReader, rewriter: TextRewriter | null): boolean {
   for (let rest = input.unsigned(); rest > 0; rest--) {
-    const isText = input.unsigned() % 2 === 1;
+    const isText = (input.unsigned() & 1) === 1;
     if (!isText) continue;
     if (rewriter === null) input.skipText();
     else if (rewriter.mayChangeText(input.text())) return true;

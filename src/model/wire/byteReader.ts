@@ -25,6 +25,22 @@ export class ByteReader {
       this.at++;
       return first;
     }
+    // Up to three bytes need no floating point. A byte beyond the end is undefined, and fails each comparison.
+    const second = bytes[this.at + 1]!;
+    if (second < 128) {
+      this.at += 2;
+      return (first & 127) | (second << 7);
+    }
+    const third = bytes[this.at + 2]!;
+    if (third < 128) {
+      this.at += 3;
+      return (first & 127) | ((second & 127) << 7) | (third << 14);
+    }
+    return this.#longUnsigned();
+  }
+
+  #longUnsigned(): number {
+    const bytes = this.bytes;
     let value = 0;
     let scale = 1;
     for (let count = 0; count < 8; count++) {
@@ -39,7 +55,7 @@ export class ByteReader {
 
   signed(): number {
     const value = this.unsigned();
-    return value % 2 === 1 ? -(value + 1) / 2 : value / 2;
+    return (value & 1) === 1 ? -(value + 1) / 2 : value / 2;
   }
 
   /** Without control characters. */

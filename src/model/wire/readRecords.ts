@@ -275,7 +275,7 @@ export function readValues(input: ByteReader): StoredValue[] {
   const values: StoredValue[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) {
     const doubled = input.unsigned();
-    values.push(doubled % 2 === 1 ? input.text() : doubled / 2);
+    values.push((doubled & 1) === 1 ? input.text() : doubled / 2);
   }
   return values;
 }

@@ -1,8 +1,8 @@
 // Loading a large trace: the first part, then everything; of a long run, one excerpt at a time.
 
-import { markCode } from '../../../src/model/codes.ts';
 import { describe, expect, it } from 'vitest';
 import { defaultRowOptions } from '../../../src/layout/rows.ts';
+import { markCode } from '../../../src/model/codes.ts';
 import { openRun } from '../../../src/viewmodel/openRun.ts';
 import { longRun, runOfWorkers } from '../../support/generatedRuns.ts';
 import { recordedBytes, site } from '../../support/recordStream.ts';
