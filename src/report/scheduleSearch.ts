@@ -1,5 +1,6 @@
 // The report of a search for a failing schedule.
 
+import { services } from '../model/kinds/serviceKinds.ts';
 import type { DecidingEvent, ExplorationReport, FailureExplanation } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
@@ -56,12 +57,15 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
 }
 
 function unscheduledLine(passes: boolean, { servers = [], hasReset }: ExplorationReport): Line {
-  if (passes)
+  if (passes) {
+    const text = t(
+      'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
+    );
+    const usesDatabase = servers.some(({ protocol }) => services.some((service) => service === protocol));
     return {
-      text: t(
-        'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
-      ),
+      text: usesDatabase ? `${text} ${t('Another is that commands to a database wait for each other, so a timeout can expire.')}` : text,
     };
+  }
   const editorText = t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
   if (!hasReset && mayHaveWritten(servers)) return { text: `${editorText} ${t('An earlier run may have left data behind.')}` };
   return { text: `${editorText} If it needs Git or its own folder, use --in-place.`, editorText };

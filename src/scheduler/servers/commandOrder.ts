@@ -9,6 +9,7 @@ import type { StepId, ThreadSchedule } from '../../model/schedule/schedule.ts';
 import type { Replay } from '../loop/followSchedule.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { realMs } from '../virtualTime.ts';
+import { Backlog } from './backlog.ts';
 import type { Turns } from './turns.ts';
 
 /** How long a command waits for the answer to the one before it. Once it is that late, it waits less, so that slow queries still overlap. */
@@ -40,6 +41,7 @@ interface OrderParts {
 
 export class CommandOrder {
   readonly #parts: OrderParts;
+  readonly #backlog = new Backlog();
   /** The turn that this thread has taken for a step that has yet to run. */
   #claim: { readonly id: StepId; readonly turn: number } | undefined;
   #hasGivenUp = false;
@@ -64,18 +66,26 @@ export class CommandOrder {
         if (this.#claim !== undefined) return this.#claim.id !== id;
         if (!isDue) return false;
         dueSinceMs ??= realMs();
-        const ownMs = realMs() - dueSinceMs < patienceMs.usual ? patienceMs.usual : patienceMs.whenLate;
+        this.#backlog.add(id, realMs());
+        const ownMs = this.#ownPatienceMs(dueSinceMs);
         const { last } = turns;
         if (!turns.isOver(last, ownMs + this.#extraPatienceMs(last)) || !turns.tryToTake(last + 1)) return true;
+        this.#backlog.delete(id);
         this.#claim = { id, turn: last + 1 };
         return false;
       },
       take: () => this.#takeClaim(id) ?? turns.take(turns.last + 1),
       cancel: () => {
+        this.#backlog.delete(id);
         const turn = this.#takeClaim(id);
         if (turn !== undefined) turns.end(turn);
       },
     };
+  }
+
+  #ownPatienceMs(dueSinceMs: number): number {
+    if (this.#backlog.overflows(realMs())) return 0;
+    return realMs() - dueSinceMs < patienceMs.usual ? patienceMs.usual : patienceMs.whenLate;
   }
 
   /** A reserved turn first waits for the one before it. */

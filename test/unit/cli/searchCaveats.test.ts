@@ -78,6 +78,11 @@ it.each([
     ['may have left data behind'],
   ],
   [
+    'schedules that fail only under the scheduler, with a database',
+    { ...fixedRace, kind: 'alwaysFails', error: 'timeout', output: '', passesUnscheduled: true, servers: [written] },
+    ['wait for each other'],
+  ],
+  [
     'schedules that is canceled after only failures',
     { ...fixedRace, kind: 'alwaysFails', error: 'broken', output: '', isCanceled: true },
     ['was canceled'],
