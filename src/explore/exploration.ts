@@ -161,6 +161,7 @@ export class Exploration {
         const seed = this.#options.seed + (aim || commandAim ? 0 : ++this.#seedCount);
         const aimed = commandAim ? planOfAim(seed, commandAim) : aim && planOf(seed, [aim]);
         const run = this.#count(await this.#run(aimed ?? planFor(seed, baseline.schedule), { usesSourceMaps: false }));
+        if (commandAim) this.#commandAims!.noteRun(commandAim, run);
         if (differInPassing(run, baseline)) changed.push({ seed, run, commandAim });
         if (this.runs === runsBeforeVariables) await this.#aimAtVariables(baseline);
         if (changed.length === 0 && this.#mayContinue(started)) await this.#commandAims!.sortByRows(this.#runner);
@@ -177,13 +178,16 @@ export class Exploration {
     if (recorded) this.#aims.unshift(...aimDelays(recorded).filter(({ shared }) => shared?.kind === 'variable'));
   }
 
-  /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that has no aim, or no clear order. */
+  /** Returns whether the order of two commands explains the failure. Aimed runs repeat a failure that its own aim does not explain. */
   async #explainByCommands({ run: found, commandAim }: ChangedRun): Promise<boolean> {
     const run = this.#createShrinkingRun();
-    if (commandAim !== undefined && (await this.#keepCommands(await findDecidingCommands(commandAim, found, run)))) return true;
-    for (const aim of commandAim === undefined ? this.#commandAims!.suspectsFor(found) : [commandAim]) {
+    const explains = async (aim: CommandAim, aimed: Run): Promise<boolean> =>
+      this.#keepCommands(await findDecidingCommands(aim, aimed, run));
+    if (commandAim !== undefined && (await explains(commandAim, found))) return true;
+    const suspects = await this.#commandAims!.suspectsFor(found, this.#runner);
+    for (const aim of new Set(commandAim === undefined ? suspects : [commandAim, ...suspects])) {
       const repeated = await run(planOfAim(this.#options.seed, aim));
-      if (haveSameOutcome(repeated, found) && (await this.#keepCommands(await findDecidingCommands(aim, repeated, run)))) return true;
+      if (haveSameOutcome(repeated, found) && (await explains(aim, repeated))) return true;
     }
     return false;
   }

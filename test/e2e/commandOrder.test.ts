@@ -67,7 +67,7 @@ it('a conflicting command overtakes a held one, is named as the cause, and does 
     const { story, failing } = await findDecidingCommands(aim, found, run);
     expect(translateText(story.sentence)).toBe('It fails when GET reaches the server before SET.');
     await command.replay(failing.schedule);
-    expect([received.join(' '), versionFor(failing.schedule)]).toEqual(['SET GET GET SET SET GET GET SET', 9]);
+    expect([received.join(' '), versionFor(failing.schedule)]).toEqual(['SET GET GET SET GET SET SET GET GET SET', 9]);
 
     const failingControl = async () => ({ ...usual, failure: found.failure });
     expect(await findDecidingCommands(aim, found, failingControl)).toBeNull();

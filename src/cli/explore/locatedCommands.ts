@@ -6,6 +6,7 @@ import { traceHas } from '../../analysis/coverage.ts';
 import { lineOfCommand, statementName, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
 import { findRowRaces } from '../../analysis/databases/races/findRowRaces.ts';
 import type { RowRace } from '../../analysis/databases/races/rowRace.ts';
+import type { RowAccess } from '../../analysis/databases/rowAccesses.ts';
 import { explainCommands, explainStatements, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
@@ -32,13 +33,19 @@ export function withRacingStatements({ order, delays }: FailureExplanation, fail
   const usual = racesByLine(passing);
   const added = [...racesByLine(failing)].filter(([line]) => !usual.has(line));
   if (added.length !== 1) return null;
-  const race = added[0]![1].find(({ isProven, read, other }) => isProven && read.endedNs <= other.sentNs);
+  const race = added[0]![1].find(({ isProven, read, other }) => isProven && runsBefore(failing, read, other));
   if (race === undefined) return null;
   const describe = (event: DecidingEvent, command: Command, other: Command): DecidingEvent =>
     locate({ ...event, text: translatableText('{0}', statementName(failing, command)) }, failing, command, other);
   const first = describe(order[0], race.read.command, race.other.command);
   const second = describe(order[1], race.other.command, race.read.command);
   return { ...explainStatements(first, second), delays };
+}
+
+/** A server runs the commands of one connection in their order. */
+function runsBefore(trace: Trace, first: RowAccess, second: RowAccess): boolean {
+  const connectionOf = ({ command }: RowAccess): string => `${threadOf(trace, command)} ${command.connection}`;
+  return first.endedNs <= second.sentNs || (connectionOf(first) === connectionOf(second) && first.sentNs < second.sentNs);
 }
 
 function racesByLine(trace: Trace): ReadonlyMap<string, readonly RowRace[]> {

@@ -64,6 +64,15 @@ export function findSwappedAims(aims: readonly CommandAim[], a: ScheduledRun, b:
   });
 }
 
+/** Whether the rival has not overtaken in the run with this aim, as when it came too late, or a pool has lent other connections. */
+export function hasMissed(aim: CommandAim, { schedule }: ScheduledRun): boolean {
+  if ('delay' in aim) return false;
+  const [heldName, rivalName] = aim.names;
+  const commands = orderedCommands(schedule);
+  const held = commands.find(({ thread, step, name }) => thread.name === aim.thread && step.id === aim.id && name === heldName);
+  return held === undefined || !commands.some(({ name, turn }) => name === rivalName && held.turnsBefore < turn && turn < held.turn);
+}
+
 /** Unlike the writes of a seed, these may rely on what was read. */
 function findWritesAfterRead(commands: readonly OrderedCommand[], areInConflict: Conflict): ReadonlySet<OrderedCommand> {
   const followsRead = (write: OrderedCommand, at: number): boolean =>
@@ -74,7 +83,8 @@ function findWritesAfterRead(commands: readonly OrderedCommand[], areInConflict:
 function aimAt(held: OrderedCommand, rival: OrderedCommand, count: number): Hold | undefined {
   const thread = held.thread.name;
   const canOvertake = !held.isShared || !shareConnection(held, rival);
-  if (canOvertake) return { thread, id: held.step.id, count, minMs: 0, maxMs: gapMs(held, rival) + slackMs };
+  const maxMs = Math.max(gapMs(held, rival), realGapMs(held, rival)) + slackMs;
+  if (canOvertake) return { thread, id: held.step.id, count, minMs: 0, maxMs };
   const id = findSlowCause(held);
   return id === undefined ? undefined : { delay: { thread, id, ms: gapMs(held, rival) + marginMs }, command: held };
 }
@@ -93,7 +103,11 @@ function kindOf({ name, thread, socket, turn }: OrderedCommand, commands: readon
 }
 
 function gapMs(earlier: OrderedCommand, later: OrderedCommand): number {
-  if (earlier.thread === later.thread) return later.step.atMs - earlier.step.atMs;
+  return earlier.thread === later.thread ? later.step.atMs - earlier.step.atMs : realGapMs(earlier, later);
+}
+
+/** Unlike virtual time, it includes computing, such as the hash of a password. */
+function realGapMs(earlier: OrderedCommand, later: OrderedCommand): number {
   return Math.max(0, (later.step.dateMs ?? 0) - (earlier.step.dateMs ?? 0));
 }
 

@@ -15,6 +15,11 @@ export function findSlowCause({ thread, writtenIn }: OrderedCommand): StepId | u
   return undefined;
 }
 
+export function findAnswer({ thread, step }: OrderedCommand, run: ScheduledRun): StepId | undefined {
+  const effects = findEffects(thread, step.id, run);
+  return thread.steps.find(({ id, kind }) => kind === 'data' && effects.has(id))?.id;
+}
+
 /** A pool lends a connection to one caller after another, so an answer follows only from the last command on its connection. */
 export function findEffects(thread: LoggedThread, start: StepId, { touches }: ScheduledRun): ReadonlySet<StepId | undefined> {
   const effects = new Set<StepId | undefined>([start]);

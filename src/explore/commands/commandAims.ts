@@ -2,9 +2,10 @@
 //
 // The log of a run has only tables. That is enough for the first few aims. If many are left after them, a trace tells which of their
 // commands use the same rows. After the first ten, every third schedule is aimed, so that other kinds of races get their share.
+// Those of the first ten that have missed their rival get a second try in between.
 
 import type { Run, Runner } from '../run.ts';
-import { aimCommands, type CommandAim, findSwappedAims } from './aimCommands.ts';
+import { aimCommands, type CommandAim, findSwappedAims, hasMissed } from './aimCommands.ts';
 
 const aimsByTable = 3;
 const aimsInSequence = 10;
@@ -14,6 +15,7 @@ const maxSuspects = 4;
 export class CommandAims {
   readonly #baseline: Run;
   readonly #tried: CommandAim[] = [];
+  readonly #missed: CommandAim[] = [];
   #untried: CommandAim[];
   #schedules = 0;
   #knowsRows = false;
@@ -26,15 +28,24 @@ export class CommandAims {
   /** Call it once for each schedule. */
   next(): CommandAim | undefined {
     const isAimed = ++this.#schedules <= aimsInSequence || this.#schedules % laterInterval === 0;
-    const aim = isAimed ? this.#untried.shift() : undefined;
+    if (!isAimed) return (this.#schedules + 1) % laterInterval === 0 ? this.#missed.shift() : undefined;
+    const aim = this.#untried.shift();
     if (aim !== undefined) this.#tried.push(aim);
     return aim;
+  }
+
+  noteRun(aim: CommandAim, run: Run): void {
+    if (this.#schedules <= aimsInSequence && hasMissed(aim, run)) this.#missed.push(aim);
   }
 
   /** Does nothing until that is worth a traced run. */
   async sortByRows(runner: Runner): Promise<void> {
     const fitInSequence = this.#tried.length + this.#untried.length <= aimsInSequence;
-    if (this.#knowsRows || this.#tried.length < aimsByTable || fitInSequence) return;
+    if (this.#tried.length >= aimsByTable && !fitInSequence) await this.#learnRows(runner);
+  }
+
+  async #learnRows(runner: Runner): Promise<void> {
+    if (this.#knowsRows) return;
     this.#knowsRows = true;
     const aims = aimCommands(this.#baseline, await runner.findRowConflicts?.(this.#baseline));
     const tried = new Set(this.#tried.map(identify));
@@ -44,8 +55,10 @@ export class CommandAims {
   }
 
   /** The aims that may repeat what another schedule has found. One that was tried can have missed, because its rival was slow. */
-  suspectsFor(changed: Run): readonly CommandAim[] {
-    return findSwappedAims([...this.#untried, ...this.#tried], this.#baseline, changed).slice(0, maxSuspects);
+  async suspectsFor(changed: Run, runner: Runner): Promise<readonly CommandAim[]> {
+    const findSuspects = (): readonly CommandAim[] => findSwappedAims([...this.#untried, ...this.#tried], this.#baseline, changed);
+    if (findSuspects().length > maxSuspects) await this.#learnRows(runner);
+    return findSuspects().slice(0, maxSuspects);
   }
 }
 

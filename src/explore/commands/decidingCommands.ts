@@ -2,6 +2,8 @@
 //
 // A run fails if a SELECT and an INSERT overtake an UPDATE of their table, and also if only the SELECT does. The reason could still be the
 // time for which the UPDATE was held. So a control run holds it for as long, and keeps the SELECT behind it. That run must pass.
+// Holding a harmless UPDATE also brings two requests side by side, so that they race at a later statement. So in another run the SELECT
+// overtakes, but its answer is late, which parts the requests again. That run must fail.
 
 import type { Overtaking, Plan } from '../../model/schedule/contract.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
@@ -9,8 +11,8 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import { haveSameOutcome, type Run } from '../run.ts';
 import { type Delay, planOf } from '../shrink.ts';
 import { type CommandAim, type LateWrite, planOfAim } from './aimCommands.ts';
-import { findEffects, findSlowCause } from './causes.ts';
-import { arrivesBefore, conflict, type OrderedCommand, orderedCommands } from './orderedCommands.ts';
+import { findAnswer, findEffects, findSlowCause } from './causes.ts';
+import { arrivesBefore, conflict, type OrderedCommand, orderedCommands, shareConnection } from './orderedCommands.ts';
 
 interface DecidingCommands {
   readonly failing: Run;
@@ -87,21 +89,35 @@ async function controlOvertaking(aim: Overtaking, found: Run, run: RunPlan): Pro
   const [rival] = rivals;
   const minMs = findTwin(changed, held)?.thread.delays[aim.id];
   if (rival === undefined || minMs === undefined) return [];
-  const late = { thread: rival.thread.name, id: rival.step.id, ms: headStartMs };
-  const control = await run({ ...planOf(seed, [late]), overtaking: { ...aim, count: countUpTo(rival) - 1, minMs } });
-  return [
-    { run: changed, first: findTwin(changed, rival), second: findTwin(changed, held) },
-    { run: control, first: findTwin(control, held), second: findTwin(control, rival) },
-  ];
+  const overtaken = { run: changed, first: findTwin(changed, rival), second: findTwin(changed, held) };
+  if (await needsLaterRace(overtaken, { ...aim, count: countUpTo(rival) }, run)) return [];
+  const control = await run({ ...planOf(seed, [fallBehind(rival)]), overtaking: { ...aim, count: countUpTo(rival) - 1, minMs } });
+  return [overtaken, { run: control, first: findTwin(control, held), second: findTwin(control, rival) }];
+}
+
+/** Whether the failure goes away if the sender of the rival falls behind once it has overtaken. */
+async function needsLaterRace({ run: changed, first: rival }: Side, overtaking: Overtaking, run: RunPlan): Promise<boolean> {
+  if (changed.failure === null || rival === undefined) return false;
+  const id = findAnswer(rival, changed);
+  if (id === undefined) return false;
+  const lateAnswer = { thread: rival.thread.name, id, ms: headStartMs };
+  const parted = await run({ ...planOf(changed.schedule.seed, [lateAnswer]), overtaking });
+  return parted.failure === null;
 }
 
 /**
  * The rival is the last conflicting command before the late one that restores the outcome if it is even later.
  * Both swap their ids with their order, so their causes identify them.
+ * A late answer holds up all callers of its connection, so only a command on another one can part them.
  */
 async function controlLateWrite({ delay, command }: LateWrite, found: Run, run: RunPlan): Promise<readonly Side[]> {
   const held = findCaused(found, delay, command);
   if (held === undefined) return [];
+  const elsewhere = orderedCommands(found.schedule).find((other) => other.turn > held.turn && !shareConnection(held, other));
+  if (found.failure !== null && elsewhere !== undefined) {
+    const parted = await run(planOf(found.schedule.seed, [delay, fallBehind(elsewhere)]));
+    if (parted.failure === null) return [];
+  }
   const effects = findEffects(held.thread, delay.id, found);
   const earlier = orderedCommands(found.schedule).filter(({ thread, turn }) => thread === held.thread && turn < held.turn);
   const rivals = earlier.filter((other) => conflict(held, other) && !effects.has(other.step.id));
@@ -114,6 +130,10 @@ async function controlLateWrite({ delay, command }: LateWrite, found: Run, run: 
     if (hasItsOrder(control) && !haveSameOutcome(tried, found)) return [{ run: found, first: rival, second: held }, control];
   }
   return [];
+}
+
+function fallBehind({ thread, step }: OrderedCommand): Delay {
+  return { thread: thread.name, id: step.id, ms: headStartMs };
 }
 
 function findTwin({ schedule }: Run, { thread, step, name }: OrderedCommand): OrderedCommand | undefined {

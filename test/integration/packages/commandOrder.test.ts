@@ -1,7 +1,7 @@
 // Searches and replays that order the statements of real databases.
 
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findRowConflicts } from '../../../src/cli/explore/findRowConflicts.ts';
 import { keyOf, orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
 import { readFailure } from '../../../src/host/explore/savedFailure.ts';
@@ -12,7 +12,7 @@ import { decidingOrderOf } from '../../../src/viewmodel/own/decidingOrder.ts';
 import { launchHere } from '../../e2e/support/launchHere.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { serviceFolder } from '../../support/serviceCases.ts';
-import { findProgram, host, type ServiceServer, startPostgres } from '../../support/serviceServers.ts';
+import { findProgram, host, type ServiceServer, startPostgres, startRedis } from '../../support/serviceServers.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 
 const sell = `module.exports = async function sell(client) {
@@ -40,7 +40,7 @@ it('names the two statements of a race in SQLite', { timeout: 300_000 }, async (
   expect(translateText(sentence)).toBe('It fails when SELECT stock (app.mjs:7) runs before UPDATE stock (app.mjs:9).');
 });
 
-describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
+describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
   let server: ServiceServer;
   beforeAll(async () => {
     server = await startPostgres();
@@ -119,5 +119,27 @@ describe.skipIf(!findProgram('postgres'))('with Postgres and Redis', () => {
             .join(''),
         ).toBe('DSSUUS');
     });
+  });
+
+  it('names the two commands of callers that share a connection', { timeout: 300_000 }, async () => {
+    const cache = await startRedis();
+    onTestFinished(() => cache.stop());
+    const cwd = makeFolder({
+      'app.mjs': `import { createRequire } from 'node:module';
+        import { setTimeout as sleep } from 'node:timers/promises';
+        const Redis = createRequire(${JSON.stringify(join(serviceFolder, 'setup.mjs'))})('ioredis');
+        const redis = new Redis(${cache.port}, '${host}');
+        await redis.set('stock', 2);
+        async function sell() {
+          const count = await redis.get('stock');
+          await redis.set('stock', count - 1);
+        }
+        await Promise.all([sell(), sleep(600).then(sell)]);
+        process.exitCode = await redis.get('stock');
+        redis.disconnect();`,
+    });
+    const { stdout } = await launchHere(cwd, ['explore', '--json', '--timeout=60s', 'app.mjs']);
+    const { sentence } = JSON.parse(stdout).failure.story;
+    expect(translateText(sentence)).toBe('It fails when GET (app.mjs:7) runs before SET (app.mjs:8).');
   });
 });

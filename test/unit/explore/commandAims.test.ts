@@ -5,7 +5,8 @@ import { createGrowingText } from '../../../src/cli/explore/explorationText.ts';
 import { describeReplay } from '../../../src/cli/explore/replayText.ts';
 import { styleFor } from '../../../src/cli/terminal/style.ts';
 import { aimCommands } from '../../../src/explore/commands/aimCommands.ts';
-import { explainCommands, explainStatements } from '../../../src/explore/commands/decidingCommands.ts';
+import { explainCommands, explainStatements, findDecidingCommands } from '../../../src/explore/commands/decidingCommands.ts';
+import { orderedCommands } from '../../../src/explore/commands/orderedCommands.ts';
 import { Exploration } from '../../../src/explore/exploration.ts';
 import { noFailure } from '../../../src/explore/savedErrors.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
@@ -61,6 +62,55 @@ it('names the two commands of a failure that a schedule without an aim has found
   const byChance = { id: idOf('UPDATE stock'), count: 1 };
   const run = async ({ seed, overtaking }) => runOf(shop, seed === 0 ? overtaking : byChance);
   expect(await explore({ run })).toMatchObject({ cause });
+});
+
+it('holds a command for as long as its rival has computed', () => {
+  const run = runOf(race);
+  for (const [at, step] of run.schedule.threads[0].steps.entries()) step.dateMs = at * 3000;
+  expect(aimCommands(run)[0].maxMs).toBeGreaterThan(3000);
+});
+
+it('tries an aim again whose rival was too late', async () => {
+  let aimed = 0;
+  const run = async ({ overtaking }) => runOf(race, overtaking && ++aimed > 1 ? overtaking : undefined);
+  expect(await explore({ run })).toEqual({ runs: 12, cause });
+});
+
+it('does not blame two commands that only bring the requests side by side for a later race', async () => {
+  const run = async ({ overtaking, delays }) => {
+    const result = runOf(['UPDATE visits', 'SELECT visits', ...race], overtaking);
+    const isSideBySide = overtaking?.id === idOf('UPDATE visits') && overtaking.count > 0 && delays.main === undefined;
+    const [thread] = result.schedule.threads;
+    thread.steps.push({ id: 'db.answer#0', kind: 'data', cause: idOf('SELECT visits'), atMs: 9 });
+    if (!isSideBySide) return result;
+    thread.turns[idOf('UPDATE stock')].number = 5;
+    return { ...result, ended: 1, schedule: { ...result.schedule, ended: 1 } };
+  };
+  expect(await explore({ run })).toEqual({ runs: 2, cause });
+});
+
+/** GET and SET share a connection, and each is written when its own input arrives. */
+function sharedRunOf(names, failure) {
+  const run = runOf([...names, 'SELECT stock']);
+  const [thread] = run.schedule.threads;
+  for (const name of names) {
+    thread.steps.unshift({ id: `input of ${name}`, kind: 'data', atMs: 0 });
+    Object.assign(thread.origins[idOf(name)].command, { socket: 'redis', writtenIn: `input of ${name}` });
+  }
+  return { ...run, failure };
+}
+
+it.each([
+  ['names two commands that are enough', { racesLater: false }, true],
+  ['names no commands whose senders race later', { racesLater: true }, false],
+])('on a shared connection, it %s', async (_, { racesLater }, isNamed) => {
+  const found = sharedRunOf(['GET', 'SET'], { signature: 'stale' });
+  const aim = { delay: { thread: 'main', id: 'input of SET', ms: 1 }, command: orderedCommands(found.schedule)[1] };
+  const run = async ({ delays }) => {
+    if ('input of GET' in delays.main) return sharedRunOf(['SET', 'GET'], null);
+    return racesLater ? { ...found, failure: null } : found;
+  };
+  expect((await findDecidingCommands(aim, found, run)) !== null).toBe(isNamed);
 });
 
 it('does not say that a command has reached the server first if it had no answer when the other one left', async () => {
