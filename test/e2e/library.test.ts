@@ -52,7 +52,16 @@ it('stops a program after its time, and has its trace', async () => {
   expect([...(await recording).tasks()]).not.toEqual([]);
 });
 
+it("hides the caller's test runner, and refuses a second recording to the same file", async () => {
+  const options = { cwd: makeFolder(), out: 'a.ctrace', env: { ...process.env, NODE_TEST_CONTEXT: 'child' } };
+  writeFileSync(join(options.cwd, 'app.cjs'), "process.stdout.write(String('NODE_TEST_CONTEXT' in process.env));");
+  const first = record(['app.cjs'], options);
+  await expect(record(['app.cjs'], options)).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+  expect((await first).stdout).toBe('false');
+});
+
 it.each([
+  ['RECORDING_FAILED', (cwd) => record(['app.cjs'], { cwd: join(cwd, 'app.cjs') })],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeoutMs: -1 })],
   ['INVALID_ARGUMENT', () => record('app.cjs')],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeout: 5 })],

@@ -19,6 +19,10 @@ const missedStartsOf = oncePerTrace((log: ValueLog) => {
   return starts;
 });
 
+export function hasMissedCalls(log: ValueLog): boolean {
+  return missedStartsOf(log).size > 0;
+}
+
 /** If the task is such a call: a row `missed` of the start of its function. Otherwise −1. O(values) once per trace. */
 export function missedStartOf(log: ValueLog, task: TaskIndex): ValueIndex {
   if (task < 0 || log.frameOfTask(task) >= 0) return -1;

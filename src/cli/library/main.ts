@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { inspect } from 'node:util';
+import { runnerVariables } from '../../host/system/environment.ts';
 import { fileVersion } from '../../host/traces/tracePath.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { installationIn } from '../installation.ts';
@@ -20,6 +21,7 @@ const optionTypes: Readonly<Record<string, string>> = {
 } satisfies Record<keyof api.RecordOptions, string>;
 
 const maxTimerMs = 2 ** 31 - 1;
+const pathsInUse = new Set<string>();
 
 export const openTrace: typeof api.openTrace = async (path) => {
   if (typeof path !== 'string') throw new LibraryError('INVALID_ARGUMENT', `openTrace: expected a path, found ${inspect(path)}`);
@@ -38,7 +40,7 @@ export const record: typeof api.record = async (command, options = {}) => {
 };
 
 function checkArguments(command: unknown, options: unknown): void {
-  const isCommand = Array.isArray(command) && command.length > 0 && command.every((word) => typeof word === 'string');
+  const isCommand = Array.isArray(command) && Boolean(command[0]) && command.every((word) => typeof word === 'string');
   if (!isCommand) throw new LibraryError('INVALID_ARGUMENT', `record: expected a command such as ['app.ts'], found ${inspect(command)}`);
   if (typeof options !== 'object' || options === null)
     throw new LibraryError('INVALID_ARGUMENT', `record: expected an object of options, found ${inspect(options)}`);
@@ -53,29 +55,36 @@ function checkArguments(command: unknown, options: unknown): void {
 }
 
 async function recordTo(path: string, command: readonly string[], options: api.RecordOptions): Promise<api.Recording> {
+  if (pathsInUse.has(path)) throw new LibraryError('INVALID_ARGUMENT', `record: another recording is writing ${path}`);
   const before = fileVersion(path);
+  pathsInUse.add(path);
   const ending = await runCommandLine(
     ['run', '--quiet', '--level=full', `--out=${path}`, ...(options.variables ? ['--variables'] : []), ...command],
     options,
-  );
+  )
+    .catch((error: Error) => {
+      throw new LibraryError('RECORDING_FAILED', `record: ${error.message}; check cwd and env`);
+    })
+    .finally(() => pathsInUse.delete(path));
   if (fileVersion(path) !== before) return { ...readTrace(path), ...ending };
   const reason =
     ending.stderr.trim().split('\n').at(-1) || `nothing was recorded in ${resolve(options.cwd ?? '')}; check cwd and timeoutMs`;
   throw new LibraryError('RECORDING_FAILED', reason);
 }
 
-function runCommandLine(
+async function runCommandLine(
   args: readonly string[],
-  { cwd, env, timeoutMs }: api.RecordOptions,
+  { cwd, env: given = process.env, timeoutMs }: api.RecordOptions,
 ): Promise<Omit<api.Recording, keyof api.Trace>> {
   const { commandLine } = installationIn(__dirname);
+  const env = Object.fromEntries(Object.entries(given).filter(([name]) => !runnerVariables.test(name)));
   return new Promise((done) => {
-    // The option `timeout` would close the streams before the program has ended.
-    const timer = timeoutMs === undefined ? undefined : setTimeout(() => child.kill(), timeoutMs).unref();
     const child = execFile(process.execPath, [commandLine, ...args], { cwd, env, maxBuffer: Infinity }, (_error, stdout, stderr) => {
       clearTimeout(timer);
       done({ exitCode: child.exitCode, stdout, stderr });
     });
+    // The option `timeout` would close the streams before the program has ended.
+    const timer = timeoutMs === undefined ? undefined : setTimeout(() => child.kill(), timeoutMs).unref();
     child.stdin?.end();
   });
 }

@@ -8,7 +8,7 @@ import { slotVariable } from '../../model/schedule/contract.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
-import { withVariables } from '../system/environment.ts';
+import { runnerVariables, withVariables } from '../system/environment.ts';
 import { guardWithScript } from '../system/guards.ts';
 import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
@@ -30,9 +30,6 @@ export interface Slot {
   readonly logs: string;
   readonly copy: ScratchCopy | undefined;
 }
-
-/** Test runners set these for their own children. A runner that sees them behaves like such a child. */
-const runnerVariables = /^(NODE_TEST_CONTEXT|JEST_WORKER_ID|VITEST(_\w+)?)$/;
 
 export class Slots {
   /** The real path of the project's folder. */

@@ -66,3 +66,6 @@ export function splitVariables(
   const variables = Object.fromEntries(found.map(([, name, double, single, plain]) => [name!, double ?? single ?? plain!]));
   return [line.slice(found.reduce((length, [text]) => length + text.length, 0)), variables];
 }
+
+/** Test runners set these for their own children. A runner that sees them behaves like such a child. */
+export const runnerVariables: RegExp = /^(NODE_TEST_CONTEXT|JEST_WORKER_ID|VITEST(_\w+)?)$/;

@@ -1,15 +1,16 @@
 // The budget of `--variables` keeps a race that happens once, long after the budget is used up.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { askWhy } from '../../../src/analysis/origins/askWhy.ts';
 import { valueLogOf } from '../../../src/analysis/values/valueLog.ts';
+import { createCheckReport } from '../../../src/cli/check/checkReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { record } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
-/** `render` is async, so it is recorded long after other code. `settings` is older than the requests. */
+/** `render` is async, so it is always recorded. `settings` is older than the requests. */
 const program = `const settings = new Map();
 const choose = (key, language) => settings.set(key, language);
 const chosen = (key) => settings.get(key);
@@ -43,7 +44,8 @@ it('records each use of a shared place, and all code once two uses come in a new
 });
 
 /** `hot` waits for `rare`, and returns the same value only by chance. */
-const hotAsync = `const hot = async (size, other) => { await other; return [${'size, '.repeat(600)}][0]; };
+const hot = `export const hot = async (size, other) => { await other; return [${'size, '.repeat(600)}][0]; };`;
+const hotAsync = `import { hot } from 'hot/index.mjs';
 const rare = async (size) => { await null; return size; };
 const ask = async (size) => {
   const one = await hot(size, rare(size));
@@ -54,16 +56,29 @@ for (let at = 0; at < 3000; at++) {
   if (at === 0 || at > 2997) await ask(at);
 }`;
 
-it('stops recording a hot async function, and says that the origin of its result is unknown', async () => {
+it('stops recording a hot async function of a package, and says that the origin of its result is unknown', async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'main.mjs'), hotAsync);
-  const { trace } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
+  mkdirSync(join(cwd, 'node_modules/hot'), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules/hot/index.mjs'), hot);
+  const { trace } = await record(['--deep', 'main.mjs'], { cwd, node: process.execPath });
   const log = valueLogOf(loadTrace(trace).trace);
   expect(log.rows.count).toBeLessThan(1e6);
+  expect(createCheckReport(log.trace, null).missing.join()).toContain('a race in them can be missing');
   for (const line of [4, 5]) {
     // Now and then, a call is still recorded.
-    const origins = [2, 3].flatMap((nth) => askWhy(log, { kind: 'line', file: log.files[0], line, nth }).origins);
+    const origins = [2, 3].flatMap(
+      (nth) => askWhy(log, { kind: 'line', file: log.files.find((file) => file.endsWith('main.mjs')), line, nth }).origins,
+    );
     expect(JSON.stringify(origins)).toContain('ran too often');
     expect(JSON.stringify(origins)).not.toContain('"line":2,');
   }
+});
+
+it("records each call of the user's own hot async function @variant", async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'main.mjs'), `${hot} for (let at = 0; at < 1500; at++) await hot(at);`);
+  const { trace } = await record(['--variables', 'main.mjs'], { cwd, node: process.execPath });
+  const log = valueLogOf(loadTrace(trace).trace);
+  expect(log.rowsOfSpot(log.recorded.spots.findIndex(({ role, name }) => role === 'parameter' && name === 'size'))).toHaveLength(1500);
 });

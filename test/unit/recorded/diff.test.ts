@@ -38,7 +38,7 @@ it('diff ignores folders, process ids, ports, timestamps and moved lines, but no
   const [first, moved, changed] = await recordAll(client, `\n\n${client}`, edited);
   expect(await runCliHere(makeFolder(), 'diff', first, moved)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^Both runs took the same/),
+    stdout: expect.stringMatching(/^Both runs had the same/),
   });
   expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
     { message: 'Only in B: top-level code resumed at app.mjs:9.' },

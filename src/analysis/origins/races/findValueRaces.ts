@@ -12,7 +12,9 @@
 import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
+import { noteUnchecked } from '../../cutSearches.ts';
 import { branchesOf, commonCallOf, stackOf } from '../../values/callTree.ts';
+import { hasMissedCalls } from '../../values/missedCalls.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
@@ -33,6 +35,11 @@ export type ValueRace = Overlap & Proof;
 
 /** Linear in the number of writes. */
 export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
+  if (hasMissedCalls(log))
+    noteUnchecked(
+      log.trace,
+      'Async functions of packages ran too often to have all their values recorded, so a race in them can be missing.',
+    );
   const evidence = new Evidence(log);
   const readers = new Readers(log);
   for (const overlap of findOverlaps(log)) {

@@ -3,7 +3,7 @@
 // Each function and each loop has an account, from which it pays for a recorded call or pass. The cost rises once the thread has more
 // values than it may, but later for a sharer, which is a function that uses a shared place (see sharing.ts). Something new, such as a
 // line that runs for the first time, starts a burst: a stretch of values at the usual cost, in which the requests in progress are whole.
-// A call of an async function is free until its cost rises, which is as late as for a sharer.
+// A call of a package's async function is free until its cost rises, which is as late as for a sharer.
 
 /** An account starts with this credit, and never has more. */
 const maxCredit = 1000;
@@ -43,18 +43,13 @@ export class ValueBudget {
   #burstEnd = 0;
   /** The number of other records when an async call first had to pay. */
   #lateFrom = Infinity;
-  readonly #cheapValues: number;
-
-  constructor(cheap: number = cheapValues) {
-    this.#cheapValues = cheap;
-  }
 
   /** @param others - the number of the thread's records that are not those of values */
   costOf(isSharer: boolean, isAsync: boolean, others: number): number {
     const excess = this.#excessFor(isSharer, isAsync, others);
     const isRaised = excess > 0 && this.records >= this.#burstEnd;
     if (!isRaised && isAsync) return 0;
-    if (!isRaised) return this.records < this.#cheapValues ? 1 : usualCost;
+    if (!isRaised) return this.records < cheapValues ? 1 : usualCost;
     if (isAsync && others < this.#lateFrom) this.#lateFrom = others;
     const cost = usualCost * 2 ** (excess / valuesPerDoubling);
     return cost > maxCost ? maxCost : cost | 0;

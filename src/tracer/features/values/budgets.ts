@@ -11,13 +11,10 @@
 import { exitSpot } from '../../../model/facts/spots.ts';
 import { ValueBudget } from './account.ts';
 
-/** Most further values come from a few loops that fill tables, such as that of all MIME types. */
-const cheapValuesOfLoading = 20_000;
-
 export class Budgets {
   readonly #own = new ValueBudget();
   readonly #packages = new ValueBudget();
-  readonly loading: ValueBudget = new ValueBudget(cheapValuesOfLoading);
+  readonly loading: ValueBudget = new ValueBudget();
   /** The id of the outermost top-level code of a package that is running; 0 if there is none. */
   #loadingId = 0;
 

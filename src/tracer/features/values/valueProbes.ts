@@ -102,9 +102,9 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
   return {
     /** A call starts. */
     e: enter,
-    /** An async call starts. */
+    /** An async call starts. Those of the user are always recorded, because any two of them can be a race. */
     y(site: number, outer: number): number {
-      if (admits(site, enterSpot, site, true)) return start(site, outer);
+      if (!files.isOfPackage(site) || admits(site, enterSpot, site, true)) return start(site, outer);
       countStart();
       return 0;
     },
