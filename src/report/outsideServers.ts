@@ -21,10 +21,10 @@ export function describeServers(servers: readonly OutsideServer[]): readonly str
   return servers.length > maxListed ? [...texts, t('Further servers: {0}.', formatCount(servers.length - maxListed))] : texts;
 }
 
-/** Such as `localhost:5432 (Postgres: INSERT invoices)`. */
+/** Such as `localhost:5432 (Postgres, for example INSERT invoices)`. */
 function nameOf({ address, protocol, commands }: OutsideServer): string {
   if (protocol === null) return address;
-  return commands.length === 0 ? `${address} (${protocol})` : `${address} (${protocol}: ${commands.join(', ')})`;
+  return commands.length === 0 ? `${address} (${protocol})` : t('{0} ({1}, for example {2})', address, protocol, commands.join(', '));
 }
 
 export function serverLines({ servers = [], hasReset }: Pick<ExplorationReport, 'servers' | 'hasReset'>): Paragraph {

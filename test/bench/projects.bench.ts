@@ -29,7 +29,7 @@ const loads = {
   control: { levels: ['alone'], warmUpRequests: 8000, measuredRequests: 3000 },
 } as const satisfies Record<string, Load>;
 
-/** Runs the variants in their order, always two at a time. */
+/** Runs the variants in their order, two at a time unless BENCH_JOBS says otherwise. */
 async function measureAll(program: Program, order: readonly Variant[], workspace: string): Promise<readonly Run[]> {
   const runs: Run[] = [];
   const queue = order.entries();
@@ -37,7 +37,8 @@ async function measureAll(program: Program, order: readonly Variant[], workspace
     for (const [at, variant] of queue) runs[at] = { variant, ...(await measure(program, variant, workspace)) };
   };
   // After a failure, the other run must end before its folder is deleted.
-  for (const result of await Promise.allSettled([work(), work()])) if (result.status === 'rejected') throw result.reason;
+  for (const result of await Promise.allSettled(Array.from({ length: Number(process.env.BENCH_JOBS ?? 2) }, work)))
+    if (result.status === 'rejected') throw result.reason;
   return runs;
 }
 

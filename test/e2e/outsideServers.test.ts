@@ -35,7 +35,7 @@ async function createProject() {
 it('a search warns of a write before its second run, and blames the data if the first order no longer passes', async () => {
   const { address, statuses, explore } = await createProject();
   const { code, stdout, stderr } = await explore(['--progress']);
-  expect(stderr.split('\n')[0]).toBe(`trace-concurrency: The program writes to a real server: ${address} (HTTP: POST).`);
+  expect(stderr.split('\n')[0]).toBe(`trace-concurrency: The program writes to a real server: ${address} (HTTP, for example POST).`);
   expect(stdout).toMatch(/use --reset COMMAND.*has probably left data behind/s);
   // One run of one job, and three repetitions of the first order.
   expect([code, statuses]).toEqual([1, [201, 409, 409, 409, 409]]);

@@ -192,7 +192,7 @@ it.each([
   const servers = [{ address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: ['INSERT users'] }];
   search.stderr.write(`${JSON.stringify({ phase: 'exploring', runs: 0, maxRuns: null, servers })}\n`);
   const question = await w.answer('against a real server?', choice);
-  expect(question).toMatchObject({ modal: true, detail: expect.stringContaining('localhost:5432 (Postgres: INSERT users)') });
+  expect(question).toMatchObject({ modal: true, detail: expect.stringContaining('localhost:5432 (Postgres, for example INSERT users)') });
   expect(String(await until(() => search.stdin.read()))).toBe(answer);
   search.end(addStoredSearch(w.folder, 'fixedRace'));
   await searched;
