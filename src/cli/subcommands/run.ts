@@ -30,7 +30,6 @@ import { switchedFlag } from '../nodes/switchNode.ts';
 import { writeOutput } from '../output/output.ts';
 import { runHelp } from '../recordingHelp.ts';
 import type { Subcommand } from '../subcommand.ts';
-import type { EarlyReplay } from '../summary/earlyReplay.ts';
 import type { RunWithTrace } from '../summary/runReport.ts';
 import { printSaves } from '../summary/savedText.ts';
 import { printPreparation } from '../terminal/printPreparation.ts';
@@ -59,34 +58,23 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   // In a file or a pipe, these lines would be mixed into the errors of the program.
   const showsPreparation = request.isDeep && process.stderr.isTTY && stopProgress === undefined;
   let stopPreparation: (() => void) | undefined;
-  let early: EarlyReplay | undefined;
   const onStart = (paths: RunPaths): void => {
     stopProgress?.started(paths);
     if (isQuiet) return;
     if (showsPreparation) stopPreparation = printPreparation(paths.folder);
     // Loaded while the program runs.
-    void import('../summary/runReport.ts').then(({ startEarlyReplay }) => {
-      if (canReplayEarly(request, parsed)) early = startEarlyReplay(paths.folder);
-    });
+    void import('../summary/runReport.ts');
   };
-  const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart, onEnd: () => early?.stop() });
+  const { trace, ...result } = await runTraced({ ...request, ...found?.options, lifeline, onStart });
   stopProgress?.stop();
   stopPreparation?.();
   // Later errors are printed, but do not change the exit code.
   if (result.failure !== null) printNotice(result.failure);
   if (trace !== null) {
     const page = html === undefined ? null : await tryExportPage(html, trace, installation);
-    if (!isQuiet) await tryReport({ ...result, trace, found, early }, page, parsed);
+    if (!isQuiet) await tryReport({ ...result, trace, found }, page, parsed);
   }
   exitLike(result.ended);
-}
-
-function canReplayEarly({ level, variablesIn }: RunRequest, { flags }: ParsedOptions): boolean {
-  // A live replay mixes the rows of threads, and the ids in JSON must be those of the exports.
-  if (flags.has('json')) return false;
-  // Secrets among the values are masked only at the end.
-  if (variablesIn !== undefined) return false;
-  return level !== 'watch';
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {

@@ -7,7 +7,6 @@ import type { PackedRun } from '../../host/launch/superviseRun.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
-import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
@@ -28,7 +27,6 @@ import { leftAfterRun } from '../check/leftText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
-import { EarlyReplay } from './earlyReplay.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
@@ -45,15 +43,7 @@ const maxMissing = 2;
 const maxFailedRoutes = 2;
 const maxComputed = 3;
 
-export type RunWithTrace = PackedRun & {
-  readonly trace: string;
-  readonly found?: FoundNodes | undefined;
-  readonly early?: EarlyReplay | undefined;
-};
-
-export function startEarlyReplay(folder: string): EarlyReplay {
-  return new EarlyReplay(folder, maxRecords);
-}
+export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined };
 
 /**
  * Writes the report as text, or the summary as one line of JSON.
@@ -69,8 +59,7 @@ export function reportRun(
 ): void {
   const [maxWhole, maxEnd] = options?.flags.has('deep') ? [maxLoadedRecords, maxLoadedRecords] : [maxRecords, maxEndRecords];
   const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxWhole ? run : endOfRun(run, maxEnd));
-  const early = result.failure === null ? result.early?.finish(readRecordedRun(result.trace)) : undefined;
-  const { trace, damage } = early ? { trace: early, damage: null } : loadTrace(result.trace, choosePart);
+  const { trace, damage } = loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage, { isBrief: true });
   const { header } = trace;
   const gaps = [

@@ -39,8 +39,6 @@ export interface RunRequest extends Omit<RecordingOptions, 'kind' | 'command'>, 
   readonly saving?: SaveListener;
   /** Called once, when the program has started. */
   readonly onStart?: ((paths: RunPaths) => void) | undefined;
-  /** Called when it has ended, before the trace is written. */
-  readonly onEnd?: () => void;
 }
 
 export interface RunResult extends PackedRun {
@@ -67,7 +65,6 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
     const processes: RunProcesses = { id: manifest.runId, folder: paths.folder, launcher: process.pid, program: program.pidIfRunning };
     const awaitCleanup = endWithLifeline(request.lifeline ?? null, processes, program, noteStop);
     const ended = await program.ended;
-    request.onEnd?.();
     const wasStopped = await awaitCleanup(ended);
     const interruptedAt = program.isBatch || request.onOutput !== undefined ? (program.forwarding?.interruptedAt ?? null) : null;
     const exit = recordedEnding(ended, { wasStopped, wasInterrupted: interruptedAt !== null });

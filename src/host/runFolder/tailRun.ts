@@ -54,11 +54,10 @@ const presentIntervalMs = 250;
 
 /**
  * Reports the contents of the folder and everything that is added until the run ends. Never throws; errors are reported as updates.
- * @param minDelayMs - between two polls, unless the first has left records unread
  * @returns a function that stops following
  */
-export function tailRun(folder: string, onUpdate: (update: RunUpdate) => void, minDelayMs: number = minPollDelayMs): () => void {
-  const tail = new RunTail(folder, onUpdate, minDelayMs);
+export function tailRun(folder: string, onUpdate: (update: RunUpdate) => void): () => void {
+  const tail = new RunTail(folder, onUpdate);
   tail.start();
   return () => tail.stop();
 }
@@ -72,7 +71,6 @@ function threadOf(segment: string): string {
 class RunTail {
   readonly #folder: string;
   readonly #onUpdate: (update: RunUpdate) => void;
-  readonly #minDelayMs: number;
   readonly #segments = new Map<string, SegmentTail | null>();
   #manifest: RunManifest | null = null;
   #manifestState = '';
@@ -88,15 +86,14 @@ class RunTail {
   #isLocal = false;
   #stopped = false;
 
-  constructor(folder: string, onUpdate: (update: RunUpdate) => void, minDelayMs: number) {
+  constructor(folder: string, onUpdate: (update: RunUpdate) => void) {
     this.#folder = folder;
-    this.#minDelayMs = minDelayMs;
     this.#onUpdate = onUpdate;
   }
 
   start(): void {
     try {
-      this.#watcher = watch(this.#folder, { persistent: false }, () => this.#schedulePoll(this.#minDelayMs));
+      this.#watcher = watch(this.#folder, { persistent: false }, () => this.#schedulePoll(minPollDelayMs));
       // If watching fails, polling continues.
       this.#watcher.on('error', () => this.#watcher?.close());
     } catch {
@@ -145,8 +142,7 @@ class RunTail {
     if (this.#manifest.ended !== undefined) this.#end('ended');
     else if (gone) this.#end('gone');
     else if (this.#isAbandoned()) this.#end('abandoned');
-    else if (performance.now() - this.#lastWriteMs < pollIntervalMs) this.#schedulePoll(this.#minDelayMs);
-    else this.#schedulePoll(Math.max(this.#minDelayMs, pollIntervalMs));
+    else this.#schedulePoll(performance.now() - this.#lastWriteMs < pollIntervalMs ? minPollDelayMs : pollIntervalMs);
   }
 
   /** To be called before the segments are read. Null unless an update is due. */
