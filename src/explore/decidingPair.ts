@@ -83,7 +83,8 @@ export function* swappedPairs(
   a: readonly ScheduleStep[],
   b: readonly ScheduleStep[],
 ): Generator<readonly [ScheduleStep, ScheduleStep], void> {
-  const [onlyInA, onlyInB] = [new Map<string, ScheduleStep>(), new Map<string, ScheduleStep>()];
+  const onlyInA = new Map<string, ScheduleStep>();
+  const onlyInB = new Map<string, ScheduleStep>();
   let count = 0;
   for (let index = 0; index < Math.max(a.length, b.length) && count < maxCandidates; index++) {
     const [ofA, ofB] = [a[index], b[index]];

@@ -1,4 +1,4 @@
-// Runs a command under many schedules until one changes its outcome, then shrinks that schedule and explains it.
+// Runs a command under many schedules until one changes its outcome, then shrinks that schedule and explains it. Long because all these phases share one count of runs and one result.
 
 import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
