@@ -26,7 +26,10 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
       return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...caveats], reason];
     }
     case 'noFailure': {
-      if (report.runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.'), ...caveats]];
+      const ifItHangs = report.hasReset
+        ? ' If it hangs, try the command of --reset alone, or set a --timeout.'
+        : ' If it hangs, set a --timeout.';
+      if (report.runs === 0) return [[canceledLine(duration, ifItHangs), ...caveats]];
       const effort = `${translateCount(report.orders, 'different order', 'different orders')}, ${duration}`;
       const unconfirmed = t(
         '{0} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.',

@@ -1,6 +1,6 @@
 // Adds the inputs of its calls to the message of a finding, in a trace with values.
 
-import { translatableText } from '../../model/texts/translatableText.ts';
+import { type TextValue, translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { callWithInputs, minShareOfCall } from '../calls/callInputs.ts';
@@ -22,7 +22,16 @@ export function withInputs(trace: Trace, finding: Finding): Finding {
   if (count === 1 && tasks.length === 1 && isNamedOnce && !message.english.includes(`{${at}}(`) && !tellsSum(trace, finding))
     return { ...finding, message: { ...message, values: message.values.with(at, calls[0]) } };
   const listed = [...calls.slice(0, maxCalls), ...(calls.length > maxCalls ? ['…'] : [])];
-  return { ...finding, message: translatableText('{0} This involves {1}.', message, listed.join(', ')) };
+  const sentence = endsSentence(message) ? message : translatableText('{0}.', message);
+  return { ...finding, message: translatableText('{0} This involves {1}.', sentence, listed.join(', ')) };
+}
+
+/** A message can end with the text of an error, which often has no full stop. */
+function endsSentence(text: TextValue): boolean {
+  if (typeof text === 'string') return /[.!?…]$/.test(text);
+  if (!('english' in text)) return false;
+  const lastPlaceholder = /\{(\d+)\}$/.exec(text.english);
+  return endsSentence(lastPlaceholder === null ? text.english : text.values[Number(lastPlaceholder[1])]);
 }
 
 /** Whether all durations in the message are longer than the evidence, so that they may be those of several calls. */

@@ -101,3 +101,8 @@ it.each([race, takeover])('the page of a failure says if it has no timeline, bec
   expect(pageOf(report)).not.toContain('has no timeline');
   expect(pageOf({ ...report, failure: { ...report.failure, timelines: null } })).toContain('has no timeline');
 });
+
+it.each([true, false])('a search that is canceled in its first run suspects the reset command only if it has one (%s)', (hasReset) => {
+  const text = createGrowingText(style)({ ...fixedRace, runs: 0, isCanceled: true, hasReset }, true);
+  expect(text.includes('--reset')).toBe(hasReset);
+});
