@@ -166,6 +166,7 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await toggleBreakpoint(workbench, 16);
   await debugFile('shop.mjs');
   timeline = await workbench.timeline(firstStop);
+  await timeline.locator('.labels [aria-selected=true] .name', { hasText: "book('Ann')" }).waitFor();
   await poll(placeOfNow).toBeGreaterThan(0.5);
   const recorded = await timeline.locator('.recording').textContent();
   await workbench.page.waitForTimeout(2000);
