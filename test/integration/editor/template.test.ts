@@ -4,8 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
-import { findProcesses } from '../../support/vscode/processes.ts';
-import { useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { useSharedWorkbench, waitForRunsToEnd, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 
@@ -163,8 +162,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     await workbench.timeline('.status .failed');
     await expect.poll(listProblems).toContainEqual(expect.stringMatching(`· ${id}: main.ts: .*${problem}`));
     await workbench.takeScreenshot(`template-${id}-bug`);
-    // The problems of a run that is still being packed would stay beside those of the next template.
-    await waitFor(() => findProcesses(workbench.server, 'cli.cjs', '--out').length === 0, 'the run to end');
+    await waitForRunsToEnd(workbench);
   });
 });
 

@@ -99,10 +99,17 @@ export function runFile(workbench: Workbench, name: string, folder: string = wor
   );
 }
 
+export async function waitForRunsToEnd(workbench: Workbench): Promise<void> {
+  await waitFor(() => findProcesses(workbench.server, 'cli.cjs', '--out').length === 0, 'the runs to end');
+  // A debug session outlasts its program, and VS Code ignores F5 until it has ended.
+  await waitFor(() => workbench.evaluate(({ debug }) => debug.activeDebugSession === undefined), 'the debug session to end');
+  await workbench.page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
+}
+
 /** Restores the state that {@link useSharedWorkbench} describes. */
 async function resetWorkbench(workbench: Workbench): Promise<void> {
   await resetWindow(workbench);
-  await waitFor(() => findProcesses(workbench.server, 'cli.cjs', '--out').length === 0, 'the runs to end');
+  await waitForRunsToEnd(workbench);
   restoreFiles();
   await configure(workbench, {});
   // A run may open its timeline or a notification when it ends.
