@@ -9,6 +9,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkSqlite } from '../support/sqliteCases.ts';
+import { recordSource } from './support/record.ts';
 import { makeFolder, programs, runTraced } from './support/runs.ts';
 
 describe.each(nodes)('node:sqlite on Node.js $version', ({ path: node }) => {
@@ -37,4 +38,19 @@ describe.each(nodes)('node:sqlite on Node.js $version', ({ path: node }) => {
     const ends = transactionsOf(trace).map(({ begin, commands }) => `${begin.role} ${commands.at(-1)?.role}`);
     expect([...new Set(ends)]).toEqual(['begin commit']);
   });
+});
+
+it('tells a frequent race once, although its later statements have no line', async () => {
+  const source = `import { DatabaseSync } from 'node:sqlite';
+    const db = new DatabaseSync(':memory:');
+    db.exec('CREATE TABLE account AS SELECT 1 AS id, 0 AS balance');
+    async function deposit(amount) {
+      const { balance } = db.prepare('SELECT balance FROM account WHERE id = 1').get();
+      await null;
+      db.prepare('UPDATE account SET balance = ? WHERE id = 1').run(balance + amount);
+    }
+    for (let round = 0; round < 1000; round++) await Promise.all([deposit(1), deposit(2)]);`;
+  const { trace } = loadTrace((await recordSource('app.mjs', source, ['--level', 'full'])).trace);
+  const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+  expect(races.map(({ location, count }) => [location?.line, count])).toEqual([[7, 1000]]);
 });

@@ -38,8 +38,9 @@ export function findOrigins(
   const anomalies = findAnomalies(log, slice, isUsersQuestion).slice(0, Math.min(maxSteps, maxAnomalies));
   const steps = slice.steps.filter((step) => !isIdleConstant(step) && !anomalies.some(({ other }) => other.row === step.from));
   const ranked = rankSteps(log, steps, anomalies.at(0)?.node);
-  // With `--deep`, the user's lines still come first.
-  const eligible = isUsersQuestion ? ranked.filter(({ from }) => isUserRow(log, from)) : ranked;
+  // With `--deep`, the user's lines still come first. The step to the value in question starts at such a line.
+  const isAtUsersLine = ({ from, node }: SliceStep): boolean => isUserRow(log, from) || subjects.includes(node.subject);
+  const eligible = isUsersQuestion ? ranked.filter(isAtUsersLine) : ranked;
   const chain = eligible.slice(0, Math.min(maxSteps, chainSteps) - anomalies.length).sort((a, b) => a.node.distance - b.node.distance);
   // The many steps within a driver must not displace the answer of its database.
   const command = ranked.filter(({ kind, from }) => kind === 'command' && !isUserRow(log, from)).slice(0, 1);

@@ -10,7 +10,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isUserTask } from '../../model/userCode.ts';
+import { isDeepSource, isUserTask } from '../../model/userCode.ts';
 import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
 import { byStart, startOfCall } from '../swimLanes/shownCalls.ts';
@@ -36,7 +36,8 @@ export function involvedRows(index: TraceIndex, subject: Involved): ChosenRows {
 export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: readonly ThreadIndex[]): ChosenRows {
   const { trace } = index;
   const hasRun = (task: TaskIndex): boolean => task < trace.tasks.count && trace.tasks.lastSlice[task] >= 0;
-  const involved = new Set(subject.calls?.flatMap(({ tasks }) => tasks).filter(hasRun));
+  const laneOf = chooseLanes(trace, subject);
+  const involved = new Set(subject.calls?.flatMap(({ tasks }) => tasks.filter(hasRun).map(laneOf)));
   const notes = (subject.notes ?? []).filter(({ task }) => hasRun(task)).map((note): Effect => ({ ...note, kind: 'note', isMarked: true }));
   const range = {
     fromNs: Math.min(...Array.from(involved, (task) => startOfCall(trace, task))),
@@ -50,7 +51,7 @@ export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: reado
   // A note can be about an operation of a call, whose callback belongs to Node.js.
   const onLaneOfNote = (step: Step): Step => {
     const note = isUserTask(trace, step.task) ? undefined : notes.find((each) => step.effects.includes(each));
-    return note === undefined ? step : { ...step, task: note.task };
+    return note === undefined ? step : { ...step, task: laneOf(note.task) };
   };
   const steps = decidingPart(trace, stepsOfCalls(index, { calls: [...involved], arrows: between, effects, range })).map(onLaneOfNote);
   const isAmongSteps = (timeNs: number): boolean => timeNs >= steps[0]?.fromNs && timeNs <= steps.at(-1)!.toNs;
@@ -58,6 +59,22 @@ export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: reado
   const calls = [...new Set([...involved, ...steps.map(({ task }) => task)])].sort(byStart(trace));
   const bands = bandsOf(index, { calls, arrows, steps }, threads);
   return { ...bands, rows: withRequests(index, bands.rows, subject) };
+}
+
+/**
+ * With `--deep`, the read and the write of `deposit` can be in two calls of a package, such as `get` and `set`. Both go on the lane of
+ * `deposit`. If one call of the user has made the calls of both sides, they keep their own lanes, because one lane shows no race.
+ */
+function chooseLanes(trace: Trace, { calls = [], notes = [] }: Involved): (task: TaskIndex) => TaskIndex {
+  const { source, parent } = trace.tasks;
+  const callerOf = (task: TaskIndex): TaskIndex => {
+    let caller = task;
+    while (isDeepSource(trace, source[caller])) caller = parent[caller];
+    return isUserTask(trace, caller) ? caller : task;
+  };
+  const callers = calls.flatMap(({ tasks }) => [...new Set(tasks.map(callerOf))]);
+  const areSidesApart = new Set(callers).size === callers.length;
+  return notes.length > 0 && areSidesApart ? callerOf : (task) => task;
 }
 
 /** Without a mark, the last steps matter, as those before a deadlock do. So they do at a stop of a running program. */

@@ -3,6 +3,7 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { detailOf, recordedGaps } from '../../coverage.ts';
 import { noteCutSearch, noteUnchecked } from '../../cutSearches.ts';
@@ -26,10 +27,26 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
   if (hasUnknownCall)
     noteUnchecked(trace, 'Some writes to a database belong to no known call of your code, and were not checked for races.');
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
-  const races = [...expired, ...findRowRaces(trace).map((race) => describe(trace, race))];
+  const races = [...expired, ...withLinesOfAlike(trace, findRowRaces(trace))];
   const omittedFromNs = observationsOf(trace, 'commandsOmitted').reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
   if (omittedFromNs < Infinity) noteCutSearch(trace, 'commands of databases');
   return races.filter((race) => race.write.atNs < omittedFromNs && hasAllRecords(trace, race));
+}
+
+/**
+ * Once the budget of stacks is spent, a command without an `await` has only the line of its function. Its race then counts for an earlier
+ * race of the same function and statement, instead of becoming a second finding.
+ */
+function withLinesOfAlike(trace: Trace, races: readonly ToldRace[]): readonly Race[] {
+  const lines = new Map<string, Race['location']>();
+  return races.map((told) => {
+    const race = describe(trace, told);
+    const { command } = told.write;
+    const definition = trace.tasks.source[told.call];
+    const key = `${definition} ${command.content?.shape}`;
+    if (sourceOfCommand(trace, command) !== definition) lines.set(key, race.location);
+    return { ...race, location: lines.get(key) ?? race.location };
+  });
 }
 
 /** A missing command can be the second read that makes a call correct. */
