@@ -101,8 +101,7 @@ export function runFile(workbench: Workbench, name: string, folder: string = wor
 
 export async function waitForRunsToEnd(workbench: Workbench): Promise<void> {
   await waitFor(() => findProcesses(workbench.server, 'cli.cjs', '--out').length === 0, 'the runs to end');
-  // A debug session outlasts its program, and VS Code ignores F5 until it has ended.
-  await waitFor(() => workbench.evaluate(({ debug }) => debug.activeDebugSession === undefined), 'the debug session to end');
+  // A debug session outlasts its program, and VS Code ignores F5 until it has ended. `activeDebugSession` can name an ended one.
   await workbench.page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
 }
 
