@@ -3,7 +3,7 @@
 import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import type { FirstAnswers } from '../src/protocol/firstAnswers.ts';
 import { forwardSource } from '../src/protocol/forward.ts';
-import { traceStartTag, workerStartTag } from '../src/protocol/pageElements.ts';
+import { traceStartTag } from '../src/protocol/pageElements.ts';
 import { replaceChildren } from './dom/element.ts';
 import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
 import { createPageHost, documentParsed, linkedView } from './host/pageHost.ts';
@@ -19,8 +19,9 @@ interface Reader {
   readonly started: Promise<unknown>;
 }
 
-function startWorker(script: Blob): Reader {
-  const address = URL.createObjectURL(script);
+/** Starts a worker from the script text embedded in the page. */
+function startWorker(script: string): Reader {
+  const address = URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
   const worker = new Worker(address);
   URL.revokeObjectURL(address);
   const client = connect({
@@ -55,15 +56,14 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
   const progress = progressState();
   replaceChildren(root, progress.element);
   progress.show('Unpacking', 0);
-  // The browser keeps a blob outside the memory of the page.
-  let workerScript = new Blob();
   let packed: string | Blob = '';
   async function sendTrace(): Promise<{ readonly client: TimelineClient; readonly reading: Promise<void> }> {
     const painting = first && painted();
     await documentParsed();
     // The script of the worker comes late in the page, so that the first frame does not wait for it to be parsed.
-    workerScript = new Blob([takeText('worker')], { type: 'text/javascript' });
-    const { client, started } = startWorker(workerScript);
+    const worker = document.getElementById('worker')!;
+    const { client, started } = startWorker(worker.textContent);
+    original.lastElementChild!.append(worker);
     await painting;
     packed = takeText('trace');
     const reading = client.open(await unpackTrace(packed, (fraction) => progress.show('Unpacking', fraction)));
@@ -74,7 +74,7 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
   const sending = sendTrace();
   if (first === null) await sending;
   const source = forwardSource((call) => sending.then(({ client }) => call(client)));
-  const host = createPageHost(() => [pageStart(), workerStartTag, workerScript, '</script>', traceStartTag, packed, '</script>']);
+  const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
   const showing = startView(root, source, host, first).then((view) => {
     document.title = `${view.trace.overview.title} · Trace Concurrency`;
@@ -82,19 +82,20 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
   });
   const [parts] = await Promise.all([showing, sending.then(({ reading }) => reading)]);
   await (await sending).client.whenComplete();
+  // The browser keeps a blob outside the memory of the page.
   packed = new Blob([packed]);
   const order = document.getElementById('order')?.textContent;
   if (order) await showOrder(parts, JSON.parse(order));
 }
 
-/** The HTML before the script of the worker. */
+/** The HTML before the trace. */
 function pageStart(): string {
   return `<!doctype html>\n${original.outerHTML.replace(/<\/body><\/html>$/, '')}`;
 }
 
 const embedded = takeFirstAnswers(currentViewHeight());
 const first = embedded !== null && innerHeight <= embedded.maxHeight && linkedView() === null ? embedded : null;
-/** The page up to this script, before it changes anything else. A copy opens with another view, so it needs no first answers. */
+/** The page up to this script, before it changes anything else, and later the worker. A copy opens with another view, so it needs no first answers. */
 const original = document.documentElement.cloneNode(true) as HTMLElement;
 const root = document.getElementById('root')!;
 // The theme also applies to the progress and error pages that precede the view.

@@ -3,7 +3,6 @@
 import type { ViewHeight } from '../layout/rows/rowLayout.ts';
 import type { PassingOrder } from './passingOrder.ts';
 
-export const workerStartTag = '<script type="text/plain" id="worker">';
 export const traceStartTag = '<script type="application/octet-stream" id="trace">';
 
 /** The view with which the page opens. It can be appended to a finished file: browsers add what follows `</html>` to the body. */
