@@ -82,3 +82,19 @@ it("records each call of the user's own hot async function @variant", async () =
   const log = valueLogOf(loadTrace(trace).trace);
   expect(log.rowsOfSpot(log.recorded.spots.findIndex(({ role, name }) => role === 'parameter' && name === 'size'))).toHaveLength(1500);
 });
+
+it("records a package's hot async function again when a line of the user runs for the first time @variant", async () => {
+  const cwd = makeFolder();
+  const main = `import { hot } from 'hot/index.mjs';
+for (let at = 0; at < 3000; at++) await hot(1);
+const ask = async () => await hot('new');
+await ask();`;
+  writeFileSync(join(cwd, 'main.mjs'), main);
+  mkdirSync(join(cwd, 'node_modules/hot'), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules/hot/index.mjs'), hot);
+  const { trace } = await record(['--deep', 'main.mjs'], { cwd, node: process.execPath });
+  const log = valueLogOf(loadTrace(trace).trace);
+  const sizes = log.rowsOfSpot(log.recorded.spots.findIndex(({ role, name }) => role === 'parameter' && name === 'size'));
+  expect(sizes.length).toBeLessThan(3000);
+  expect(log.previewOf(sizes.at(-1))).toBe("'new'");
+});

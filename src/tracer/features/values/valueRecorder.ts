@@ -148,8 +148,10 @@ export class ValueRecorder {
     if (this.#sharing.observe(access, running.accesses, scope)) running.isSharer = true;
   }
 
+  /** What is new in the user's code can get its values from packages, so their budget has a burst too. */
   #startBurst(): void {
     this.#lastBudget.startBurst(this.otherRecords);
+    if (this.#lastBudget === this.budgets.of(false)) this.budgets.of(true).startBurst(this.otherRecords);
   }
 
   /** Records them first if a reader may lack them. */
