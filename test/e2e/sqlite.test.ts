@@ -7,6 +7,7 @@ import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { transactionsOf } from '../../src/analysis/services/transactions.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkSqlite } from '../support/sqliteCases.ts';
 import { recordSource } from './support/record.ts';
@@ -53,4 +54,24 @@ it('tells a frequent race once, although its later statements have no line', asy
   const { trace } = loadTrace((await recordSource('app.mjs', source, ['--level', 'full'])).trace);
   const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
   expect(races.map(({ location, count }) => [location?.line, count])).toEqual([[7, 1000]]);
+});
+
+it('does not take the update of one table for a stale copy of another', async () => {
+  const source = `import { DatabaseSync } from 'node:sqlite';
+    const db = new DatabaseSync(':memory:');
+    db.exec('CREATE TABLE items AS SELECT 1 AS id, 0 AS sold; CREATE TABLE totals AS SELECT 1 AS id, 700 AS cents');
+    async function sell(count) {
+      const item = db.prepare('SELECT sold FROM items WHERE id = 1').get();
+      const total = db.prepare('SELECT cents FROM totals WHERE id = 1').get();
+      await null;
+      db.prepare('UPDATE items SET sold = ? WHERE id = 1').run(item.sold + count);
+      db.prepare('UPDATE totals SET cents = ? WHERE id = 1').run(total.cents + 100 * count);
+    }
+    await Promise.all([sell(1), sell(2)]);`;
+  const { trace } = loadTrace((await recordSource('app.mjs', source, ['--level', 'full'])).trace);
+  const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+  expect(races.map(({ message }) => translateText(message).split(':')[0])).toEqual([
+    'An update of items.sold was lost',
+    'An update of totals.cents was lost',
+  ]);
 });

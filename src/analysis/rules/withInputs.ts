@@ -28,7 +28,7 @@ export function withInputs(trace: Trace, finding: Finding): Finding {
 
 /** A message can end with the text of an error, which often has no full stop. */
 function endsSentence(text: TextValue): boolean {
-  if (typeof text === 'string') return /[.!?…]$/.test(text);
+  if (typeof text === 'string') return /[.!?:…]["']?\s*$/.test(text);
   if (!('english' in text)) return false;
   const lastPlaceholder = /\{(\d+)\}$/.exec(text.english);
   return endsSentence(lastPlaceholder === null ? text.english : text.values[Number(lastPlaceholder[1])]);

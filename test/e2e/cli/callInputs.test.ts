@@ -29,10 +29,10 @@ it('a finding about several calls lists them, and keeps its id', async () => {
   expect(named.id).toBe(plain.id);
 });
 
-it('ends the text of an error before it lists the calls', async () => {
-  const failing = "async function visit(city) { await null; throw new Error('closed'); }\nvisit('Oslo');";
+it.each(['closed', 'closed. '])('ends the text %j of an error once, before it lists the calls', async (text) => {
+  const failing = `async function visit(city) { await null; throw new Error('${text}'); }\nvisit('Oslo');`;
   const { trace } = loadTrace((await recordSource('app.mjs', failing, ['--variables'])).trace);
-  expect(translateText(collectFindings(trace)[0].message)).toMatch(/closed\. This involves visit\('Oslo'\)\.$/);
+  expect(translateText(collectFindings(trace)[0].message)).toMatch(/closed\. +This involves visit\('Oslo'\)\.$/);
 });
 
 it('find names the first call of a request', async () => {

@@ -21,9 +21,21 @@ export function staleCache(history: History, write: CalledAccess): RowRace | und
       .find(
         (each) => history.precedes(read, each) && changesCachedValue(history, reliance, each) && wasClearedBefore(history, each, write),
       );
-    if (other !== undefined) return { ...reliance, kind: 'staleCache', other, column: '', isProven: true };
+    if (other === undefined || hasWriteBeside(history, write)) continue;
+    return { ...reliance, kind: 'staleCache', other, column: '', isProven: true };
   }
   return undefined;
+}
+
+/**
+ * The source tells only at which `await`, or between which two, a result is used. If the call has sent a write to another table there too,
+ * it is unknown which of them has got the result.
+ */
+function hasWriteBeside(history: History, write: CalledAccess): boolean {
+  const [{ task, wait, isWaiting }] = write.callers;
+  const isBeside = ({ callers: [caller] }: CalledAccess): boolean =>
+    caller.task === task && caller.wait === wait && caller.isWaiting === isWaiting;
+  return history.accessesAround(task, write).some((each) => each.table !== write.table && hasChanged(each) && isBeside(each));
 }
 
 function changesCachedValue(history: History, reliance: Reliance, other: RowAccess): boolean {
