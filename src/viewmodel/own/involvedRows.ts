@@ -1,6 +1,7 @@
 // Chooses the swim-lanes of the calls whose order matters, as those of a race or a deadlock, also out of a large run.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { findAncestor } from '../../analysis/ancestors.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { type Effect, effectsOf } from '../../analysis/steps/effects.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
@@ -66,10 +67,8 @@ export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: reado
  * `deposit`. If one call of the user has made the calls of both sides, they keep their own lanes, because one lane shows no race.
  */
 function chooseLanes(trace: Trace, { calls = [], notes = [] }: Involved): (task: TaskIndex) => TaskIndex {
-  const { source, parent } = trace.tasks;
   const callerOf = (task: TaskIndex): TaskIndex => {
-    let caller = task;
-    while (isDeepSource(trace, source[caller])) caller = parent[caller];
+    const caller = findAncestor(trace, task, (each) => !isDeepSource(trace, trace.tasks.source[each]));
     return isUserTask(trace, caller) ? caller : task;
   };
   const callers = calls.flatMap(({ tasks }) => [...new Set(tasks.map(callerOf))]);
