@@ -121,11 +121,13 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     });
   });
 
+  // The control run needs a cause that can be slow. After a bare timer, the search would bisect its delay in some forty more runs.
   it('names the two commands of callers that share a connection', { timeout: 300_000 }, async () => {
     const cache = await startRedis();
     onTestFinished(() => cache.stop());
     const cwd = makeFolder({
-      'app.mjs': `import { createRequire } from 'node:module';
+      'app.mjs': `import { stat } from 'node:fs/promises';
+        import { createRequire } from 'node:module';
         import { setTimeout as sleep } from 'node:timers/promises';
         const Redis = createRequire(${JSON.stringify(join(serviceFolder, 'setup.mjs'))})('ioredis');
         const redis = new Redis(${cache.port}, '${host}');
@@ -134,12 +136,12 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
           const count = await redis.get('stock');
           await redis.set('stock', count - 1);
         }
-        await Promise.all([sell(), sleep(600).then(sell)]);
+        await Promise.all([sell(), sleep(600).then(() => stat('.')).then(sell)]);
         process.exitCode = await redis.get('stock');
         redis.disconnect();`,
     });
     const { stdout } = await launchHere(cwd, ['explore', '--json', '--timeout=60s', 'app.mjs']);
     const { sentence } = JSON.parse(stdout).failure.story;
-    expect(translateText(sentence)).toBe('It fails when GET (app.mjs:7) runs before SET (app.mjs:8).');
+    expect(translateText(sentence)).toBe('It fails when GET (app.mjs:8) reaches the server before SET (app.mjs:9).');
   });
 });
