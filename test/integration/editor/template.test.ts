@@ -140,6 +140,8 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
   });
 
   it('opens the call in app/ from its arrow', async () => {
+    await endedRun(id);
+    await waitForRunsToEnd(workbench);
     const timeline = await endedRun(id);
     await timeline.locator('.views').getByRole('button', { name: 'Messages' }).click();
     await timeline.locator('.message-names li').first().waitFor({ state: 'attached' });
