@@ -8,6 +8,7 @@ import { createCheckReport } from '../../src/cli/check/checkReport.ts';
 import { leftAfterRun } from '../../src/cli/check/leftText.ts';
 import { styleFor } from '../../src/cli/terminal/style.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { reasonCode } from '../../src/model/codes.ts';
 import { createRandom } from '../../src/model/schedule/random.ts';
 import { byEffort, onlyThorough } from '../support/thorough.ts';
 import { generateWaitPrograms } from '../support/waitPrograms.ts';
@@ -106,13 +107,27 @@ it('workers that no thread can wake are a deadlock, while they hang and after a 
   expect(errorsOf(createCheckReport((await stop()).index.trace, null))).toMatchObject(expected);
 });
 
+const settled = expect.objectContaining({ message: expect.stringMatching(/^settled has waited/) });
+
 it.each([
   ...['pool', 'earlyJobs', 'timer', ...onlyThorough('waitAsync', 'timeout', 'busy')].map((twin) => ['sleepers.mjs', twin]),
   ['mailbox.mjs', 'a reader that comes late'],
 ])('the sleeping workers of %s are no error with: %s @variant', async (program, TWIN) => {
   const { report, stop } = startRunning(program, { TWIN });
-  const settled = expect.objectContaining({ message: expect.stringMatching(/^settled has waited/) });
   await vi.waitFor(() => expect(report().waiting).toContainEqual(settled), patiently);
   expect(errorsOf(report())).toEqual([]);
   expect(errorsOf(createCheckReport((await stop()).index.trace, null))).toEqual([]);
+});
+
+// A stop has that effect if the worker has woken up after the last record of the main thread.
+it('an idle pool is no deadlock if it is unknown which notify has woken it @variant', async () => {
+  const { report, stop } = startRunning('sleepers.mjs', { TWIN: 'pool', IS_LATE: 'true' });
+  await vi.waitFor(() => expect(report().waiting).toContainEqual(settled), patiently);
+  const { trace } = (await stop()).index;
+  const { waits, events } = trace;
+  const sleeps = Array.from({ length: waits.count }, (_, wait) => wait).filter((wait) => waits.reason[wait] === reasonCode['Atomics.wait']);
+  const wakes = sleeps.map((wait) => waits.wokenBy[wait]).filter((event) => event >= 0);
+  expect(wakes).toHaveLength(1);
+  events.cause[wakes[0]] = -1;
+  expect(errorsOf(createCheckReport(trace, null))).toEqual([]);
 });

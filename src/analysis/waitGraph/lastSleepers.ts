@@ -6,11 +6,11 @@
 //
 // The wait-for graph has no cycle here, because an idle thread has no call that waits.
 
-import { reasonCode } from '../../model/codes.ts';
+import { eventCode, reasonCode, transportCode } from '../../model/codes.ts';
 import type { HandleKind } from '../../model/kinds/handleKinds.ts';
 import type { EventIndex, SourceIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import { threadOfEvent, visitEvents } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
 import { timeByState } from '../account/threadStates.ts';
@@ -104,9 +104,19 @@ function waitsForWork(graph: WaitGraph, node: WaitNode): boolean {
   const notify = lastNotifyAt(trace, source);
   const { creator } = trace.threads[graph.threadOf(node)];
   if (notify >= 0) return threadOfEvent(trace, notify) === creator;
-  // Workers that find their jobs in the queue have never been woken.
-  const hasOfferedWork = observationsOf(trace, 'vainNotify').some(({ task }) => trace.tasks.thread[task] === creator);
+  // Workers that find their jobs in the queue have never been woken, and the trace may not know who has woken the others.
+  const hasOfferedWork = creator >= 0 && hasNotified(trace, creator);
   return hasOfferedWork || factsAt(trace, source).isInEndlessLoop === true;
+}
+
+/** Whether the thread has called `Atomics.notify`, with or without waking anybody. O(events of the thread). */
+function hasNotified(trace: Trace, thread: ThreadIndex): boolean {
+  const { events, tasks } = trace;
+  let hasWoken = false;
+  visitEvents(trace.threads[thread], (event) => {
+    hasWoken ||= events.kind[event] === eventCode.send && events.detail[event] === transportCode.atomics;
+  });
+  return hasWoken || observationsOf(trace, 'vainNotify').some(({ task }) => tasks.thread[task] === thread);
 }
 
 /** The last call of `Atomics.notify` that has woken any thread at this line; −1 if none is known. */

@@ -1,4 +1,4 @@
-// Two workers sleep at one line, and only one is woken. `TWIN` names a reason why that is no deadlock.
+// Two workers sleep at one line, and only one is woken. `TWIN` names a reason why that is no deadlock. With `IS_LATE`, they sleep before the first notify.
 import { once } from 'node:events';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 
@@ -17,6 +17,7 @@ if (isMainThread) {
   const start = (role) => new Worker(import.meta.filename, { workerData: { cells, role } });
   if (twin === 'earlyJobs') Atomics.notify(cells, 0);
   await Promise.all([once(start('sleeps'), 'message'), once(start('sleeps'), 'message')]);
+  if (process.env.IS_LATE) await new Promise((wake) => setTimeout(wake, 500));
   if (twin === 'pool') await wakeOne();
   else if (twin !== 'earlyJobs') await once(start('wakes'), 'message');
   if (twin === 'timer') setTimeout(wakeOne, 1e6);
