@@ -122,6 +122,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
   });
 
   // The control run needs a cause that can be slow. After a bare timer, the search would bisect its delay in some forty more runs.
+  // The client sends no handshake, whose answers would come in a varying number of reads and so give the later reads other ids.
   it('names the two commands of callers that share a connection', { timeout: 300_000 }, async () => {
     const cache = await startRedis();
     onTestFinished(() => cache.stop());
@@ -130,7 +131,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
         import { createRequire } from 'node:module';
         import { setTimeout as sleep } from 'node:timers/promises';
         const Redis = createRequire(${JSON.stringify(join(serviceFolder, 'setup.mjs'))})('ioredis');
-        const redis = new Redis(${cache.port}, '${host}');
+        const redis = new Redis(${cache.port}, '${host}', { protocol: 2, disableClientInfo: true, enableReadyCheck: false });
         await redis.set('stock', 2);
         async function sell() {
           const count = await redis.get('stock');
