@@ -98,3 +98,24 @@ await ask();`;
   expect(sizes.length).toBeLessThan(3000);
   expect(log.previewOf(sizes.at(-1))).toBe("'new'");
 });
+
+it('names a lost update whose read follows writes without a record @variant', async () => {
+  const cwd = makeFolder();
+  const store = `const data = new Map();
+export const get = async (key) => data.get(key);
+export const set = async (key, value) => { data.set(key, value); return [${'key, '.repeat(600)}]; };`;
+  const main = `import { get, set } from 'store/index.mjs';
+const deposit = async (amount) => await set('balance', (await get('balance')) + amount);
+await set('balance', 100);
+for (let at = 0; at < 3000; at++) await set('other', at);
+await Promise.all([deposit(10), deposit(20)]);
+console.log(await get('balance'));`;
+  writeFileSync(join(cwd, 'main.mjs'), main);
+  mkdirSync(join(cwd, 'node_modules/store'), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules/store/index.mjs'), store);
+  const { trace } = await record(['--deep', 'main.mjs'], { cwd, node: process.execPath });
+  const log = valueLogOf(loadTrace(trace).trace);
+  const answer = JSON.stringify(askWhy(log, { kind: 'line', file: log.files.find((file) => file.endsWith('main.mjs')), line: 6 }));
+  expect(answer).toContain('has no record of its target');
+  expect(answer).toContain('A lost update');
+});

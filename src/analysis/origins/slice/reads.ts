@@ -26,7 +26,7 @@ function readOfObject(log: ValueLog, row: ValueIndex, owner: number, source: Cha
 export function followPlace(log: ValueLog, { row, subject }: Criterion, place: Place, slicer: Slicer): boolean {
   if (followSharedCell(log, row, place, slicer)) return true;
   const writer = writersOf(log).writerOf(place, row);
-  if (writer.kind !== 'unknown') slicer.read(readOfPlace(log, row, place, writer.kind === 'recorded' ? writer.change : undefined));
+  slicer.read(readOfPlace(log, row, place, writer.kind === 'recorded' ? writer.change : undefined));
   if (writer.kind === 'none') return false;
   if (writer.kind === 'moved') return followMoved(log, row, place, writer.change, slicer);
   // As in `const { list = [] } = options`.
