@@ -27,6 +27,10 @@ const cell = `
   export const place = (value) => { cell.value = value; };
   export const wait = () => new Promise((wake) => setImmediate(wake));`;
 
+/** Only the first job takes part, with a third one that it starts. Its own write is the last. */
+const startsItself = (before, after) =>
+  `if (n === 2) return; if (n === 0) { await wait(); return place(5); } ${before} const old = look(); await wait(); await wait(); place(old + 1); ${after}`;
+
 /** The first value, the body of two overlapping calls, and the finding. */
 const examples = [
   ['a check of a text', "'free'", "if (look() === 'taken') return; await wait(); place('taken');", 'warning: Several calls passed'],
@@ -39,6 +43,14 @@ const examples = [
     '{ until: 0 }',
     "const box = look(); if (box.until < 5) { await wait(); if (n === 2) throw new Error('used'); box.until = 9; }",
     'information: Several calls passed',
+  ],
+  ['a call that it has started', '1', startsItself('const started = job(0);', 'await started;'), 'warning: An update'],
+  ['a call that it has awaited', '1', startsItself('await job(0);', ''), undefined],
+  [
+    'the result of its own call',
+    '1',
+    'if (n === 0) { const old = look(); await wait(); place(5); return old; } if (n === 1) place((await job(0)) + 1);',
+    undefined,
   ],
   ['a check that still holds', '9', 'if (look() > 0) { await wait(); place(look() - 1); }', undefined],
   ['a second check', '1', 'if (look() > 0) { await wait(); if (look() < 1) return; place(0); }', undefined],
@@ -96,6 +108,24 @@ it.each(examples)('judges %s', async (title, _first, _body, expected) => {
   const findings = (await run()).told.get(title) ?? [];
   const texts = findings.map(({ severity, message }) => `${severity}: ${translateText(message)}`);
   expect(texts).toEqual(expected === undefined ? [] : [expect.stringContaining(expected)]);
+});
+
+it.each([
+  ['two calls', 'await Promise.all([buy(3), buy(7)]);', /^ +buy\(3\) +buy\(7\)$/m, 'buy(7)'],
+  ['a call and its starter', 'const first = buy(3); await save((await load()) - 7); await first;', /^ +main +buy\(3\)$/m, 'main()'],
+])('why names %s and not their async helpers, and gives each one lane', async (_title, body, head, writer) => {
+  const cwd = makeFolder();
+  const program = `let stock = 50;
+    const load = async () => { await null; return stock; };
+    const save = async (left) => { await null; stock = left; };
+    async function buy(count) { await save((await load()) - count); }
+    async function main() { ${body} console.log('left', stock); }
+    main();`;
+  writeFileSync(join(cwd, 'main.mjs'), program);
+  const { trace } = await record(['--variables', 'main.mjs'], { node: process.execPath, cwd });
+  const { stdout } = await runCliHere(cwd, 'why', trace, '--output', 'left');
+  expect(stdout).toContain(`and ${writer} ran stock = 43 at main.mjs:3, computed from the old value.`);
+  expect(stdout).toMatch(head);
 });
 
 it('draws both reads of a race before both writes', async () => {

@@ -1,7 +1,6 @@
 // Chooses the swim-lanes of the calls whose order matters, as those of a race or a deadlock, also out of a large run.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
-import { findAncestor } from '../../analysis/ancestors.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import { type Effect, effectsOf } from '../../analysis/steps/effects.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
@@ -11,11 +10,12 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isDeepSource, isUserTask } from '../../model/userCode.ts';
+import { isUserTask } from '../../model/userCode.ts';
 import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
 import { byStart, startOfCall } from '../swimLanes/shownCalls.ts';
 import { bandsOf, messagesIn, stepsOfCalls } from '../swimLanes/swimLaneRows.ts';
+import { chooseLanes } from './chooseLanes.ts';
 import { markDeadlock } from './markDeadlock.ts';
 
 type Involved = Pick<RowSubject, 'calls' | 'notes'>;
@@ -49,9 +49,10 @@ export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: reado
   const effects = [...notes, ...recorded].sort((a, b) => a.atNs - b.atNs);
   const messages = trace.messages.count > maxMessages ? [] : messagesIn(index, { ...wholeScope(trace), ...range });
   const between = arrowsOf(index, messages, involved).filter(({ from, to }) => involved.has(from) && involved.has(to));
-  // A note can be about an operation of a call, whose callback belongs to Node.js.
+  // A note can be about a helper, or about an operation of a call, whose callback belongs to Node.js.
   const onLaneOfNote = (step: Step): Step => {
-    const note = isUserTask(trace, step.task) ? undefined : notes.find((each) => step.effects.includes(each));
+    const hasOwnLane = isUserTask(trace, step.task) && laneOf(step.task) === step.task;
+    const note = hasOwnLane ? undefined : notes.find((each) => step.effects.includes(each));
     return note === undefined ? step : { ...step, task: laneOf(note.task) };
   };
   const steps = decidingPart(trace, stepsOfCalls(index, { calls: [...involved], arrows: between, effects, range })).map(onLaneOfNote);
@@ -60,20 +61,6 @@ export function rowsOfCalls(index: TraceIndex, subject: Involved, threads: reado
   const calls = [...new Set([...involved, ...steps.map(({ task }) => task)])].sort(byStart(trace));
   const bands = bandsOf(index, { calls, arrows, steps }, threads);
   return { ...bands, rows: withRequests(index, bands.rows, subject) };
-}
-
-/**
- * With `--deep`, the read and the write of `deposit` can be in two calls of a package, such as `get` and `set`. Both go on the lane of
- * `deposit`. If one call of the user has made the calls of both sides, they keep their own lanes, because one lane shows no race.
- */
-function chooseLanes(trace: Trace, { calls = [], notes = [] }: Involved): (task: TaskIndex) => TaskIndex {
-  const callerOf = (task: TaskIndex): TaskIndex => {
-    const caller = findAncestor(trace, task, (each) => !isDeepSource(trace, trace.tasks.source[each]));
-    return isUserTask(trace, caller) ? caller : task;
-  };
-  const callers = calls.flatMap(({ tasks }) => [...new Set(tasks.map(callerOf))]);
-  const areSidesApart = new Set(callers).size === callers.length;
-  return notes.length > 0 && areSidesApart ? callerOf : (task) => task;
 }
 
 /** Without a mark, the last steps matter, as those before a deadlock do. So they do at a stop of a running program. */

@@ -52,7 +52,7 @@ it("draws a race through a package on the lanes of the user's two calls", async 
 });
 
 it('keeps the lanes of a package if one call of the user has started both sides', async () => {
-  expect(await why('shop')).toMatch(/^ +.*set\('shop', 101\) +set\('shop', 102\)$/m);
+  expect(await why('shop')).toMatch(/^ +add\('shop', 1\) +add\('shop', 2\)$/m);
 });
 
 it('starts with the origin of the value in question, also if that is in a package', async () => {

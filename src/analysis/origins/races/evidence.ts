@@ -2,12 +2,12 @@
 
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
 import { isWithinLimit } from '../../cutSearches.ts';
-import { type Branch, commonCallOf, stackOf } from '../../values/callTree.ts';
+import { type Branch, stackOf } from '../../values/callTree.ts';
 import { placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { backwardSlice } from '../slice/backwardSlice.ts';
 import type { SliceNode } from '../slice/slicer.ts';
-import type { Overlap } from './overlaps.ts';
+import { isOwnRow, type Overlap } from './overlaps.ts';
 
 /** The reads of a place before and after the write of the other call. The parents of each lead to the value in question. */
 export interface Reads {
@@ -36,8 +36,9 @@ export class Evidence {
   }
 
   /** Takes the backward slice of `why`, limited to the time of the call and to what a value is computed from. It ends at each read. */
-  readsBehind(value: ValueIndex, { place, other, end, branch }: Overlap): Reads {
+  readsBehind(value: ValueIndex, overlap: Overlap): Reads {
     const { log } = this;
+    const { place, other, end, branch } = overlap;
     const direct: SliceNode[] = [];
     let count = 0;
     const includes = (node: SliceNode): boolean => {
@@ -52,8 +53,8 @@ export class Evidence {
     const spot = log.rows.spot[end];
     this.#nodesBySpot.set(spot, (this.#nodesBySpot.get(spot) ?? 0) + count);
     const reads = [...direct, ...indirect.map(({ node }) => node)];
-    const isOwn = (row: ValueIndex): boolean => branch.frames.includes(commonCallOf(log, row, end));
-    return { stale: reads.filter(({ row }) => row < other.row && isOwn(row)), fresh: reads.filter(({ row }) => row > other.row) };
+    const stale = reads.filter(({ row }) => row < other.row && isOwnRow(log, overlap, row));
+    return { stale, fresh: reads.filter(({ row }) => row > other.row) };
   }
 }
 

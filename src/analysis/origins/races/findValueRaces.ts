@@ -13,7 +13,7 @@ import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
-import { branchesOf, commonCallOf, stackOf } from '../../values/callTree.ts';
+import { branchesOf, stackOf } from '../../values/callTree.ts';
 import { hasMissedCalls } from '../../values/missedCalls.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -21,7 +21,7 @@ import { writersOf } from '../../values/writers.ts';
 import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
 import { Evidence, guardsOf } from './evidence.ts';
-import { findOverlaps, membersOf, type Overlap } from './overlaps.ts';
+import { findWritePairs, isOwnRow, membersOf, type Overlap, overlapOf, overlapWithStarter, type WritePair } from './overlaps.ts';
 import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
 
@@ -42,12 +42,26 @@ export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
     );
   const evidence = new Evidence(log);
   const readers = new Readers(log);
-  for (const overlap of findOverlaps(log)) {
-    let proof = proveUndeclared(log, overlap);
-    if (proof === undefined && readers.hasRead(overlap) && evidence.hasBudgetFor(overlap))
-      proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
-    if (proof !== undefined) yield { ...overlap, ...proof };
+  for (const pair of findWritePairs(log)) {
+    const race = proveBetweenCalls(evidence, readers, pair) ?? proveAgainstStarter(evidence, readers, pair);
+    if (race !== undefined) yield race;
   }
+}
+
+function proveBetweenCalls(evidence: Evidence, readers: Readers, pair: WritePair): ValueRace | undefined {
+  const overlap = overlapOf(evidence.log, pair);
+  if (overlap === undefined) return undefined;
+  let proof = proveUndeclared(evidence.log, overlap);
+  if (proof === undefined && readers.hasRead(overlap) && evidence.hasBudgetFor(overlap))
+    proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
+  return proof && { ...overlap, ...proof };
+}
+
+function proveAgainstStarter(evidence: Evidence, readers: Readers, pair: WritePair): ValueRace | undefined {
+  const overlap = overlapWithStarter(evidence.log, pair);
+  if (overlap === undefined || !readers.hasStarterRead(overlap) || !evidence.hasBudgetFor(overlap)) return undefined;
+  const proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
+  return proof && { ...overlap, ...proof };
 }
 
 function proveLostUpdate(evidence: Evidence, overlap: Overlap): Proof | undefined {
@@ -107,10 +121,10 @@ function isInCatch(log: ValueLog, row: ValueIndex): boolean {
 }
 
 /** A call that has taken its slot after the check only gives it back with its next write. */
-function hasWrittenSince(log: ValueLog, { place, end, branch }: Overlap, read: ValueIndex): boolean {
-  const changes = writersOf(log).changesAt(place);
+function hasWrittenSince(log: ValueLog, overlap: Overlap, read: ValueIndex): boolean {
+  const changes = writersOf(log).changesAt(overlap.place);
   const first = countBefore(changes.length, (each) => changes[each].row < read);
-  return changes.slice(first, first + maxNeighbors).some(({ row }) => row < end && branch.frames.includes(commonCallOf(log, row, end)));
+  return changes.slice(first, first + maxNeighbors).some(({ row }) => row < overlap.end && isOwnRow(log, overlap, row));
 }
 
 function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex): boolean {

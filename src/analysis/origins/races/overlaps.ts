@@ -1,15 +1,16 @@
 // Finds the candidates for a race among the values: a write that another call has made while a call was in progress.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
-import type { ValueIndex } from '../../../model/trace/values.ts';
-import { type Branch, branchesOf } from '../../values/callTree.ts';
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { ancestorsOf, type Branch, branchesOf, commonCallOf } from '../../values/callTree.ts';
 import { userSpotsOf } from '../../values/packages.ts';
 import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import { isSpread } from '../slice/operands.ts';
 
-export interface Overlap {
+/** Two successive writes of a place, in different slices. */
+export interface WritePair {
   readonly place: Place;
   /** The write of the other call. */
   readonly other: Change;
@@ -17,15 +18,20 @@ export interface Overlap {
   readonly own: Change | null;
   /** The row of `own`, or of the `throw`. */
   readonly end: ValueIndex;
-  /** The calls that have led to `end` and not to `other`. They have started before `other`. */
+}
+
+export interface Overlap extends WritePair {
+  /** The calls that have led to `end`, and were running beside the other call before it wrote. */
   readonly branch: Branch;
+  /** The outermost call that has led to `other` and not to `end`; −1 if there is none. */
+  readonly rival: FrameIndex;
 }
 
 /** Of spreads within spreads. */
 const maxDepth = 3;
 
 /** What a package writes is its own bookkeeping, and is left out. O(writes × depth of calls). */
-export function* findOverlaps(log: ValueLog): Generator<Overlap, void> {
+export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
   const isUsers = userSpotsOf(log);
   const { spot, slice } = log.rows;
   for (let owner = 1; owner < log.recorded.ownerCount; owner++) {
@@ -36,23 +42,42 @@ export function* findOverlaps(log: ValueLog): Generator<Overlap, void> {
       for (const own of isUsers[spot[row]] ? writesAt(log, row) : []) {
         const other = lastByKey.get(own.key);
         lastByKey.set(own.key, own);
-        if (other !== undefined) yield* overlapOf(log, { place: { owner, key: own.key }, other, own, end: row });
+        if (other !== undefined && slice[other.row] !== slice[row]) yield { place: { owner, key: own.key }, other, own, end: row };
       }
   }
   for (const [position, { use, siblings }] of log.recorded.spots.entries())
     if (use === 'thrown' && siblings[0].isAsync && isUsers[position])
-      for (const row of log.rowsOfSpot(position)) yield* overlapsOfThrow(log, row);
+      for (const row of log.rowsOfSpot(position)) yield* pairsOfThrow(log, row);
 }
 
-function overlapOf(log: ValueLog, candidate: Omit<Overlap, 'branch'>): readonly Overlap[] {
-  const { other, end } = candidate;
-  if (log.rows.slice[other.row] === log.rows.slice[end]) return [];
-  const [branch] = branchesOf(log, end, other.row);
-  return branch.frames.length > 0 && branch.start < other.row ? [{ ...candidate, branch }] : [];
+/** Undefined unless the calls that have led only to the second write had started before the first. */
+export function overlapOf(log: ValueLog, pair: WritePair): Overlap | undefined {
+  const [branch, { frames }] = branchesOf(log, pair.end, pair.other.row);
+  return branch.frames.length > 0 && branch.start < pair.other.row ? { ...pair, branch, rival: frames.at(-1) ?? -1 } : undefined;
+}
+
+/**
+ * The call that has started the other one is its rival from then on, unless it only waits for it. Undefined if there is no such call.
+ *
+ *     const first = buy(3);             `other` is in `buy`
+ *     const left = await load();        the branch starts before this line
+ *     await save(left - 7);             `end` is in `save`
+ */
+export function overlapWithStarter(log: ValueLog, pair: WritePair): Overlap | undefined {
+  const [own, others] = branchesOf(log, pair.end, pair.other.row);
+  const rival = others.frames.at(-1);
+  const starter = commonCallOf(log, pair.end, pair.other.row);
+  if (rival === undefined || starter < 0) return undefined;
+  return { ...pair, branch: { frames: [...own.frames, starter], start: others.start, end: log.frames.last[starter] }, rival };
+}
+
+/** Whether a row belongs to the call that has made the second write. */
+export function isOwnRow(log: ValueLog, { branch, rival, end }: Overlap, row: ValueIndex): boolean {
+  return branch.frames.includes(commonCallOf(log, row, end)) && !ancestorsOf(log, row).includes(rival);
 }
 
 /** The writes of the calls of the same function that have started just before and after the one that has thrown. */
-function* overlapsOfThrow(log: ValueLog, end: ValueIndex): Generator<Overlap, void> {
+function* pairsOfThrow(log: ValueLog, end: ValueIndex): Generator<WritePair, void> {
   const { rows, frames } = log;
   const start = frames.first[rows.frame[end]];
   const starts = log.rowsOfSpot(rows.spot[start]);
@@ -61,7 +86,7 @@ function* overlapsOfThrow(log: ValueLog, end: ValueIndex): Generator<Overlap, vo
     if (neighbor === undefined || neighbor > end || log.shapeOf(neighbor) === 'missed') continue;
     for (let row = frames.last[rows.frame[neighbor]]; row > start; row = rows.previous[row]) {
       const place = log.spotOf(row).role.startsWith('set') ? placeAt(log, row) : null;
-      if (place !== null) yield* overlapOf(log, { place, other: changeAt(log, row)!, own: null, end });
+      if (place !== null && rows.slice[row] !== rows.slice[end]) yield { place, other: changeAt(log, row)!, own: null, end };
     }
   }
 }

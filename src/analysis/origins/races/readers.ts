@@ -1,16 +1,20 @@
 // Says which calls may have read a place. Most overlapping writes follow no read of their call, and this spares them the slice.
 
+import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
-import { startedAt } from '../../values/callTree.ts';
-import { anyKey, placeAt } from '../../values/places.ts';
+import { branchesOf, startedAt } from '../../values/callTree.ts';
+import { anyKey, type Place, placeAt } from '../../values/places.ts';
 import { RowGroups } from '../../values/rowGroups.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { isInstance } from '../slice/operands.ts';
-import type { Overlap } from './overlaps.ts';
+import { isOwnRow, type Overlap } from './overlaps.ts';
 
 /** By call: the first read by it, or by a call that belongs to it. */
 type FirstReads = Map<FrameIndex, ValueIndex>;
+
+/** The read of a starter is searched for among so many reads before the other call's write. */
+const maxRecentReads = 16;
 
 export class Readers {
   readonly #log: ValueLog;
@@ -25,12 +29,31 @@ export class Readers {
 
   /** Whether the call may have read the place before the other one wrote it. O(uses of the owner) once for each owner. */
   hasRead({ place, other, branch }: Overlap): boolean {
-    const byKey = entryOf(this.#rows, place.owner, () => Map.groupBy(this.#usesOf(place.owner), (row) => this.#keyOf(row, place.owner)));
-    return [place.key, anyKey].some((key) => {
-      const rows = byKey.get(key);
-      const first = rows && entryOf(this.#firstReads, rows, () => this.#byCall(rows)).get(branch.frames.at(-1)!);
+    return this.#readsOf(place).some((rows) => {
+      const first = entryOf(this.#firstReads, rows, () => this.#byCall(rows)).get(branch.frames.at(-1)!);
       return first !== undefined && first < other.row;
     });
+  }
+
+  /** Whether the starter of the other call may have read the place since that start: itself, or in a call that has ended before its write. */
+  hasStarterRead(overlap: Overlap): boolean {
+    const log = this.#log;
+    const { place, other, end, branch } = overlap;
+    const precedesWrite = (row: ValueIndex): boolean => {
+      const [reading, writing] = branchesOf(log, row, end);
+      return reading.end < writing.start;
+    };
+    return this.#readsOf(place).some((rows) => {
+      const last = countBefore(rows.length, (each) => rows[each] < other.row);
+      const recent = rows.slice(Math.max(0, last - maxRecentReads), last);
+      return recent.some((row) => row > branch.start && isOwnRow(log, overlap, row) && precedesWrite(row));
+    });
+  }
+
+  /** Those of its key, and those of its whole object. */
+  #readsOf({ owner, key }: Place): readonly (readonly ValueIndex[])[] {
+    const byKey = entryOf(this.#rows, owner, () => Map.groupBy(this.#usesOf(owner), (row) => this.#keyOf(row, owner)));
+    return [byKey.get(key), byKey.get(anyKey)].filter((rows) => rows !== undefined);
   }
 
   #usesOf(owner: number): Int32Array {

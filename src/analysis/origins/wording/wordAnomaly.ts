@@ -7,7 +7,7 @@ import { topLevelName } from '../../../model/userCode.ts';
 import { exactNameOf } from '../../activities/exactName.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callLabel } from '../../values/callLabels.ts';
-import { activityOf, branchesOf, startedAt, startOf } from '../../values/callTree.ts';
+import { activityOf, branchesOf, commonCallOf, stackOf, startedAt, startOf } from '../../values/callTree.ts';
 import { isUserRow, userRowOf } from '../../values/packages.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -32,7 +32,7 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   const { type, read, other, own, isRecorded } = anomaly;
   const [kind, name] = traits[type];
   const title = isRecorded ? name : translatableText('{0}, presumably', name);
-  const calls = namesOf(log, type === 'overtaken' ? own!.row : read.row, other.row);
+  const calls = namesOf(log, rowOfOwnCall(log, anomaly), other.row);
   const lines = linesOf(log, anomaly);
   const message = translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls));
   // The place of the step is that of the write that has done the harm.
@@ -48,6 +48,14 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
     related: others.map(({ call, message, ...place }) => ({ ...place, message: translatableText('{0} {1}', calls[call], message) })),
     story: { title, calls, lines },
   };
+}
+
+/** A helper that has only read does not stand for the call that has also written. */
+function rowOfOwnCall(log: ValueLog, { type, read, own }: Anomaly): ValueIndex {
+  if (own === undefined) return read.row;
+  if (type === 'overtaken') return own.row;
+  const call = commonCallOf(log, read.row, own.row);
+  return stackOf(log, read.row).find((row) => log.rows.frame[row] === call) ?? read.row;
 }
 
 function sentenceOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly, [one, another]: Story['calls']): TranslatableText {
