@@ -21,7 +21,7 @@ import { writersOf } from '../../values/writers.ts';
 import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
 import { Evidence, guardsOf } from './evidence.ts';
-import { findWritePairs, isOwnRow, membersOf, type Overlap, overlapOf, overlapWithStarter, type WritePair } from './overlaps.ts';
+import { findWritePairs, isOwnRow, membersOf, type Overlap, overlapOf, overlapWithStarter } from './overlaps.ts';
 import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
 
@@ -43,13 +43,15 @@ export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
   const evidence = new Evidence(log);
   const readers = new Readers(log);
   for (const pair of findWritePairs(log)) {
-    const race = proveBetweenCalls(evidence, readers, pair) ?? proveAgainstStarter(evidence, readers, pair);
+    const branches = branchesOf(log, pair.end, pair.other.row);
+    const race =
+      proveBetweenCalls(evidence, readers, overlapOf(pair, branches)) ??
+      proveAgainstStarter(evidence, readers, overlapWithStarter(log, pair, branches));
     if (race !== undefined) yield race;
   }
 }
 
-function proveBetweenCalls(evidence: Evidence, readers: Readers, pair: WritePair): ValueRace | undefined {
-  const overlap = overlapOf(evidence.log, pair);
+function proveBetweenCalls(evidence: Evidence, readers: Readers, overlap: Overlap | undefined): ValueRace | undefined {
   if (overlap === undefined) return undefined;
   let proof = proveUndeclared(evidence.log, overlap);
   if (proof === undefined && readers.hasRead(overlap) && evidence.hasBudgetFor(overlap))
@@ -57,8 +59,7 @@ function proveBetweenCalls(evidence: Evidence, readers: Readers, pair: WritePair
   return proof && { ...overlap, ...proof };
 }
 
-function proveAgainstStarter(evidence: Evidence, readers: Readers, pair: WritePair): ValueRace | undefined {
-  const overlap = overlapWithStarter(evidence.log, pair);
+function proveAgainstStarter(evidence: Evidence, readers: Readers, overlap: Overlap | undefined): ValueRace | undefined {
   if (overlap === undefined || !readers.hasStarterRead(overlap) || !evidence.hasBudgetFor(overlap)) return undefined;
   const proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
   return proof && { ...overlap, ...proof };

@@ -2,7 +2,7 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
-import { ancestorsOf, type Branch, branchesOf, commonCallOf } from '../../values/callTree.ts';
+import { ancestorsOf, type Branch, commonCallOf } from '../../values/callTree.ts';
 import { userSpotsOf } from '../../values/packages.ts';
 import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -50,9 +50,11 @@ export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
       for (const row of log.rowsOfSpot(position)) yield* pairsOfThrow(log, row);
 }
 
+/** Those of `end` and of `other`. */
+type Branches = readonly [Branch, Branch];
+
 /** Undefined unless the calls that have led only to the second write had started before the first. */
-export function overlapOf(log: ValueLog, pair: WritePair): Overlap | undefined {
-  const [branch, { frames }] = branchesOf(log, pair.end, pair.other.row);
+export function overlapOf(pair: WritePair, [branch, { frames }]: Branches): Overlap | undefined {
   return branch.frames.length > 0 && branch.start < pair.other.row ? { ...pair, branch, rival: frames.at(-1) ?? -1 } : undefined;
 }
 
@@ -63,11 +65,12 @@ export function overlapOf(log: ValueLog, pair: WritePair): Overlap | undefined {
  *     const left = await load();        the branch starts before this line
  *     await save(left - 7);             `end` is in `save`
  */
-export function overlapWithStarter(log: ValueLog, pair: WritePair): Overlap | undefined {
-  const [own, others] = branchesOf(log, pair.end, pair.other.row);
+export function overlapWithStarter(log: ValueLog, pair: WritePair, [own, others]: Branches): Overlap | undefined {
   const rival = others.frames.at(-1);
+  const hasWaited = log.rows.slice[others.start] !== log.rows.slice[pair.other.row];
+  if (rival === undefined || !hasWaited) return undefined;
   const starter = commonCallOf(log, pair.end, pair.other.row);
-  if (rival === undefined || starter < 0) return undefined;
+  if (starter < 0) return undefined;
   return { ...pair, branch: { frames: [...own.frames, starter], start: others.start, end: log.frames.last[starter] }, rival };
 }
 

@@ -39,6 +39,7 @@ export class Readers {
   hasStarterRead(overlap: Overlap): boolean {
     const log = this.#log;
     const { place, other, end, branch } = overlap;
+    const isMeanwhile = (row: ValueIndex): boolean => row > branch.start && log.rows.slice[row] !== log.rows.slice[other.row];
     const precedesWrite = (row: ValueIndex): boolean => {
       const [reading, writing] = branchesOf(log, row, end);
       return reading.end < writing.start;
@@ -46,7 +47,7 @@ export class Readers {
     return this.#readsOf(place).some((rows) => {
       const last = countBefore(rows.length, (each) => rows[each] < other.row);
       const recent = rows.slice(Math.max(0, last - maxRecentReads), last);
-      return recent.some((row) => row > branch.start && isOwnRow(log, overlap, row) && precedesWrite(row));
+      return recent.some((row) => isMeanwhile(row) && isOwnRow(log, overlap, row) && precedesWrite(row));
     });
   }
 
