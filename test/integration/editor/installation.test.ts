@@ -37,7 +37,7 @@ describe('after an installation into a running window', () => {
       await workbench.open('bank.test.js');
       await page.keyboard.press('F1');
       await page.locator('.quick-input-widget input[type="text"]').fill('>Trace Concurrency: Timeline');
-      await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Trace Concurrency' }).first().waitFor();
+      await page.locator('.quick-input-list .monaco-list-row:visible', { hasText: 'Trace Concurrency' }).first().waitFor();
       const text = await page.locator('.quick-input-list').innerText();
       await page.keyboard.press('Escape');
       return text;
@@ -79,7 +79,7 @@ if (isThorough)
       const empty = await workbench.openWorkspace(null);
       await empty.page.setViewportSize({ width: 1440, height: 900 });
       await empty.command('Welcome: Open Walkthrough');
-      await empty.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
+      await empty.page.locator('.quick-input-list .monaco-list-row:visible', { hasText: 'Get Started with Trace Concurrency' }).click();
       await empty.takeScreenshot('empty-walkthrough');
       await empty.page.locator('.getting-started-step[data-step-id$="#run"]').click();
       await empty.page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' }).click();

@@ -45,7 +45,7 @@ it('a walkthrough offers each lab with its picture', async () => {
   const { page } = workbench;
   await resetWindow(workbench);
   await workbench.begin('welcome.showAllWalkthroughs');
-  await page.locator('.quick-input-widget .monaco-list-row', { hasText: 'Distributed Systems Lab' }).click();
+  await page.locator('.quick-input-widget .monaco-list-row:visible', { hasText: 'Distributed Systems Lab' }).click();
   const picture = page.locator('.getting-started-media img');
   await waitFor(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth > 0), 'the picture of the lab');
   await page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Create the Lab' }).click();

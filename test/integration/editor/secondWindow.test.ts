@@ -66,7 +66,7 @@ it('opens a trace in the display language, and its source', async () => {
 it('hides the commands that run programs', async () => {
   await workbench.open('slow.ts');
   await workbench.evaluate(({ commands }) => commands.executeCommand('workbench.action.quickOpen', '>Trace Concurrency: '));
-  const rows = workbench.page.locator('.quick-input-list .monaco-list-row');
+  const rows = workbench.page.locator('.quick-input-list .monaco-list-row:visible');
   const titles = await waitFor(async () => {
     const all = (await rows.allInnerTexts()).join('\n');
     return all.includes('Trace Concurrency: Abrir rastro') && all;

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
+import { pick } from '../../support/vscode/debugging.ts';
 import { useSharedWorkbench, waitForRunsToEnd, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
@@ -194,7 +195,7 @@ it('runs the app with F5 from the file that was opened first', async () => {
   await workbench.execute('traceConcurrency.closeTimelinePanel');
   await workbench.open('raft/app/machine.ts');
   await workbench.page.locator('.part.statusbar').press('F5');
-  await workbench.page.locator('.quick-input-list').getByText('Node.js with Timeline', { exact: true }).click();
+  await pick(workbench, 'Node.js with Timeline');
   await expectRunOfApp(workbench, 'template-f5-subfolder');
 });
 

@@ -177,7 +177,7 @@ describe('packaged extension', () => {
     await configure(workbench, {});
     await closeEditors(workbench);
     await workbench.begin('welcome.showAllWalkthroughs');
-    await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Get Started with Trace Concurrency' }).click();
+    await page.locator('.quick-input-list .monaco-list-row:visible', { hasText: 'Get Started with Trace Concurrency' }).click();
     await page.locator('.getting-started-step[data-step-id$="#run"]').click();
     const button = page.locator('.getting-started-step.expanded .monaco-button', { hasText: 'Run the Sample' });
     await button.click();

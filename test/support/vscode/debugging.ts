@@ -20,7 +20,7 @@ export function toggleBreakpoint(workbench: Workbench, line: number, column = 1)
   );
 }
 
-/** Selects an item of the open quick pick. */
+/** Selects an item of the open quick pick. A closed one keeps its rows, and VS Code gives them other items when the next one opens. */
 export async function pick({ page }: Workbench, text: string | RegExp): Promise<void> {
-  await page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first().click();
+  await page.locator('.quick-input-list .monaco-list-row:visible', { hasText: text }).first().click();
 }

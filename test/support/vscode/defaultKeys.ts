@@ -37,7 +37,7 @@ export async function readDefaultKeys(
   await page.locator('.activitybar .action-item a[aria-label^="Trace Concurrency"]').waitFor();
   await page.locator('.part.statusbar').press('F1');
   await page.locator('.quick-input-widget input[type="text"]').fill('>Open Default Keyboard Shortcuts');
-  await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Open Default Keyboard Shortcuts' }).first().click();
+  await page.locator('.quick-input-list .monaco-list-row:visible', { hasText: 'Open Default Keyboard Shortcuts' }).first().click();
   await page.locator('.view-line', { hasText: '"command"' }).first().click();
   await page.keyboard.press(`${modifier}+A`);
   await page.keyboard.press('F7');

@@ -76,7 +76,7 @@ async function openWindow(browser: BrowserContext, server: Server, workspace: st
   const socket = driverSocketOf(server, workspace);
   const driver = createDriver(socket);
   const input = page.locator('.quick-input-widget input[type="text"]');
-  const rowOf = (text: string): Locator => page.locator('.quick-input-list .monaco-list-row', { hasText: text }).first();
+  const rowOf = (text: string): Locator => page.locator('.quick-input-list .monaco-list-row:visible', { hasText: text }).first();
   const shortTimeout = { timeout: 5000 };
 
   const command = async (title: string): Promise<void> => {
