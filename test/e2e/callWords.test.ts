@@ -35,7 +35,7 @@ async function main() {
 }
 main();`;
 
-describe.each(nodes)('on Node.js $version', ({ path: node }) => {
+describe.each(nodes)('on Node.js $version', ({ path: node, version }) => {
   const run = lazily(() => recordSource('main.cts', source, ['--level', 'full'], { node }));
   const traceOf = lazily(async () => loadTrace((await run()).trace).trace);
 
@@ -84,7 +84,9 @@ describe.each(nodes)('on Node.js $version', ({ path: node }) => {
     const { cwd, trace } = await recordSource('main.mts', text, ['--level', 'full'], { node });
     const loaded = loadTrace(trace).trace;
     const [{ startNs, readNs }] = observationsOf(loaded, 'lastImportTyped');
-    expect(new Set(splitByWork(loaded, 0, startNs, readNs).map(({ kind }) => kind))).toEqual(new Set(['loading', 'tracer']));
+    const kinds = new Set(splitByWork(loaded, 0, startNs, readNs).map(({ kind }) => kind));
+    // The loader of Node.js 22 is asynchronous, so its stack does not tell a static import from one of the running program.
+    expect(kinds).toEqual(new Set(version === '22' ? [] : ['loading', 'tracer']));
     expect(JSON.parse((await runCliHere(cwd, 'steps', '--json', trace)).stdout).steps[0].source.line).toBe(2);
   });
 
