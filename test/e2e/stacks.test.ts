@@ -12,7 +12,8 @@ const soakOnly = byEffort(
   [],
 );
 
-const groups = ['network.mjs evaluated.mjs callSites.mjs ownHooks.mjs timers.mjs limits.mjs'];
+/** `network.mjs` is last, because `fetch` leaves timers behind, which could be due together with those of a later program. */
+const groups = ['evaluated.mjs callSites.mjs ownHooks.mjs timers.mjs limits.mjs network.mjs'];
 
 describe.each(nodes)('stack traces under Node $version', ({ path }) => {
   it.each(groupsIn('stacks', groups, soakOnly))('the stack traces of %s are the same when traced @variant %#', async (group) => {

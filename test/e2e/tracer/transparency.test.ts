@@ -92,7 +92,10 @@ describe.each(nodes)('the tracer, under Node $version', ({ path }) => {
       const others = run.segments[0].lines.filter(
         (line) => line.timeNs !== undefined && !timed.some((start) => toText(line).startsWith(start)),
       );
-      expect(others.length).toBeLessThan(19);
+      // The timer ends the idle time. On a busy machine, further samples are due after it.
+      const recordsUntilTimer = others.findIndex((line) => toText(line).startsWith('asyncBefore '));
+      expect(recordsUntilTimer).toBeGreaterThan(0);
+      expect(recordsUntilTimer).toBeLessThan(16);
     });
 
     it('writes no records to files of the program after the program closed all descriptors', async () => {
