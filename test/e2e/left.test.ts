@@ -40,7 +40,7 @@ const leftOf = (path: string) => createCheckReport(loadTrace(path).trace, null).
 const snapshotsOf = (path: string) => observationsOf(loadTrace(path).trace, 'heapSnapshot').map(({ outcome }) => outcome);
 
 describe.each(nodes)('under Node $version', ({ path, version }) => {
-  it('an unread clone of a response is left, but not the copy of a request that fetch keeps', async () => {
+  it('an unread clone of a response is left, but not the copy of a request that fetch keeps @variant', async () => {
     const { trace } = await record(['bodies.mjs'], { node: path, cwd: makeProject() });
     // Node.js 26 clones a body without calling `tee`, so the tracer does not learn of either copy.
     if (version === '26') expect(leftOf(trace)).toEqual([]);
