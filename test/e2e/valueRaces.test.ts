@@ -28,8 +28,8 @@ const cell = `
   export const wait = () => new Promise((wake) => setImmediate(wake));`;
 
 /** Only the first job takes part, with a third one that it starts. Its own write is the last. */
-const startsItself = (before, after) =>
-  `if (n === 2) return; if (n === 0) { await wait(); return place(5); } ${before} const old = look(); await wait(); await wait(); place(old + 1); ${after}`;
+const startsItself = (start, meanwhile) =>
+  `if (n === 2) return; if (n === 0) { await wait(); return place(5); } ${start} const old = look(); ${meanwhile} place(old + 1);`;
 
 /** The first value, the body of two overlapping calls, and the finding. */
 const examples = [
@@ -44,8 +44,14 @@ const examples = [
     "const box = look(); if (box.until < 5) { await wait(); if (n === 2) throw new Error('used'); box.until = 9; }",
     'information: Several calls passed',
   ],
-  ['a call that it has started', '1', startsItself('const started = job(0);', 'await started;'), 'warning: An update'],
-  ['a call that it has awaited', '1', startsItself('await job(0);', ''), undefined],
+  ['a call that it has started', '1', startsItself('job(0);', 'await wait(); await wait();'), 'warning: An update'],
+  [
+    'a started call that it awaits before its write',
+    '1',
+    startsItself('const started = job(0);', 'await Promise.all([started]);'),
+    undefined,
+  ],
+  ['a call that it has awaited', '1', startsItself('await job(0);', 'await wait();'), undefined],
   [
     'the result of its own call',
     '1',
@@ -126,6 +132,26 @@ it.each([
   const { stdout } = await runCliHere(cwd, 'why', trace, '--output', 'left');
   expect(stdout).toContain(`and ${writer} ran stock = 43 at main.mjs:3, computed from the old value.`);
   expect(stdout).toMatch(head);
+});
+
+it('why sees no lost update in a write that uses the new value too', async () => {
+  const cwd = makeFolder();
+  const program = `const wait = () => new Promise((wake) => setImmediate(wake));
+    let unsent = 5;
+    async function add() { await wait(); unsent += 2; }
+    async function flush(start) { start(); const sent = unsent; await wait(); await wait(); unsent -= sent; }
+    await flush(add);
+    console.log('started', unsent);
+    unsent = 5;
+    await Promise.all([flush(() => {}), add()]);
+    console.log('beside', unsent);`;
+  writeFileSync(join(cwd, 'main.mjs'), program);
+  const { trace } = await record(['--variables', 'main.mjs'], { node: process.execPath, cwd });
+  for (const output of ['started 2', 'beside 2']) {
+    const { stdout } = await runCliHere(cwd, 'why', trace, '--output', output);
+    expect(stdout).toContain('unsent = 2');
+    expect(stdout).not.toContain('A lost update');
+  }
 });
 
 it('draws both reads of a race before both writes', async () => {

@@ -4,12 +4,13 @@ import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { isBrief } from '../../../model/facts/spots.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
-import { ancestorsOf, branchesOf, commonCallOf, waitingAt } from '../../values/callTree.ts';
+import { ancestorsOf, commonCallOf, waitingAt } from '../../values/callTree.ts';
 import { type Change, isFirstValue } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { isSpread } from '../slice/operands.ts';
 import type { Handover, Read, SliceNode, SliceRead } from '../slice/slicer.ts';
 import type { Anomaly } from './anomaly.ts';
+import { isKept, lostToStarter } from './provenLosses.ts';
 import { counterpartOf, maxNeighbors, pairOf } from './rivals.ts';
 
 export type Found = Pick<Anomaly, 'type' | 'rank' | 'other' | 'own' | 'waiting'> | undefined;
@@ -61,13 +62,13 @@ export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
   if (own === undefined || log.rows.slice[own.row] === log.rows.slice[from]) return undefined;
   const call = commonCallOf(log, read.row, own.row);
   if (call < 0) return undefined;
-  // What the call has started itself runs beside it, if it was already under way at the read.
-  const isOfRival = ({ row }: Change): boolean => !ancestorsOf(log, row).includes(call) || branchesOf(log, row, from)[0].start < from;
   const isLost = (change: Change): boolean =>
-    (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && isOfRival(change);
-  const other = changesBetween(read, from, own.row).find(isLost);
+    (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
+  const between = changesBetween(read, from, own.row);
+  const other = between.find(isLost) ?? lostToStarter(log, read, own, between.at(-1));
   if (other === undefined) return undefined;
   const isData = read.node.indirections === node.indirections;
+  if (isData && isKept(log, read, own, other)) return undefined;
   return { type: isData ? 'lostUpdate' : 'staleCheck', rank: isData ? 0 : 1, other, own, waiting: waitingAt(log, own.row, other.row) };
 }
 

@@ -15,13 +15,13 @@ import type { ValueIndex } from '../../../model/trace/values.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
 import { branchesOf, stackOf } from '../../values/callTree.ts';
 import { hasMissedCalls } from '../../values/missedCalls.ts';
-import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { writersOf } from '../../values/writers.ts';
 import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
 import { Evidence, guardsOf } from './evidence.ts';
-import { findWritePairs, isOwnRow, membersOf, type Overlap, overlapOf, overlapWithStarter } from './overlaps.ts';
+import { findLostRead } from './lostUpdates.ts';
+import { findWritePairs, hasAwaitedRival, isOwnRow, type Overlap, overlapOf, overlapWithStarter } from './overlaps.ts';
 import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
 
@@ -60,44 +60,15 @@ function proveBetweenCalls(evidence: Evidence, readers: Readers, overlap: Overla
 }
 
 function proveAgainstStarter(evidence: Evidence, readers: Readers, overlap: Overlap | undefined): ValueRace | undefined {
-  if (overlap === undefined || !readers.hasStarterRead(overlap) || !evidence.hasBudgetFor(overlap)) return undefined;
+  if (overlap === undefined || !readers.hasStarterRead(overlap)) return undefined;
+  if (hasAwaitedRival(evidence.log, overlap) || !evidence.hasBudgetFor(overlap)) return undefined;
   const proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
   return proof && { ...overlap, ...proof };
 }
 
 function proveLostUpdate(evidence: Evidence, overlap: Overlap): Proof | undefined {
-  const { log } = evidence;
-  const { own, other, branch } = overlap;
-  if (own?.kind !== 'set') return undefined;
-  // Two calls that store one object keep each other's changes.
-  if (log.objectOf(own.value) !== 0 && log.isSame(own.value, other.value)) return undefined;
-  const read = staleReadOfWrite(evidence, overlap, own);
-  if (read === undefined) return undefined;
-  const isRestored = log.isSame(own.value, read);
-  const wasUnchanged = log.isSame(other.value, read);
-  if (isRestored || wasUnchanged) return undefined;
-  const comparesOldWithNew = (test: ValueIndex): boolean => {
-    const { stale, fresh } = evidence.readsBehind(test, overlap);
-    return stale.length > 0 && fresh.length > 0;
-  };
-  return guardsOf(log, own.row, branch).some(comparesOldWithNew) ? undefined : { type: 'lostUpdate', read };
-}
-
-/** A value that is computed from the new one too has lost nothing. But in `{ ...rows.get(id), ...patch }`, a field of the patch can have. */
-function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): ValueIndex | undefined {
-  const { log } = evidence;
-  const { stale, fresh } = evidence.readsBehind(own.value, overlap);
-  if (stale.length === 0 || fresh.length === 0) return stale.at(0)?.row;
-  const others = membersOf(log, overlap.other.value);
-  for (const [key, value] of membersOf(log, own.value)) {
-    const replaced = others.get(key) ?? value;
-    if (replaced === value) continue;
-    const reads = evidence.readsBehind(value, overlap);
-    const read = reads.fresh.length === 0 ? reads.stale.at(0)?.row : undefined;
-    const old = membersOf(log, read ?? -1).get(key);
-    if (old !== undefined && !log.isSame(old, replaced)) return read;
-  }
-  return undefined;
+  const read = findLostRead(evidence, overlap);
+  return read === undefined ? undefined : { type: 'lostUpdate', read };
 }
 
 function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {

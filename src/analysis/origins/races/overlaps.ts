@@ -2,6 +2,8 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
+import { type Point, pointOfTask } from '../../blocks/blocks.ts';
+import { localCauses } from '../../causes/localCauses.ts';
 import { ancestorsOf, type Branch, commonCallOf } from '../../values/callTree.ts';
 import { userSpotsOf } from '../../values/packages.ts';
 import { anyKey, type Change, changeAt, isFirstValue, type Place, placeAt } from '../../values/places.ts';
@@ -29,6 +31,7 @@ export interface Overlap extends WritePair {
 
 /** Of spreads within spreads. */
 const maxDepth = 3;
+const maxCauses = 64;
 
 /** What a package writes is its own bookkeeping, and is left out. O(writes × depth of calls). */
 export function* findWritePairs(log: ValueLog): Generator<WritePair, void> {
@@ -72,6 +75,13 @@ export function overlapWithStarter(log: ValueLog, pair: WritePair, [own, others]
   const starter = commonCallOf(log, pair.end, pair.other.row);
   if (starter < 0) return undefined;
   return { ...pair, branch: { frames: [...own.frames, starter], start: others.start, end: log.frames.last[starter] }, rival };
+}
+
+/** Whether the other write has led to the second one, as it does if the starter awaits the call. Their order is then no chance. */
+export function hasAwaitedRival({ trace, rows }: ValueLog, { other, end }: Overlap): boolean {
+  const pointOf = (row: ValueIndex): Point | null => pointOfTask(trace, rows.task[row], rows.timeNs.at(row));
+  const block = pointOf(other.row)?.block;
+  return localCauses(trace, pointOf(end), maxCauses).some((cause) => cause === block);
 }
 
 /** Whether a row belongs to the call that has made the second write. */

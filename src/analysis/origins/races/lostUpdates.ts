@@ -1,0 +1,48 @@
+// Decides from the values whether the second of two overlapping writes has lost the first.
+
+import type { ValueIndex } from '../../../model/trace/values.ts';
+import type { Change } from '../../values/places.ts';
+import { type Evidence, guardsOf } from './evidence.ts';
+import { membersOf, type Overlap } from './overlaps.ts';
+
+/** The read from which the second write is computed; undefined unless that write has lost the first. */
+export function findLostRead(evidence: Evidence, overlap: Overlap): ValueIndex | undefined {
+  const { log } = evidence;
+  const { own, other, branch } = overlap;
+  if (own?.kind !== 'set') return undefined;
+  // Two calls that store one object keep each other's changes.
+  if (log.objectOf(own.value) !== 0 && log.isSame(own.value, other.value)) return undefined;
+  const read = staleReadOfWrite(evidence, overlap, own);
+  if (read === undefined) return undefined;
+  const isRestored = log.isSame(own.value, read);
+  const wasUnchanged = log.isSame(other.value, read);
+  if (isRestored || wasUnchanged) return undefined;
+  const comparesOldWithNew = (test: ValueIndex): boolean => {
+    const { stale, fresh } = evidence.readsBehind(test, overlap);
+    return stale.length > 0 && fresh.length > 0;
+  };
+  return guardsOf(log, own.row, branch).some(comparesOldWithNew) ? undefined : read;
+}
+
+/** Whether the second write keeps the first one, although it uses an older read too, as `unsent -= sent` does. */
+export function keepsOtherWrite(evidence: Evidence, overlap: Overlap, own: Change): boolean {
+  const usesNewValue = evidence.readsBehind(own.value, overlap).fresh.length > 0;
+  return usesNewValue && staleReadOfWrite(evidence, overlap, own) === undefined;
+}
+
+/** A value that is computed from the new one too has lost nothing. But in `{ ...rows.get(id), ...patch }`, a field of the patch can have. */
+function staleReadOfWrite(evidence: Evidence, overlap: Overlap, own: Change): ValueIndex | undefined {
+  const { log } = evidence;
+  const { stale, fresh } = evidence.readsBehind(own.value, overlap);
+  if (stale.length === 0 || fresh.length === 0) return stale.at(0)?.row;
+  const others = membersOf(log, overlap.other.value);
+  for (const [key, value] of membersOf(log, own.value)) {
+    const replaced = others.get(key) ?? value;
+    if (replaced === value) continue;
+    const reads = evidence.readsBehind(value, overlap);
+    const read = reads.fresh.length === 0 ? reads.stale.at(0)?.row : undefined;
+    const old = membersOf(log, read ?? -1).get(key);
+    if (old !== undefined && !log.isSame(old, replaced)) return read;
+  }
+  return undefined;
+}
