@@ -1,7 +1,9 @@
 // What a plain run records for the steps: the words and lines of calls, and the time in which Node.js removes types.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { nearestUserCode } from '../../src/analysis/blocks/nearestUserCode.ts';
 import { observationsOf } from '../../src/analysis/observations.ts';
 import { splitByWork } from '../../src/analysis/time/threadWork.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
@@ -11,8 +13,9 @@ import { wholeScope } from '../../src/viewmodel/statistics/scope.ts';
 import { swimLaneRows } from '../../src/viewmodel/swimLanes/swimLaneRows.ts';
 import { nodes } from '../support/nodes.ts';
 import { lazily } from './support/inTurn.ts';
-import { recordSource } from './support/record.ts';
+import { record, recordSource } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
+import { makeFolder } from './support/runs.ts';
 
 const source = `const fs = require('node:fs');
 class Gate { async wait() {} open() {} }
@@ -88,6 +91,17 @@ describe.each(nodes)('on Node.js $version', ({ path: node, version }) => {
     // The loader of Node.js 22 is asynchronous, so its stack does not tell a static import from one of the running program.
     expect(kinds).toEqual(new Set(version === '22' ? [] : ['loading', 'tracer']));
     expect(JSON.parse((await runCliHere(cwd, 'steps', '--json', trace)).stdout).steps[0].source.line).toBe(2);
+  });
+
+  it('a call has the line of its own module, also after the top-level await of an import', async () => {
+    const cwd = makeFolder();
+    writeFileSync(join(cwd, 'setup.mjs'), 'await new Promise((wake) => setImmediate(wake));');
+    writeFileSync(join(cwd, 'main.mjs'), "import './setup.mjs';\nasync function pay() {}\nawait pay();");
+    const { trace } = loadTrace((await record(['--level', 'full', 'main.mjs'], { node, cwd })).trace);
+    const { tasks, strings } = trace;
+    const call = Array.from(tasks.name).findIndex((name) => strings[name] === 'pay');
+    const { location } = nearestUserCode(trace, tasks.parent[call], tasks.createdNs.at(call));
+    expect(location).toMatchObject({ file: expect.stringMatching(/main\.mjs$/), line: 3 });
   });
 
   it('the program keeps its last match and its plain module', async () => {
