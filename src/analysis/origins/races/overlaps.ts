@@ -80,8 +80,7 @@ export function overlapWithStarter(log: ValueLog, pair: WritePair, [own, others]
 /** Whether the other write has led to the second one, as it does if the starter awaits the call. Their order is then no chance. */
 export function hasAwaitedRival({ trace, rows }: ValueLog, { other, end }: Overlap): boolean {
   const pointOf = (row: ValueIndex): Point | null => pointOfTask(trace, rows.task[row], rows.timeNs.at(row));
-  const block = pointOf(other.row)?.block;
-  return localCauses(trace, pointOf(end), maxCauses).some((cause) => cause === block);
+  return [...localCauses(trace, pointOf(end), maxCauses)].includes(pointOf(other.row)?.block ?? -1);
 }
 
 /** Whether a row belongs to the call that has made the second write. */
