@@ -54,21 +54,21 @@ export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
 function proveBetweenCalls(evidence: Evidence, readers: Readers, overlap: Overlap | undefined): ValueRace | undefined {
   if (overlap === undefined) return undefined;
   let proof = proveUndeclared(evidence.log, overlap);
-  if (proof === undefined && readers.hasRead(overlap) && evidence.hasBudgetFor(overlap))
-    proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
+  if (proof === undefined && readers.hasRead(overlap)) proof = proveFromReads(evidence, overlap);
   return proof && { ...overlap, ...proof };
 }
 
 function proveAgainstStarter(evidence: Evidence, readers: Readers, overlap: Overlap | undefined): ValueRace | undefined {
   if (overlap === undefined || !readers.hasStarterRead(overlap)) return undefined;
-  if (hasAwaitedRival(evidence.log, overlap) || !evidence.hasBudgetFor(overlap)) return undefined;
-  const proof = proveLostUpdate(evidence, overlap) ?? proveStaleCheck(evidence, overlap);
+  if (hasAwaitedRival(evidence.log, overlap)) return undefined;
+  const proof = proveFromReads(evidence, overlap);
   return proof && { ...overlap, ...proof };
 }
 
-function proveLostUpdate(evidence: Evidence, overlap: Overlap): Proof | undefined {
+function proveFromReads(evidence: Evidence, overlap: Overlap): Proof | undefined {
+  if (!evidence.hasBudgetFor(overlap)) return undefined;
   const read = findLostRead(evidence, overlap);
-  return read === undefined ? undefined : { type: 'lostUpdate', read };
+  return read === undefined ? proveStaleCheck(evidence, overlap) : { type: 'lostUpdate', read };
 }
 
 function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {
