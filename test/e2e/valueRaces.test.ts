@@ -154,6 +154,28 @@ it('why sees no lost update in a write that uses the new value too', async () =>
   }
 });
 
+it('why sees no lost update if the old value was back, and knows that a restore can be intended', async () => {
+  const cwd = makeFolder();
+  const program = `const wait = () => new Promise((wake) => setImmediate(wake));
+    let count = 0;
+    async function visit() { await wait(); count = 7; count = 0; }
+    async function add() { const old = count; await wait(); await wait(); count = old + 1; }
+    await Promise.all([add(), visit()]);
+    console.log('back', count);
+    let level = 'info';
+    async function silence() { await wait(); level = 'none'; }
+    async function restore() { const saved = level; await wait(); await wait(); level = saved; }
+    await Promise.all([restore(), silence()]);
+    console.log('restored', level);`;
+  writeFileSync(join(cwd, 'main.mjs'), program);
+  const { trace } = await record(['--variables', 'main.mjs'], { node: process.execPath, cwd });
+  const answerTo = async (output) => (await runCliHere(cwd, 'why', trace, '--output', output)).stdout.replaceAll(/\s+/g, ' ');
+  const back = await answerTo('back 1');
+  expect.soft(back).toContain('count = 1');
+  expect.soft(back).not.toContain('A lost update');
+  expect(await answerTo('restored info')).toContain('computed from the old value. That order can be intended.');
+});
+
 it('draws both reads of a race before both writes', async () => {
   const { cwd, trace } = await run();
   const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);

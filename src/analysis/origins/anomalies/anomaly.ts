@@ -31,6 +31,8 @@ export interface Anomaly {
   readonly type: AnomalyType;
   /** How much the trace proves. 0: a write or a value was lost. 1: the order has changed a value. 2: the order can be intended. */
   readonly rank: 0 | 1 | 2;
+  /** Whether no call can have meant this order. That holds only for a lost update, and not for one that restores a saved value. */
+  readonly isCertain?: boolean;
   /** False if a package or a service has the state, so that a call is only presumed to have changed it. */
   readonly isRecorded: boolean;
   readonly node: SliceNode;

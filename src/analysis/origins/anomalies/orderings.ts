@@ -2,7 +2,7 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { isBrief } from '../../../model/facts/spots.ts';
-import type { ValueIndex } from '../../../model/trace/values.ts';
+import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
 import { ancestorsOf, commonCallOf, waitingAt } from '../../values/callTree.ts';
 import { type Change, isFirstValue } from '../../values/places.ts';
@@ -10,10 +10,10 @@ import type { ValueLog } from '../../values/valueLog.ts';
 import { isSpread } from '../slice/operands.ts';
 import type { Handover, Read, SliceNode, SliceRead } from '../slice/slicer.ts';
 import type { Anomaly } from './anomaly.ts';
-import { isKept, lostToStarter } from './provenLosses.ts';
+import { fateOf, lostToStarter } from './provenLosses.ts';
 import { counterpartOf, maxNeighbors, pairOf } from './rivals.ts';
 
-export type Found = Pick<Anomaly, 'type' | 'rank' | 'other' | 'own' | 'waiting'> | undefined;
+export type Found = Pick<Anomaly, 'type' | 'rank' | 'other' | 'own' | 'waiting' | 'isCertain'> | undefined;
 
 /** A write is searched for among so many writes on the way from the question. */
 const maxLaterWrites = 32;
@@ -66,10 +66,18 @@ export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
     (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
   const between = changesBetween(read, from, own.row);
   const other = between.find(isLost) ?? lostToStarter(log, read, own, between.at(-1));
-  if (other === undefined) return undefined;
+  if (other === undefined || isPutBack(log, read, between.at(-1)!, call)) return undefined;
+  const waiting = waitingAt(log, own.row, other.row);
   const isData = read.node.indirections === node.indirections;
-  if (isData && isKept(log, read, own, other)) return undefined;
-  return { type: isData ? 'lostUpdate' : 'staleCheck', rank: isData ? 0 : 1, other, own, waiting: waitingAt(log, own.row, other.row) };
+  if (!isData) return { type: 'staleCheck', rank: 1, other, own, waiting };
+  const fate = fateOf(log, read, own, other);
+  return fate === 'kept' ? undefined : { type: 'lostUpdate', rank: 0, other, own, waiting, isCertain: fate === 'lost' };
+}
+
+/** Whether a change by another call than `call` has given the place the value of the read again. That read is then not stale. */
+function isPutBack(log: ValueLog, read: Read, change: Change, call: FrameIndex): boolean {
+  const isSameValue = read.of === 'place' && change.kind === 'set' && log.isSame(change.value, read.row);
+  return isSameValue && !ancestorsOf(log, change.row).includes(call);
 }
 
 /** Another request or call has made the write whose value the read has got. */

@@ -4,7 +4,7 @@ import { branchesOf } from '../../values/callTree.ts';
 import { type Change, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { Evidence } from '../races/evidence.ts';
-import { findLostRead, keepsOtherWrite } from '../races/lostUpdates.ts';
+import { findLostRead, keepsOtherWrite, mayIntendLoss } from '../races/lostUpdates.ts';
 import { hasAwaitedRival, overlapOf, overlapWithStarter, type WritePair } from '../races/overlaps.ts';
 import type { Read } from '../slice/slicer.ts';
 
@@ -16,11 +16,14 @@ export function lostToStarter(log: ValueLog, read: Read, own: Change, other: Cha
   return findLostRead(new Evidence(log), overlap) === undefined ? undefined : other;
 }
 
-/** Whether `own` is computed from the value of `other` too. */
-export function isKept(log: ValueLog, read: Read, own: Change, other: Change): boolean {
+/** What `own`, which is computed from the read, has done to the write `other`. */
+export function fateOf(log: ValueLog, read: Read, own: Change, other: Change): 'kept' | 'lost' | 'maybeIntended' {
   const pair = pairAt(log, read, own, other);
   const overlap = pair && overlapOf(pair, branchesOf(log, own.row, other.row));
-  return overlap !== undefined && keepsOtherWrite(new Evidence(log), overlap, own);
+  if (overlap === undefined) return 'lost';
+  const evidence = new Evidence(log);
+  if (keepsOtherWrite(evidence, overlap, own)) return 'kept';
+  return mayIntendLoss(evidence, overlap, own, read.row) ? 'maybeIntended' : 'lost';
 }
 
 /** Undefined unless a variable, field or entry was read and then set. */

@@ -8,20 +8,25 @@ import { membersOf, type Overlap } from './overlaps.ts';
 /** The read from which the second write is computed; undefined unless that write has lost the first. */
 export function findLostRead(evidence: Evidence, overlap: Overlap): ValueIndex | undefined {
   const { log } = evidence;
-  const { own, other, branch } = overlap;
+  const { own, other } = overlap;
   if (own?.kind !== 'set') return undefined;
   // Two calls that store one object keep each other's changes.
   if (log.objectOf(own.value) !== 0 && log.isSame(own.value, other.value)) return undefined;
   const read = staleReadOfWrite(evidence, overlap, own);
   if (read === undefined) return undefined;
-  const isRestored = log.isSame(own.value, read);
   const wasUnchanged = log.isSame(other.value, read);
-  if (isRestored || wasUnchanged) return undefined;
+  return wasUnchanged || mayIntendLoss(evidence, overlap, own, read) ? undefined : read;
+}
+
+/** Whether the call only puts back the value of `read`, or has compared that with the new one before it wrote. */
+export function mayIntendLoss(evidence: Evidence, overlap: Overlap, own: Change, read: ValueIndex): boolean {
+  const { log } = evidence;
+  const isRestored = log.isSame(own.value, read);
   const comparesOldWithNew = (test: ValueIndex): boolean => {
     const { stale, fresh } = evidence.readsBehind(test, overlap);
     return stale.length > 0 && fresh.length > 0;
   };
-  return guardsOf(log, own.row, branch).some(comparesOldWithNew) ? undefined : read;
+  return isRestored || guardsOf(log, own.row, overlap.branch).some(comparesOldWithNew);
 }
 
 /** Whether the second write keeps the first one, although it uses an older read too, as `unsent -= sent` does. */

@@ -29,7 +29,7 @@ const traits: Readonly<Record<AnomalyType, readonly [kind: OriginKind, title: Tr
 };
 
 export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
-  const { type, read, other, own, isRecorded } = anomaly;
+  const { type, read, other, own, isRecorded, isCertain } = anomaly;
   const [kind, name] = traits[type];
   const title = isRecorded ? name : translatableText('{0}, presumably', name);
   const calls = namesOf(log, rowOfOwnCall(log, anomaly), other.row);
@@ -42,7 +42,7 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   return {
     kind,
     // A call can expect any other order, as with `if (current !== mine) return`.
-    message: type === 'lostUpdate' ? message : translatableText('{0} That order can be intended.', message),
+    message: isCertain ? message : translatableText('{0} That order can be intended.', message),
     from,
     to: type === 'lostUpdate' || type === 'staleCheck' ? other.row : read.row,
     related: others.map(({ call, message, ...place }) => ({ ...place, message: translatableText('{0} {1}', calls[call], message) })),
