@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-const result = { type: 'result', rows: 'x'.repeat(20_000_000) };
+const result = { type: 'result', rows: 'x'.repeat(4_000_000) };
 if (process.argv[2] === 'hasty') {
   process.send!(result);
   process.exit(0); // finds: closed-by-peer: … called process.exit during a write, so result did not arrive in full.
@@ -15,7 +15,9 @@ if (process.argv[2] === 'hasty') {
     process.exit(0); // finds: closed-by-peer: … called process.exit before it had answered GET /report, so the client got ….
   }).listen(0, '127.0.0.1', () => process.send!((server.address() as AddressInfo).port));
 } else {
-  await Promise.all(['hasty', 'patient'].map((role) => once(fork(import.meta.filename, [role]), 'close')));
+  // One after the other, so that no await takes half of the run.
+  await once(fork(import.meta.filename, ['hasty']), 'close');
+  await once(fork(import.meta.filename, ['patient']), 'close');
   const [port] = await once(fork(import.meta.filename, ['server']), 'message');
   await fetch(`http://127.0.0.1:${port}/report`).catch(() => {});
 }
