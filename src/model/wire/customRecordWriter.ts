@@ -7,7 +7,7 @@ import type { Checkpoint, Records, StreamState } from './records.ts';
 import { TaskRecordWriter } from './taskRecordWriter.ts';
 
 export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records, PlainRecordName> {
-  #asyncId = 0;
+  private lastAsyncId = 0;
   #endpoints = 0;
 
   /** The last endpoint id that was assigned. */
@@ -57,8 +57,8 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
 
   /** Writes the opcode, the time and the async id. @returns the offset of the record's next field */
   #startAsync(opcode: number, asyncId: number): number {
-    const difference = asyncId - this.#asyncId;
-    this.#asyncId = asyncId;
+    const difference = asyncId - this.lastAsyncId;
+    this.lastAsyncId = asyncId;
     return putSigned(this.output.bytes, this.start(opcode), difference);
   }
 
@@ -69,8 +69,8 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
 
   asyncAborts(asyncId: number): void {
     this.beginRecord(op.asyncAborts);
-    this.output.signed(asyncId - this.#asyncId);
-    this.#asyncId = asyncId;
+    this.output.signed(asyncId - this.lastAsyncId);
+    this.lastAsyncId = asyncId;
     this.output.endRecord();
   }
 
@@ -173,7 +173,7 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
 
   /** The state to write in a checkpoint at this position. */
   get state(): StreamState {
-    return { ...this.taskState, asyncId: this.#asyncId, endpoints: this.#endpoints };
+    return { ...this.taskState, asyncId: this.lastAsyncId, endpoints: this.#endpoints };
   }
 
   checkpoint(time: Nanoseconds, checkpoint: Checkpoint): void {
@@ -183,7 +183,7 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
     this.beginRecord(op.checkpoint);
     const values = [whole, records, lost, strings, sites, shared, series, tasks, task, promises, asyncId, endpoints];
     for (let index = 0; index < values.length; index++) output.unsigned(values[index]!);
-    this.#asyncId = asyncId;
+    this.lastAsyncId = asyncId;
     this.#endpoints = endpoints;
     output.endRecord();
   }

@@ -28,12 +28,12 @@ export class TaskRecordWriter {
    * Starts as −0, which V8 treats as a double. With a small integer, V8 would recompile these functions as soon as the time exceeds 31
    * bits.
    */
-  #time = -0;
+  private lastTime = -0;
   /** Time between the previous record and the next one. */
-  #elapsed = 0;
-  #task = 1;
-  #promises = 0;
-  #tasks = 1;
+  private elapsed = 0;
+  private lastTask = 1;
+  private promiseCount = 0;
+  private taskCount = 1;
 
   /** @param capacity - size of the first frame in bytes */
   constructor(capacity = 0) {
@@ -42,21 +42,21 @@ export class TaskRecordWriter {
 
   /** Number of promise ids assigned so far. */
   get promises(): number {
-    return this.#promises;
+    return this.promiseCount;
   }
 
   /** The last task id that was assigned or skipped. */
   get tasks(): number {
-    return this.#tasks;
+    return this.taskCount;
   }
 
   /** Assigns a promise id without a record. A checkpoint must follow. */
   skipPromise(): void {
-    this.#promises++;
+    this.promiseCount++;
   }
 
   protected get taskState(): Pick<StreamState, 'tasks' | 'task' | 'promises'> {
-    return { tasks: this.#tasks, task: this.#task, promises: this.#promises };
+    return { tasks: this.taskCount, task: this.lastTask, promises: this.promiseCount };
   }
 
   /**
@@ -65,10 +65,10 @@ export class TaskRecordWriter {
    */
   protected resumeFrom(time: number, { tasks, task, promises }: Pick<StreamState, 'tasks' | 'task' | 'promises'>): number {
     this.advanceTo(time);
-    this.#tasks = tasks;
-    this.#task = task;
-    this.#promises = promises;
-    return this.#time;
+    this.taskCount = tasks;
+    this.lastTask = task;
+    this.promiseCount = promises;
+    return this.lastTime;
   }
 
   protected beginRecord(opcode: number): void {
@@ -88,29 +88,29 @@ export class TaskRecordWriter {
   }
 
   protected advanceTo(time: number): void {
-    const elapsed = time - this.#time;
+    const elapsed = time - this.lastTime;
     // V8 keeps 31-bit integers in registers. The fraction that is truncated here becomes part of the next difference.
     const whole = elapsed > maxSmallDifference ? Math.floor(elapsed) : elapsed > 0 ? elapsed | 0 : 0;
     this.output.isRecordOpen = true;
-    this.#elapsed = whole;
-    this.#time += whole;
+    this.elapsed = whole;
+    this.lastTime += whole;
   }
 
   /** Writes the opcode and the time. @returns the offset of the record's next field */
   protected start(opcode: number): number {
     const { bytes, length } = this.output;
     bytes[length] = opcode;
-    return putUnsigned(bytes, length + 1, this.#elapsed);
+    return putUnsigned(bytes, length + 1, this.elapsed);
   }
 
   #putTask(at: number, task: number): number {
-    const difference = task - this.#task;
-    this.#task = task;
+    const difference = task - this.lastTask;
+    this.lastTask = task;
     return putSigned(this.output.bytes, at, difference);
   }
 
   #putPromise(at: number, promise: number): number {
-    return putUnsigned(this.output.bytes, at, this.#promises - promise);
+    return putUnsigned(this.output.bytes, at, this.promiseCount - promise);
   }
 
   protected promiseId(promise: number): void {
@@ -123,14 +123,14 @@ export class TaskRecordWriter {
   }
 
   enterNow(site: number): void {
-    this.#tasks++;
+    this.taskCount++;
     this.#writeSiteRecord(op.enter, site, 1);
   }
 
   /** Writes `promise(0)` and `enter` as one record. */
   promiseEnterNow(site: number): void {
-    this.#promises++;
-    this.#tasks++;
+    this.promiseCount++;
+    this.taskCount++;
     this.#writeSiteRecord(op.promiseEnter, site, 2);
   }
 
@@ -179,7 +179,7 @@ export class TaskRecordWriter {
     const isAwaitedKnown = awaited !== unknownAwaited;
     let at = this.#putTask(this.start(isAwaitedKnown ? op.suspend : op.suspendUnknown), task);
     at = putUnsigned(bytes, at, site);
-    if (isAwaitedKnown) at = putUnsigned(bytes, at, awaited > 0 ? this.#promises - awaited + 2 : awaited < 0 ? 1 : 0);
+    if (isAwaitedKnown) at = putUnsigned(bytes, at, awaited > 0 ? this.promiseCount - awaited + 2 : awaited < 0 ? 1 : 0);
     output.commit(at, 1);
   }
 
@@ -215,7 +215,7 @@ export class TaskRecordWriter {
   skipTasks(count: number): void {
     const { output } = this;
     this.beginRecord(op.skipTasks);
-    this.#tasks += count;
+    this.taskCount += count;
     output.commit(putUnsigned(output.bytes, output.length, count), 1);
   }
 
@@ -227,7 +227,7 @@ export class TaskRecordWriter {
   promise(parent: number): void {
     this.beginRecord(parent === 0 ? op.promise : op.promiseDerived);
     if (parent !== 0) this.promiseId(parent);
-    this.#promises++;
+    this.promiseCount++;
     this.output.endRecord();
   }
 

@@ -48,7 +48,7 @@ export class Clock {
   readonly alignmentErrorNs: number;
   readonly #elapsedMs: () => number;
   #offset = 0;
-  #reuses = 0;
+  private reuses = 0;
 
   /** @param origin - `process.hrtime` at the start of the run, in nanoseconds; null if `elapsedMs` already counts from there */
   constructor(origin: bigint | null, elapsedMs: () => number = fastElapsedMs) {
@@ -69,7 +69,7 @@ export class Clock {
   /** Reads the clock. Code of the program may run afterwards. */
   read(): number {
     this.ran = ranSinceReading.program;
-    this.#reuses = 0;
+    this.reuses = 0;
     this.time = this.#elapsedMs() * 1e6 + this.#offset;
     return this.time;
   }
@@ -90,7 +90,7 @@ export class Clock {
 
   /** Returns the current time. Reuses the last reading if only `harmless` code has run since. */
   now(harmless: RanSinceReading): number {
-    if (this.ran !== harmless || ++this.#reuses > maxReuses) this.read();
+    if (this.ran !== harmless || ++this.reuses > maxReuses) this.read();
     return this.time;
   }
 }

@@ -38,10 +38,10 @@ export abstract class TaskRecorder {
   sampler: SamplerOfRecorder | undefined;
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
-  #pending: PendingKind = pendingKinds.nothing;
-  #pendingTask = 0;
+  private pending: PendingKind = pendingKinds.nothing;
+  private pendingTask = 0;
   /** -0 makes V8 store the field as a double from the start. */
-  #pendingTime = -0;
+  private pendingTime = -0;
 
   constructor(clock: Clock, writer: RecordWriter) {
     this.clock = clock;
@@ -82,7 +82,7 @@ export abstract class TaskRecorder {
   }
 
   #writerAfterPending(): RecordWriter {
-    if (this.#pending !== pendingKinds.nothing) this.#writePending();
+    if (this.pending !== pendingKinds.nothing) this.#writePending();
     return this.writer;
   }
 
@@ -92,8 +92,8 @@ export abstract class TaskRecorder {
   }
 
   #writeGap(): void {
-    this.reportOverflow(Math.max(1, failedCalls.count) + (this.#pending === pendingKinds.nothing ? 0 : 1));
-    this.#pending = pendingKinds.nothing;
+    this.reportOverflow(Math.max(1, failedCalls.count) + (this.pending === pendingKinds.nothing ? 0 : 1));
+    this.pending = pendingKinds.nothing;
     failedCalls.count = 0;
   }
 
@@ -105,7 +105,7 @@ export abstract class TaskRecorder {
 
   /** Number of promise ids assigned so far. */
   get promises(): number {
-    return this.#pending === pendingKinds.promise ? this.writer.promises + 1 : this.writer.promises;
+    return this.pending === pendingKinds.promise ? this.writer.promises + 1 : this.writer.promises;
   }
 
   /** The last task id that has a record or was skipped. At level `watch`, it can be lower than {@link lastTask}. */
@@ -115,13 +115,13 @@ export abstract class TaskRecorder {
 
   /** Whether a reaction has started and nothing has been recorded since. */
   get isReactionPending(): boolean {
-    return this.#pending === pendingKinds.reaction;
+    return this.pending === pendingKinds.reaction;
   }
 
   /** Records a promise with no parent and no known creation site. @returns its id */
   promise(): number {
     this.#finishPrevious();
-    this.#pending = pendingKinds.promise;
+    this.pending = pendingKinds.promise;
     return this.writer.promises + 1;
   }
 
@@ -130,9 +130,9 @@ export abstract class TaskRecorder {
   /** @returns the id of the coroutine */
   enter(site: number): number {
     this.#ensureRoom(0);
-    if (this.#pending === pendingKinds.promise) this.writer.at(this.clock).promiseEnterNow(site);
+    if (this.pending === pendingKinds.promise) this.writer.at(this.clock).promiseEnterNow(site);
     else this.#writerAfterPending().at(this.clock).enterNow(site);
-    this.#pending = pendingKinds.nothing;
+    this.pending = pendingKinds.nothing;
     this.lastTask = this.writer.tasks;
     return this.lastTask;
   }
@@ -144,14 +144,14 @@ export abstract class TaskRecorder {
   /** Records the start of a reaction. If it is a continuation, {@link markReactionAsContinuation} discards that record. */
   startReaction(promise: object): void {
     this.#finishPrevious();
-    this.#pending = pendingKinds.reaction;
-    this.#pendingTime = this.clock.time;
+    this.pending = pendingKinds.reaction;
+    this.pendingTime = this.clock.time;
     this.reaction = promise;
   }
 
   /** The reaction that has just started is a continuation, which the records of its coroutine describe. */
   markReactionAsContinuation(): void {
-    this.#pending = pendingKinds.nothing;
+    this.pending = pendingKinds.nothing;
     this.isContinuation = true;
   }
 
@@ -169,12 +169,12 @@ export abstract class TaskRecorder {
     this.#ensureRoom(0);
     if (this.#isResumeOf(task)) this.writer.at(this.clock).resumeExitNow(task);
     else this.#writerAfterPending().at(this.clock).exitNow(task);
-    this.#pending = pendingKinds.nothing;
+    this.pending = pendingKinds.nothing;
   }
 
   /** As {@link exit}, if the next event is the settling of the coroutine's promise. */
   exitBeforeSettle(task: number): void {
-    if (this.#isResumeOf(task)) this.#pending = pendingKinds.resumeExit;
+    if (this.#isResumeOf(task)) this.pending = pendingKinds.resumeExit;
     else {
       this.#finishPrevious();
       this.#setPending(pendingKinds.exit, task);
@@ -183,35 +183,35 @@ export abstract class TaskRecorder {
 
   settle(promise: number): void {
     this.#ensureRoom(0);
-    const pending = this.#pending;
-    const followsExit = (pending === pendingKinds.exit || pending === pendingKinds.resumeExit) && this.clock.time === this.#pendingTime;
+    const pending = this.pending;
+    const followsExit = (pending === pendingKinds.exit || pending === pendingKinds.resumeExit) && this.clock.time === this.pendingTime;
     const writer = (followsExit ? this.writer : this.#writerAfterPending()).at(this.clock);
     if (!followsExit) writer.settleNow(promise);
-    else if (pending === pendingKinds.exit) writer.exitSettleNow(this.#pendingTask, promise);
-    else writer.resumeExitSettleNow(this.#pendingTask, promise);
-    this.#pending = pendingKinds.nothing;
+    else if (pending === pendingKinds.exit) writer.exitSettleNow(this.pendingTask, promise);
+    else writer.resumeExitSettleNow(this.pendingTask, promise);
+    this.pending = pendingKinds.nothing;
   }
 
   #isResumeOf(task: number): boolean {
-    return this.#pending === pendingKinds.resume && task === this.#pendingTask && this.clock.time === this.#pendingTime;
+    return this.pending === pendingKinds.resume && task === this.pendingTask && this.clock.time === this.pendingTime;
   }
 
   #setPending(kind: PendingKind, task: number): void {
-    this.#pending = kind;
-    this.#pendingTime = this.clock.time;
-    this.#pendingTask = task;
+    this.pending = kind;
+    this.pendingTime = this.clock.time;
+    this.pendingTask = task;
   }
 
   /** Writes the pending record. Every frame reserves room for one. */
   #writePending(): void {
-    const pending = this.#pending;
+    const pending = this.pending;
     const { writer } = this;
     if (pending === pendingKinds.promise) writer.promise(0);
-    else if (pending === pendingKinds.resume) writer.resume(this.#pendingTime, this.#pendingTask);
-    else if (pending === pendingKinds.exit) writer.exit(this.#pendingTime, this.#pendingTask);
-    else if (pending === pendingKinds.resumeExit) writer.at({ time: this.#pendingTime }).resumeExitNow(this.#pendingTask);
+    else if (pending === pendingKinds.resume) writer.resume(this.pendingTime, this.pendingTask);
+    else if (pending === pendingKinds.exit) writer.exit(this.pendingTime, this.pendingTask);
+    else if (pending === pendingKinds.resumeExit) writer.at({ time: this.pendingTime }).resumeExitNow(this.pendingTask);
     else if (pending === pendingKinds.reaction) this.#writeReactionStart();
-    this.#pending = pendingKinds.nothing;
+    this.pending = pendingKinds.nothing;
     if (writer.output.length > writer.output.limit) this.makeRoom(0);
   }
 
@@ -220,6 +220,6 @@ export abstract class TaskRecorder {
     // Without an id, the reaction is the continuation of an `await` that throws because its promise was rejected.
     if (reaction === 0) return;
     this.openReaction = reaction;
-    this.writer.reactionStart(this.#pendingTime, reaction);
+    this.writer.reactionStart(this.pendingTime, reaction);
   }
 }

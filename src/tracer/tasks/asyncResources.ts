@@ -65,7 +65,7 @@ export class RecordedResources {
   #onEarlier: EarlierResource = () => {};
   readonly #watched = new Map<number, BeforeCallback>();
   #tickWatcher: { readonly trigger: number; readonly before: (tick: object) => void } | undefined;
-  #depth = 0;
+  private depth = 0;
   /** When the recording policy was last checked. */
   #checkedAt = Number.NEGATIVE_INFINITY;
   readonly #includesPromises = getSymbolProperty(this.#hook, 'kNoPromiseHook') !== true;
@@ -95,12 +95,12 @@ export class RecordedResources {
   disable(): void {
     this.joinsTicks = false;
     this.endJoined();
-    if (this.#depth > 0) this.#after(executionAsyncId());
+    if (this.depth > 0) this.#after(executionAsyncId());
     this.#turns?.endTurn(this.isEnabled ? this.#recorder.clock.time : 0);
     apply(disable, this.#hook, []);
     this.isEnabled = false;
     this.interruptions++;
-    this.#depth = 0;
+    this.depth = 0;
     this.#ticks.clear();
     this.#earlierIds.clear();
   }
@@ -181,7 +181,7 @@ export class RecordedResources {
     const recorder = this.#recorder;
     if (this.own.claim(asyncId, type, resource, recorder.isSuppressed)) return;
     this.lastAsyncId = asyncId;
-    if (this.joinsTicks && type === 'TickObject' && this.#depth > 0 && this.#joinedTicks.add(asyncId)) return;
+    if (this.joinsTicks && type === 'TickObject' && this.depth > 0 && this.#joinedTicks.add(asyncId)) return;
     const { nameId, listeners } = this.#types.get(type === 'Timeout' && isInternalTimeout(resource) ? 'InternalTimeout' : type);
     const { clock, creationSite } = recorder;
     clock.read();
@@ -215,17 +215,17 @@ export class RecordedResources {
     if (isKnownTick) clock.now(ranSinceReading.microtasks);
     else clock.read();
     clock.ran = ranSinceReading.program;
-    if (this.#depth++ === 0) this.#startTurn(lastActive, isKnownTick);
+    if (this.depth++ === 0) this.#startTurn(lastActive, isKnownTick);
     recorder.begin().at(clock).asyncBeforeNow(asyncId);
     // Only now, so that the file shows which callback has ended the wait.
     recorder.resumeBuffering();
     this.follower?.before(executionAsyncResource());
-    if (this.#tickWatcher !== undefined && this.#depth === 1) {
+    if (this.#tickWatcher !== undefined && this.depth === 1) {
       if (!isKnownTick) this.#tickWatcher = undefined;
       else if (this.#tickWatcher.trigger === triggerAsyncId()) this.#tickWatcher.before(executionAsyncResource());
     }
     if (isKnownTick) return;
-    if (this.#depth === 1) this.#turns?.onStarted(executionAsyncResource());
+    if (this.depth === 1) this.#turns?.onStarted(executionAsyncResource());
     const { time } = clock;
     if (asyncId < this.#firstSeenId && !this.#earlierIds.has(asyncId)) this.#meetEarlier(asyncId);
     if (this.#watched.size !== 0) this.#watched.get(asyncId)?.(time);
@@ -259,13 +259,13 @@ export class RecordedResources {
     this.betweenCallbacks?.();
     this.follower?.after();
     clock.read();
-    if (this.joinsTicks && this.#depth === 1) this.#returnedId = asyncId;
+    if (this.joinsTicks && this.depth === 1) this.#returnedId = asyncId;
     else this.#recordEnd(asyncId);
   }
 
   /** To be called when the ticks and reactions after a callback are over, before the clock is read again. */
   endJoined(): void {
-    if (this.#returnedId === 0 || this.#depth !== 1) return;
+    if (this.#returnedId === 0 || this.depth !== 1) return;
     this.#recordEnd(this.#returnedId);
     this.#returnedId = 0;
   }
@@ -273,7 +273,7 @@ export class RecordedResources {
   #recordEnd(asyncId: number): void {
     const { clock } = this.#recorder;
     this.#recorder.begin().at(clock).asyncAfterNow(asyncId);
-    if (this.#depth > 0 && --this.#depth === 0) clock.ran = ranSinceReading.microtasks;
+    if (this.depth > 0 && --this.depth === 0) clock.ran = ranSinceReading.microtasks;
   }
 }
 

@@ -28,7 +28,7 @@ export class BusyTurns {
   #startNs: number;
   #unpolledNs: number;
   /** Whether the running callback is the first after a wait of the event loop, and since when that had nothing to do. */
-  #hasWaited = false;
+  private hasWaited = false;
   #idleSinceNs = 0;
   /** The end of the last turn that has a record. */
   #busyUntilNs = 0;
@@ -48,10 +48,10 @@ export class BusyTurns {
   /** To be called before each callback of the event loop, right after reading the clock. */
   onCallback(lastActiveNs: number): void {
     const polls = readMetrics().loopCount;
-    this.#hasWaited = false;
+    this.hasWaited = false;
     if (polls === this.#polls) return;
     const idleMs = readIdleMs();
-    this.#hasWaited = idleMs !== this.#idleMs;
+    this.hasWaited = idleMs !== this.#idleMs;
     this.#idleSinceNs = lastActiveNs;
     const isWithoutBreak = this.#polls >= 0 && polls === this.#polls + 1 && idleMs === this.#idleMs;
     this.endTurn(lastActiveNs);
@@ -73,7 +73,7 @@ export class BusyTurns {
     // Node.js can let the loop idle for a millisecond although a timer is overdue, so its turn may not show a shorter delay.
     const isBeforePoll = lateNs <= this.#busyUntilNs && lateNs <= this.#unpolledNs;
     if (isLate || isAfterPoll || isBeforePoll) this.#recorder.observe('timerOverdue', 0, { dueNs }, true);
-    if (isLate && this.#hasWaited) this.#lostTime.recordStop(dueNs > this.#idleSinceNs ? dueNs : this.#idleSinceNs);
+    if (isLate && this.hasWaited) this.#lostTime.recordStop(dueNs > this.#idleSinceNs ? dueNs : this.#idleSinceNs);
   }
 
   /** Also to be called when callbacks are no longer reported. */

@@ -31,13 +31,13 @@ export class Promises {
   follower: Required<PromiseHooks> | undefined;
   readonly #recorder: Recorder;
   readonly #stallDetector: StallDetector;
-  #expected: Expected = expected.anything;
+  private expected: Expected = expected.anything;
   /** Id of the awaited promise. Cheaper to store than the promise: a reference from an old object to a young one costs GC bookkeeping. */
-  #awaitedId = 0;
+  private awaitedId = 0;
   /** The awaited promise, if it has no id. */
-  #awaited: unknown;
+  private awaited: unknown;
   /** Whether the next promise to settle is a wrapper without id. */
-  #skipsNextSettle = false;
+  private skipsNextSettle = false;
 
   constructor(recorder: Recorder, stallDetector: StallDetector) {
     this.#recorder = recorder;
@@ -90,11 +90,11 @@ export class Promises {
    */
   expectAwait(value: unknown): number {
     if (typeof value === 'object' ? value === null : typeof value !== 'function') {
-      this.#expected = expected.hiddenWrapper;
+      this.expected = expected.hiddenWrapper;
       return 0;
     }
     if (!types.isPromise(value)) {
-      this.#expected = expected.wrapper;
+      this.expected = expected.wrapper;
       return -1;
     }
     return this.expectPromiseAwait(value);
@@ -103,9 +103,9 @@ export class Promises {
   /** As {@link expectAwait}, for a native promise. */
   expectPromiseAwait(promise: object): number {
     const id = PromiseStamp.of(promise);
-    this.#expected = expected.continuationOfPromise;
-    this.#awaitedId = id;
-    if (id === 0) this.#awaited = promise;
+    this.expected = expected.continuationOfPromise;
+    this.awaitedId = id;
+    if (id === 0) this.awaited = promise;
     return id;
   }
 
@@ -113,10 +113,10 @@ export class Promises {
   forget(): void {
     const recorder = this.#recorder;
     recorder.begin();
-    recorder.reaction = this.#awaited = undefined;
-    recorder.isContinuation = this.#skipsNextSettle = false;
+    recorder.reaction = this.awaited = undefined;
+    recorder.isContinuation = this.skipsNextSettle = false;
     recorder.openReaction = recorder.creationSite = 0;
-    this.#expected = expected.anything;
+    this.expected = expected.anything;
   }
 
   /** @returns the id of a promise; 0 if it has none, or `value` is not a promise */
@@ -126,10 +126,10 @@ export class Promises {
 
   /** @returns the id of the new promise; 0 if it gets none */
   #init(parent: Promise<unknown> | undefined): number {
-    if (this.#expected !== expected.anything && this.#isInternal(parent)) return 0;
+    if (this.expected !== expected.anything && this.#isInternal(parent)) return 0;
     const recorder = this.#recorder;
     if (recorder.isSuppressed) return 0;
-    const isDerived = parent !== undefined && this.#expected !== expected.continuation;
+    const isDerived = parent !== undefined && this.expected !== expected.continuation;
     return isDerived || recorder.creationSite !== 0 ? this.#recordCreation(isDerived ? parent : undefined) : recorder.promise();
   }
 
@@ -143,33 +143,33 @@ export class Promises {
   }
 
   #isInternal(parent: Promise<unknown> | undefined): boolean {
-    const previous = this.#expected;
-    this.#expected = expected.anything;
+    const previous = this.expected;
+    this.expected = expected.anything;
     if (previous === expected.continuation) return true;
     if (previous === expected.continuationOfPromise) {
       const isContinuation = parent !== undefined && this.#isAwaited(parent);
       // An awaited instance of a subclass of Promise gets a wrapper too.
-      if (!isContinuation) this.#expected = expected.continuation;
+      if (!isContinuation) this.expected = expected.continuation;
       return isContinuation;
     }
-    this.#expected = expected.continuation;
+    this.expected = expected.continuation;
     if (previous === expected.wrapper) return false;
-    this.#skipsNextSettle = true;
+    this.skipsNextSettle = true;
     return true;
   }
 
   #isAwaited(promise: Promise<unknown>): boolean {
-    if (this.#awaitedId !== 0) return PromiseStamp.of(promise) === this.#awaitedId;
-    const awaited = this.#awaited;
-    this.#awaited = undefined;
+    if (this.awaitedId !== 0) return PromiseStamp.of(promise) === this.awaitedId;
+    const awaited = this.awaited;
+    this.awaited = undefined;
     return promise === awaited;
   }
 
   #settled(promise: Promise<unknown>): void {
     const recorder = this.#recorder;
     // Checked first: looking up the id of a promise that has none is slow, and slows down later lookups.
-    if (this.#skipsNextSettle) {
-      this.#skipsNextSettle = false;
+    if (this.skipsNextSettle) {
+      this.skipsNextSettle = false;
       return;
     }
     if (recorder.isContinuation && promise === recorder.reaction) return;

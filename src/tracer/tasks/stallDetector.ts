@@ -27,7 +27,7 @@ export class StallDetector {
   readonly lostTime: LostTime;
   readonly #recorder: Recorder;
   /** Start of the current turn; 0 while the main script runs, which is not a turn of the event loop. */
-  #start = 0;
+  private start = 0;
   /** The last reading of the idle time, and when it was taken: at most {@link idleIntervalNs} before the start of the current turn. */
   #idleNs = 0;
   #idleReadAt = 0;
@@ -45,7 +45,7 @@ export class StallDetector {
    * @param endsStep - the part before it is then no stall, because stepping slows code down
    */
   skip(from: number, to: number, endsStep: boolean): void {
-    if (this.#start === 0) return;
+    if (this.start === 0) return;
     if (endsStep) this.restart(to);
     else this.startTurn(from, to, 0);
   }
@@ -55,8 +55,8 @@ export class StallDetector {
    * event, because Node.js creates some resources, such as accepted sockets, before it calls back. That time is not part of a stall.
    */
   startTurn(lastActive: number, time: number, idleSinceNs: number = time - lastActive): void {
-    const start = this.#start;
-    this.#start = time;
+    const start = this.start;
+    this.start = time;
     const idleBefore = this.#idleNs;
     if (!this.readIdleTime(time)) return;
     const waitedNs = this.#idleNs - idleBefore - idleSinceNs;
@@ -67,7 +67,7 @@ export class StallDetector {
 
   /** Shortens the current turn by a time in which the tracer has done work of its own. */
   exclude(ns: number): void {
-    if (this.#start !== 0) this.#start += ns;
+    if (this.start !== 0) this.start += ns;
   }
 
   endTurn(): void {
@@ -83,9 +83,9 @@ export class StallDetector {
   endIdleTurn(): boolean {
     const { clock } = this.#recorder;
     const lastActive = clock.time;
-    if (this.#start === 0 || lastActive - this.#start <= this.stallNs) return false;
-    if (this.#longTurn.startNs !== this.#start)
-      this.#longTurn = { startNs: this.#start, dueNs: lastActive + maxGapAfterStallNs(lastActive - this.#start) };
+    if (this.start === 0 || lastActive - this.start <= this.stallNs) return false;
+    if (this.#longTurn.startNs !== this.start)
+      this.#longTurn = { startNs: this.start, dueNs: lastActive + maxGapAfterStallNs(lastActive - this.start) };
     return clock.keepingReading(() => {
       const isEarly = clock.read() <= this.#longTurn.dueNs;
       if (!isEarly) this.startTurn(lastActive, clock.time);
@@ -95,7 +95,7 @@ export class StallDetector {
 
   /** Starts a turn after a time in which the turns were not reported. */
   restart(time: number): void {
-    this.#start = 0;
+    this.start = 0;
     this.startTurn(time, time);
   }
 
