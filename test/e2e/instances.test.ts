@@ -24,7 +24,7 @@ function marksOf({ points, nodes, texts }) {
 }
 
 describe.each(versions)('instances under Node $version', ({ path: node }) => {
-  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it', () =>
+  it('generated clusters have no missing and no false arrow, and each send follows exactly the receives before it @variant', () =>
     expectGeneratedArrows(node, 5));
 
   it('sockets and output belong to their instance, also where all share a pool of connections @variant', async () => {

@@ -29,7 +29,7 @@ async function expectSameProgram(path: string, chosen: readonly Compiler[]): Pro
   expect(await runWith(probeOptions['all options'], program, path)).toEqual(alone);
 }
 
-it.each(nodes)('a generated program is the same with all options, on Node $version', ({ path }) =>
+it.each(nodes)('a generated program is the same with all options, on Node $version @variant', ({ path }) =>
   expectSameProgram(path, compilers.slice(0, 1)),
 );
 

@@ -78,7 +78,7 @@ it('random programs, returns that a finally block cancels, and replaced global c
   await expectSameTrace(process.execPath, file, 'full');
 });
 
-it('generators have the same trace under a debugger', () =>
+it('generators have the same trace under a debugger @variant', () =>
   expectSameTrace(process.execPath, join(programs, 'generators/forms.mjs'), 'full'));
 
 describe.each(nodes)('under Node $version', ({ path }) => {

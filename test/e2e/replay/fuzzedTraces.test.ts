@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => reader.close());
 
-it('every reader finishes random and damaged traces, with a result or a clear error', async () => {
+it('every reader finishes random and damaged traces, with a result or a clear error @variant', async () => {
   for (const seed of seeds) {
     const problems = await reader.read(fuzzedTrace(seed, [recorded], 20_000));
     expect(problems, `seed ${seed}`).toEqual([]);

@@ -18,7 +18,7 @@ it.each(nodes)('changes no error, name, export or lifetime, and runs no getter o
   expectUnchangedValues(path, 40),
 );
 
-it('names no wrong writer in generated programs', async () => {
+it('names no wrong writer in generated programs @variant', async () => {
   const { counts, wrong } = await checkWriters(1, 8);
   expect(wrong).toEqual([]);
   expect(counts.recorded).toBeGreaterThan(counts.reads / 3);

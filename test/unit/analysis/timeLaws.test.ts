@@ -9,7 +9,7 @@ import { causeProblems, readerProblems, stateProblems, stepProblems } from '../.
 
 const fixtures = join(root, 'test/fixtures');
 
-it.each(['recorded', 'rules', 'releases'])(
+it.each(['releases', 'recorded', 'rules'])(
   'in %s, the states of a thread add up to its life, and all readers give one cause @variant %#',
   (folder) => {
     const files = globSync(`${folder}/**/*.ctrace`, { cwd: fixtures });
