@@ -48,6 +48,7 @@ async function showMessages(browser, name) {
 async function findEvent(page, words) {
   await page.locator('.diagram-tools input').fill(words);
   await page.keyboard.press('Enter');
+  await page.locator('.order-counts').waitFor();
 }
 
 export const templatePictures = Object.fromEntries([

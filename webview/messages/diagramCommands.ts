@@ -140,7 +140,7 @@ function createPlayer(control: DiagramControl): { readonly button: HTMLElement; 
   return { button: play, toggle, stop: () => setPlaying(false) };
 }
 
-function createFindField({ announcer }: ViewContext, control: DiagramControl, canvas: DiagramCanvas): HTMLInputElement {
+function createFindField({ announcer, onError }: ViewContext, control: DiagramControl, canvas: DiagramCanvas): HTMLInputElement {
   const field = element('input', {
     type: 'search',
     maxlength: 200,
@@ -151,8 +151,7 @@ function createFindField({ announcer }: ViewContext, control: DiagramControl, ca
     if (key === 'Escape') canvas.element.focus();
     const text = field.value.trim();
     if (key !== 'Enter' || text === '') return;
-    const found = control.select(() => ({ kind: 'find', text, after: control.store.get().focus?.point ?? -1 }));
-    void found.then((isFound) => isFound || announcer.showToast(t('No event matches {0}', text)));
+    control.find(text).then((isFound) => isFound || announcer.showToast(t('No event matches {0}', text)), onError);
   });
   return field;
 }

@@ -17,7 +17,7 @@ export interface DiagramState {
   readonly focus: DiagramFocus | null;
 }
 
-type Source = Pick<TimelineSource, 'diagram' | 'diagramSlice' | 'diagramFocus'>;
+type Source = Pick<TimelineSource, 'diagram' | 'diagramSlice' | 'diagramFocus' | 'whenComplete'>;
 
 /** The smallest visible range. */
 const minSpans = { logical: 8, real: 2000 };
@@ -118,6 +118,16 @@ export class DiagramControl {
       await this.#show({ focus }, isVisible ? { fromX, toX } : rangeAround(focus.x, toX - fromX, wanted.kind === 'items' ? 0.75 : 0.4));
     });
     return isFound;
+  }
+
+  /** Selects the next event that has the words, once the whole trace has been read. Resolves to false if there is none. */
+  async find(text: string): Promise<boolean> {
+    const isWhole = this.store.get().diagram?.isPartial === false;
+    if (!isWhole) {
+      await this.#source.whenComplete();
+      await this.reload();
+    }
+    return this.select(() => ({ kind: 'find', text, after: this.store.get().focus?.point ?? -1 }));
   }
 
   /** Without a selection, starts at the left of the view. */

@@ -38,3 +38,33 @@ it('a selection that is cleared while the view loads does not come back', async 
   await control.reload();
   expect(control.store.get().focus).toBeNull();
 });
+
+it('finds an event in the part of a large trace that is still being read', async () => {
+  const rest = Promise.withResolvers();
+  const focus = { x: 1, point: 1, event: 1 };
+  let [isRead, isArranged] = [false, false];
+  const source = {
+    whenComplete: () => rest.promise,
+    async diagram() {
+      isArranged = isRead;
+      return { axis: 'logical', fromX: 0, toX: 4, content: { fromX: 0, toX: 4 }, violations: [], invariants: [], isPartial: !isRead };
+    },
+    diagramSlice: async (_, range) => ({ ...range, density: null, dots: [], folds: [] }),
+    diagramFocus: async (_, { text }) => (isArranged && text === 'term 2' ? focus : null),
+  };
+  const control = new DiagramControl(
+    source,
+    () => 20,
+    () => false,
+    expect.unreachable,
+  );
+  await control.reload();
+
+  const found = control.find('term 2');
+  await control.reload();
+  isRead = true;
+  rest.resolve(true);
+  expect(await found).toBe(true);
+  expect(control.store.get().focus).toBe(focus);
+  expect(await control.find('term 3')).toBe(false);
+});
