@@ -5,6 +5,7 @@ import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promis
 import { build } from 'esbuild';
 import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
+import { escapeToAscii } from './escapeToAscii.mjs';
 import { writeLicenses } from './licenses.mjs';
 import { packTemplates } from './packTemplates.mjs';
 
@@ -114,10 +115,9 @@ async function hideFromExcerpts(bundle) {
   await writeFile(bundle, `${code}/* node-do-not-add-exception-line */\n`);
 }
 
-/** V8 keeps the source, in half the memory if it is ASCII. esbuild leaves other characters only in regular expressions, which have the same escapes. */
-async function escapeToAscii(bundle) {
-  const escapeUnit = (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
-  await writeFile(bundle, (await readFile(bundle, 'utf8')).replaceAll(/[\u0080-\uffff]/g, escapeUnit));
+/** @type {(bundle: string) => Promise<void>} */
+async function rewriteAsAscii(bundle) {
+  await writeFile(bundle, escapeToAscii(await readFile(bundle, 'utf8')));
 }
 
 /** The tracer identifies these files by their modification time. Keeping an unchanged file keeps the cache of their results valid. */
@@ -136,7 +136,7 @@ await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNod
 // Both steps move code, which would make a source map wrong.
 if (!isDevelopment) {
   await Promise.all(['dist/tracer.cjs', 'dist/scheduler.cjs'].map(hideFromExcerpts));
-  await Promise.all(['dist/commandLine.cjs', 'dist/tracer.cjs', 'dist/transform.cjs'].map(escapeToAscii));
+  await Promise.all(['dist/commandLine.cjs', 'dist/tracer.cjs', 'dist/transform.cjs'].map(rewriteAsAscii));
 }
 await copyFile('node_modules/typescript6/lib/lib.es5.d.ts', 'dist/lib.es5.d.ts');
 await copyFile('src/cli/library/api.ts', 'dist/library.d.cts');

@@ -5,6 +5,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { build } from 'esbuild';
+import { escapeToAscii } from './escapeToAscii.mjs';
 
 /** Entry points and output of the page that ships with the command line. */
 const productionPage = {
@@ -65,7 +66,7 @@ async function bundleScript(entry, metafile) {
     await mkdir(dirname(metafile), { recursive: true });
     await writeFile(metafile, JSON.stringify(result.metafile));
   }
-  return escapeForScript(result.outputFiles[0].text);
+  return escapeForScript(escapeToAscii(result.outputFiles[0].text));
 }
 
 async function bundleStyle(entry) {

@@ -1,0 +1,9 @@
+// V8 keeps the source of a script, in half the memory if it is ASCII.
+
+/**
+ * esbuild leaves other characters only in regular expressions, which have the same escapes.
+ * @type {(code: string) => string}
+ */
+export function escapeToAscii(code) {
+  return code.replaceAll(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
