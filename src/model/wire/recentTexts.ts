@@ -12,7 +12,8 @@ const maxBytes = 160;
 const maxShortBytes = 12;
 
 const lengths = new Uint8Array(slotCount);
-const contents = new Uint8Array(slotCount * maxBytes);
+/** Empty until the first text, because the page of a timeline has this module and reads no record. */
+let contents = new Uint8Array(0);
 const texts = new Array<string>(slotCount).fill('');
 
 /** Without control characters, see {@link cleanText}. */
@@ -22,6 +23,7 @@ export function textAt(bytes: Uint8Array, start: number, length: number): string
   const slot = slotOf(bytes, start, length);
   if (isInSlot(slot, bytes, start, length)) return texts[slot]!;
   const text = shortAscii(bytes, start, length) ?? decode(bytes, start, length);
+  if (contents.length === 0) contents = new Uint8Array(slotCount * maxBytes);
   for (let at = 0; at < length; at++) contents[slot * maxBytes + at] = bytes[start + at]!;
   lengths[slot] = length;
   texts[slot] = text;
