@@ -3,6 +3,15 @@
 import { expect, it } from 'vitest';
 import { DiagramControl } from '../../../webview/messages/diagramControl.ts';
 
+function controlOf(source) {
+  return new DiagramControl(
+    source,
+    () => 20,
+    () => false,
+    expect.unreachable,
+  );
+}
+
 it('a selection that is cleared while the view loads does not come back', async () => {
   const [asked, answered] = [Promise.withResolvers(), Promise.withResolvers()];
   const focus = { x: 1, point: 1, event: 1 };
@@ -18,12 +27,7 @@ it('a selection that is cleared while the view loads does not come back', async 
     diagramSlice: async (_, range) => ({ ...range, density: null, dots: [], folds: [] }),
     diagramFocus: async () => focus,
   };
-  const control = new DiagramControl(
-    source,
-    () => 20,
-    () => false,
-    expect.unreachable,
-  );
+  const control = controlOf(source);
   await control.reload();
   expect(control.store.get().focus).toBe(focus);
 
@@ -52,12 +56,7 @@ it('finds an event in the part of a large trace that is still being read', async
     diagramSlice: async (_, range) => ({ ...range, density: null, dots: [], folds: [] }),
     diagramFocus: async (_, { text }) => (isArranged && text === 'term 2' ? focus : null),
   };
-  const control = new DiagramControl(
-    source,
-    () => 20,
-    () => false,
-    expect.unreachable,
-  );
+  const control = controlOf(source);
   await control.reload();
 
   const found = control.find('term 2');
