@@ -85,7 +85,7 @@ describe('a program under register', () => {
       const cwd = makeFolder({});
       const server = startRegistered(cwd, `--level ${level}`, ['--expose-gc', join(programs, 'levels/openRequests.mjs')]);
       expect(await server.output('ready')).toContain('ready true');
-      await runCliHere(cwd, 'save', String(server.child.pid));
+      expect(await runCliHere(cwd, 'save', String(server.child.pid))).toMatchObject({ stderr: '', code: 0 });
       const findings = collectFindings(await savedOn(cwd, 'command')).filter(({ rule }) => rule === 'never-settled');
       expect(findings).toMatchObject([
         { id: 'openRequest GET /delegated', name: 'upload' },

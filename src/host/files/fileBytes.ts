@@ -1,6 +1,6 @@
 // Reads parts of files. Opens the file for each part, so that nothing has to be closed later.
 
-import { closeSync, openSync, readSync, statSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import { TraceFormatError } from '../../model/errors.ts';
 import type { ByteSource } from '../../model/stored/byteSource.ts';
 
@@ -8,10 +8,19 @@ import type { ByteSource } from '../../model/stored/byteSource.ts';
  * @throws the Node.js system error if the file can't be read, also from `read`; TraceFormatError if it is a pipe or device, which could block or
  * never end
  */
-export function openSource(path: string): ByteSource {
-  const stats = statSync(path);
+export function openSource(file: FileToRead): ByteSource {
+  const stats = typeof file === 'number' ? fstatSync(file) : statSync(file);
   if (!stats.isFile()) throw new TraceFormatError('TRACE_NOT_A_TRACE', 'expected a file, found a pipe or device');
-  return { size: stats.size, read: (from, length) => readPart(path, from, length) };
+  return { size: stats.size, read: (from, length) => readPart(file, from, length) };
+}
+
+/**
+ * For a file that another process may replace: its size and its bytes are those of one version, until `use` returns.
+ * @throws like {@link openSource}
+ */
+export function withSource<Result>(path: string, use: (source: ByteSource) => Result): Result {
+  // Opening a pipe would otherwise wait for a writer.
+  return withDescriptor(path, (file) => use(openSource(file)), constants.O_RDONLY | constants.O_NONBLOCK);
 }
 
 /** The path of a file, or a descriptor that stays open. */

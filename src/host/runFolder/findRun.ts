@@ -6,19 +6,35 @@ import { parseSegmentFileName, tracesFolderName } from '../../model/contract/lau
 import { valueOrNull } from '../valueOrNull.ts';
 import { liveWriters } from './writers.ts';
 
+const maxListings = 3;
+
 /** Null if there is none, or the process belongs to another user. Without `/proc`, only the default traces folder of `cwd` is searched. */
 export function findRunOfProcess(pid: number, cwd: string): string | null {
   return valueOrNull(() => (process.platform === 'linux' ? findByOpenFiles(pid) : findInTraces(pid, join(cwd, tracesFolderName))) ?? null);
 }
 
-/** Each thread keeps its segment open. */
 function findByOpenFiles(pid: number): string | undefined {
-  const segment = readdirSync(`/proc/${pid}/fd`)
-    .map((descriptor) => valueOrNull(() => readlinkSync(`/proc/${pid}/fd/${descriptor}`)) ?? '')
-    .find((path) => parseSegmentFileName(basename(path)) !== null);
+  const segment = findOpenSegment(pid);
   if (segment === undefined) return undefined;
   // The process may be in a container, with a file system of its own.
   return existsSync(dirname(segment)) ? dirname(segment) : join(`/proc/${pid}/root`, dirname(segment));
+}
+
+/**
+ * Each thread keeps its segment open. But the descriptors can't be read at one instant: if a thread starts its next segment meanwhile,
+ * the new one is not in the list, and the listed one is closed. The next list has it.
+ */
+function findOpenSegment(pid: number): string | undefined {
+  for (let listing = 0; listing < maxListings; listing++) {
+    const segment = listOpenFiles(pid).find((path) => parseSegmentFileName(basename(path)) !== null);
+    if (segment !== undefined) return segment;
+  }
+  return undefined;
+}
+
+function listOpenFiles(pid: number): readonly string[] {
+  const folder = `/proc/${pid}/fd`;
+  return readdirSync(folder).flatMap((descriptor) => valueOrNull(() => readlinkSync(`${folder}/${descriptor}`)) ?? []);
 }
 
 function findInTraces(pid: number, traces: string): string | undefined {

@@ -6,10 +6,11 @@ import { crc32 } from 'node:zlib';
 import { manifestFileName, type RunManifest, type SegmentName } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 import { convertFrames } from '../../model/olderLayouts/convert.ts';
+import type { ByteSource } from '../../model/stored/byteSource.ts';
 import { parseManifest } from '../../model/stored/manifest.ts';
 import { type RecordedRun, type RecordedThread, readRunFrom } from '../../model/stored/recordedRun.ts';
 import { describeSystemError, HostError } from '../errors.ts';
-import { openSource } from '../files/fileBytes.ts';
+import { openSource, withSource } from '../files/fileBytes.ts';
 import { type ListedSegment, listThreads } from '../runFolder/runFolder.ts';
 import { readSegment } from '../runFolder/segmentFrames.ts';
 import { maskRun, type RunInFolder } from './maskRun.ts';
@@ -65,17 +66,20 @@ export function readThreads(
 /** @throws TraceFormatError if it is not the folder of a run */
 export function readManifest(folder: string): RunManifest {
   try {
-    const source = openSource(join(folder, manifestFileName));
-    if (source.size > maxManifestBytes)
-      throw new TraceFormatError(
-        'TRACE_NOT_A_TRACE',
-        `${manifestFileName}: expected at most ${maxManifestBytes} bytes, found ${source.size}`,
-      );
-    return parseManifest(new TextDecoder().decode(source.read(0, source.size)));
+    return parseManifest(withSource(join(folder, manifestFileName), readManifestText));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     throw new TraceFormatError('TRACE_NOT_A_TRACE', `expected the folder of a run, found no ${manifestFileName} in it`, { cause: error });
   }
+}
+
+function readManifestText(source: ByteSource): string {
+  if (source.size > maxManifestBytes)
+    throw new TraceFormatError(
+      'TRACE_NOT_A_TRACE',
+      `${manifestFileName}: expected at most ${maxManifestBytes} bytes, found ${source.size}`,
+    );
+  return new TextDecoder().decode(source.read(0, source.size));
 }
 
 function joinSegments(segments: readonly RecordedThread[]): RecordedThread {
