@@ -55,3 +55,16 @@ it('a link to the whole run loads the excerpt of its selection', async () => {
   await poll(() => selectionOf(page)).toEqual(selection);
   await loaded(page, lastPart);
 });
+
+it('both searches say that they cover only the loaded part', async () => {
+  const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
+  await page.getByRole('combobox').fill('absent');
+  const notes = (): Promise<string[]> => page.locator('.results .note').allTextContents();
+  await poll(notes).toEqual(['Only the loaded part of this run was searched.', 'No results found for “absent”.']);
+
+  await page.getByRole('combobox').fill('');
+  await page.locator('.timeline').press('t');
+  await page.getByRole('searchbox').fill('absent');
+  await page.keyboard.press('Enter');
+  await poll(() => page.locator('.toast').allTextContents()).toEqual(['No event in the loaded part of this run matches absent']);
+});

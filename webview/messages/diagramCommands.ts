@@ -8,6 +8,7 @@ import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
 import { type CommandId, commands, type DiagramCommandId, keyLabel } from '../input/commands.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
+import type { CurrentTrace } from '../view/currentTrace.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { DiagramCanvas } from './diagramCanvas.ts';
 import type { DiagramControl } from './diagramControl.ts';
@@ -23,7 +24,7 @@ interface DiagramTools {
 const playStepMs = 600;
 
 export function createDiagramTools(
-  { context, theme }: ViewParts,
+  { context, theme, trace }: ViewParts,
   control: DiagramControl,
   canvas: DiagramCanvas,
   panel: HTMLElement,
@@ -31,7 +32,7 @@ export function createDiagramTools(
   const { store } = control;
   const step = (move: Move) => (): void => void control.step(move);
   const player = createPlayer(control);
-  const find = createFindField(context, control, canvas);
+  const find = createFindField(context, trace, control, canvas);
   const toggleFolds = (): void =>
     void control.reload({ folds: !store.get().options.folds || store.get().options.unfolded.length > 0, unfolded: [] });
   const reveal = (): void => {
@@ -140,7 +141,12 @@ function createPlayer(control: DiagramControl): { readonly button: HTMLElement; 
   return { button: play, toggle, stop: () => setPlaying(false) };
 }
 
-function createFindField({ announcer, onError }: ViewContext, control: DiagramControl, canvas: DiagramCanvas): HTMLInputElement {
+function createFindField(
+  { announcer, onError }: ViewContext,
+  trace: CurrentTrace,
+  control: DiagramControl,
+  canvas: DiagramCanvas,
+): HTMLInputElement {
   const field = element('input', {
     type: 'search',
     maxlength: 200,
@@ -151,7 +157,11 @@ function createFindField({ announcer, onError }: ViewContext, control: DiagramCo
     if (key === 'Escape') canvas.element.focus();
     const text = field.value.trim();
     if (key !== 'Enter' || text === '') return;
-    control.find(text).then((isFound) => isFound || announcer.showToast(t('No event matches {0}', text)), onError);
+    control.find(text).then((isFound) => isFound || announcer.showToast(noMatchText(trace, text)), onError);
   });
   return field;
+}
+
+function noMatchText({ overview }: CurrentTrace, text: string): string {
+  return overview.excerpt === null ? t('No event matches {0}', text) : t('No event in the loaded part of this run matches {0}', text);
 }

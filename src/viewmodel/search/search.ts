@@ -34,8 +34,8 @@ export class Search {
     this.#remarks = { problem: typeof query === 'string' ? query : null };
     if (typeof query === 'string' || text.trim() === '') return;
     const nearest = nearestLocation(index.trace, query.location);
-    if (nearest !== null)
-      this.#remarks = { problem: null, note: t('Nothing is recorded on this line. Showing line {0} instead.', String(nearest.line)) };
+    const notes = notesOn(index, nearest?.line);
+    if (notes.length > 0) this.#remarks = { problem: null, note: notes.join(' ') };
     this.#lists = findMatches(index, { ...query, location: nearest ?? query.location });
   }
 
@@ -55,6 +55,14 @@ export class Search {
     if (this.#placed?.rows !== rows) this.#placed = { rows, highlights: placeMatches(index, layout, this.#lists, this.#untilNs) };
     return this.#placed.highlights;
   }
+}
+
+/** How the matches differ from what was asked. `otherLine`: the line that was searched in place of one without records. */
+function notesOn({ trace }: TraceIndex, otherLine: number | undefined): readonly string[] {
+  const notes: string[] = [];
+  if (trace.header.excerpt !== null) notes.push(t('Only the loaded part of this run was searched.'));
+  if (otherLine !== undefined) notes.push(t('Nothing is recorded on this line. Showing line {0} instead.', String(otherLine)));
+  return notes;
 }
 
 /**
