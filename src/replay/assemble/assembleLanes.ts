@@ -70,7 +70,8 @@ export function assembleLanes(
     const collected = process.threads.some(({ replay }) => replay.spans.some((span) => span.kind === spanCode.gc));
     if (collected) add({ ...nothing, kind: 'system', parent, name: 'garbage collection', pid });
   });
-  for (const { pid, name } of untraced) add({ ...nothing, kind: 'process', parent: machine, name: `${name} (not traced)`, pid });
+  for (const { pid, name, isProven } of untraced)
+    add({ ...nothing, kind: 'process', parent: machine, name: `${name} (${isProven ? 'not traced' : 'no records'})`, pid });
   return { list, order: list.takeOrder(), threadLane, machineLane: machine };
 }
 

@@ -94,7 +94,8 @@ export function assembleMetadata(
   const processes = groupProcesses(headed);
   const known = processes.flatMap((process) => process.threads);
   const joins = joinThreads(processes);
-  const untraced = findUntraced(manifest, joins, known);
+  const isWhole = !live && manifest.excerpt === undefined;
+  const untraced = findUntraced(manifest, joins, known, isWhole);
   const lanes = assembleLanes(place, processes, untraced, lists);
   const lastNs = latestTime(inputs.map(({ replay }) => replay));
   // The time of a heap snapshot after the last record is the tracer's, and can be many times that of a short program.

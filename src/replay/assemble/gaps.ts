@@ -71,6 +71,12 @@ function describeSilence(silence: SilentEnd | null): string {
   return silence === null ? '' : ` Its event loop may have been blocked since ${seconds(silence.startNs)}, as by an endless loop.`;
 }
 
+function describeUntraced({ pid, name, isProven }: UntracedProcess): string {
+  return isProven
+    ? `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`
+    : `Process ${pid} (${name}) has no records in this part of the run. It may have some at another time, or may not be traced.`;
+}
+
 export function describeGaps(
   manifest: RunManifest,
   threads: readonly KnownThread[],
@@ -103,10 +109,7 @@ export function describeGaps(
   const expiredSamples = samplers[0]?.gaps.byReason.get('expired');
   if (expiredSamples !== undefined)
     gaps.push(`CPU usage and memory before ${seconds(expiredSamples.toNs)} were ${gapDescriptions.expired.text}.`);
-  for (const { pid, name } of untraced.slice(0, maxGaps))
-    gaps.push(
-      `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`,
-    );
+  gaps.push(...untraced.slice(0, maxGaps).map(describeUntraced));
   gaps.push(...describeLimits(threads.map(({ replay }) => replay.node.refusals)));
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];
   gaps.push(...notes.slice(0, maxNotes));

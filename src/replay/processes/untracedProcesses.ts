@@ -9,6 +9,8 @@ export interface UntracedProcess {
   readonly pid: number;
   /** Its command line. */
   readonly name: string;
+  /** If not, it may have records outside of the trace: it is still starting, or has ended before an excerpt. */
+  readonly isProven: boolean;
 }
 
 /** Commands that run another command. */
@@ -19,18 +21,21 @@ const separator = /^[&|;]+$/;
 /**
  * Returns the processes without records that run Node.js, directly or through a wrapper such as `env` or a shell. Ignores a wrapper if its
  * child is known, and processes whose records may have been deleted because of the limits. O(spawns + threads).
+ * @param isWhole - whether the trace covers its run from the start to the end
  */
 export function findUntraced(
   { untraced = [], expired }: RunManifest,
   { unmatchedSpawns }: ThreadJoins,
   threads: readonly KnownThread[],
+  isWhole: boolean,
 ): readonly UntracedProcess[] {
   const parents = new Set([...threads.map(({ header }) => header.parentPid), ...untraced.map(({ parentPid }) => parentPid)]);
   const spawned = unmatchedSpawns
     .filter(({ spawn, timeNs }) => spawn.id > 0 && runsNode(spawn.name) && !parents.has(spawn.id) && timeNs > (expired?.lastStartNs ?? -1))
-    .map(({ spawn }) => ({ pid: spawn.id, name: spawn.name }));
+    .map(({ spawn }) => ({ pid: spawn.id, name: spawn.name, isProven: isWhole }));
   const pids = new Set(spawned.map(({ pid }) => pid));
-  return [...spawned, ...untraced.filter(({ pid, name }) => !pids.has(pid) && runsNode(name))];
+  const seenByLauncher = untraced.filter(({ pid, name }) => !pids.has(pid) && runsNode(name));
+  return [...spawned, ...seenByLauncher.map(({ pid, name }) => ({ pid, name, isProven: true }))];
 }
 
 /** For example `node x.js`, `/usr/bin/env -i node x.js` and `sh -c node x.js`, but not `node --version`, which runs no program. */

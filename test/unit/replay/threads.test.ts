@@ -108,6 +108,17 @@ B:            b
     const untraced = 'was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.';
     expect(trace.header.gaps).toEqual([`Process 77 (/usr/bin/node hidden.js) ${untraced}`, `Process 79 (env -i node bare.js) ${untraced}`]);
   });
+
+  it.each([
+    ['may still be starting', { savedNs: 200 }],
+    ['may have ended before the excerpt', { excerpt: { fromNs: 150, toNs: 300, runNs: 300 } }],
+  ])('does not call a process untraced that %s', (_, part) => {
+    const trace = replay({ ...testManifest, ...part }, [segmentOf({}, (records) => records.spawnProcess(100, 77, 'node child.js'))]);
+    expect(laneNames(trace)).toContain('process node child.js (no records)');
+    expect(trace.header.gaps).toContain(
+      'Process 77 (node child.js) has no records in this part of the run. It may have some at another time, or may not be traced.',
+    );
+  });
 });
 
 it('a shell that only names node has started none', () => {
