@@ -1,6 +1,7 @@
 // Recorded runs of any length, for tests of how they are loaded.
 
 import type { RecordedRun, RecordedThread } from '../../src/model/stored/recordedRun.ts';
+import type { RecordWriter } from '../../src/model/wire/recordWriter.ts';
 import { recordedBytes, site, testManifest } from './recordStream.ts';
 
 /** A recording in which each frame contains a thousand calls of `f`, with two records per call. */
@@ -18,14 +19,15 @@ export function longRun(frameCount: number): RecordedRun {
   return { manifest: testManifest, threads: [{ frames, cutBytes: 0 }], damage: null };
 }
 
-/** A run in which one worker runs after the other, 100 ns each. */
-export function runOfWorkers(count: number): RecordedRun {
+/** A run in which one worker runs after the other, 100 ns each. `addRecords` can add some after its call. */
+export function runOfWorkers(count: number, addRecords = (_records: RecordWriter, _startNs: number): void => {}): RecordedRun {
   const threads = Array.from({ length: count }, (_, index): RecordedThread => {
     const startNs = index * 100;
     const payload = recordedBytes({ threadId: index, startNs }, (records) => {
       records.sourceFile('/app/app.ts', [site('async function', 'f', 1)]);
       records.enter(startNs + 10, 1);
       records.exit(startNs + 20, 2);
+      addRecords(records, startNs);
       records.end(startNs + 99, 0, 0);
     });
     return { frames: [{ records: 10, payload, startNs }], cutBytes: 0, endNs: startNs + 99 };

@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { codeOf, transports } from '../../src/model/vocabulary.ts';
 import { runOfWorkers } from '../support/generatedRuns.ts';
 import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
@@ -67,4 +68,26 @@ it('both searches say that they cover only the loaded part', async () => {
   await page.getByRole('searchbox').fill('absent');
   await page.keyboard.press('Enter');
   await poll(() => page.locator('.toast').allTextContents()).toEqual(['No event in the loaded part of this run matches absent']);
+});
+
+it('the Messages view forgets the events of the previous excerpt', async () => {
+  const run = runOfWorkers(6, (records, startNs) => {
+    // The first worker of each excerpt sends a message to the second.
+    const isFirst = startNs % 200 === 0;
+    records.endpoint(codeOf(transports, 'messagePort'), `0.${Math.floor(startNs / 200)}${isFirst ? 'a' : 'b'}`);
+    if (isFirst) records.send(startNs + 30, 1, 4, []);
+    else records.receive(startNs + 30, 1, 4, []);
+  });
+  const page = await openRunPage(fixture, run, { maxRecords: 25 });
+  const headline = (): Promise<string> => page.locator('.messages .headline').innerText();
+  await page.locator('.timeline').press('t');
+  await poll(headline).toContain('1 message');
+  await page.locator('.diagram').press('ArrowRight');
+  await poll(headline).toContain('sent');
+  await page.locator('.diagram').press('t');
+  await page.locator('[data-page=selection] .page-heading').waitFor();
+
+  await goToStart(page);
+  await page.locator('.timeline').press('t');
+  await poll(headline).toContain('1 message');
 });

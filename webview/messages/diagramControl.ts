@@ -63,6 +63,11 @@ export class DiagramControl {
     return this.reload();
   }
 
+  /** Call it when another part of a long run has been loaded. The next diagram opens at its own best place. */
+  forgetDiagram(): void {
+    void this.#enqueue(async () => this.store.update({ diagram: null, slice: null, focus: null }));
+  }
+
   clearSelection(): void {
     // An answer that is on its way would bring the selection back.
     void this.#enqueue(async () => {

@@ -28,6 +28,7 @@ export class ViewSwitch {
     this.#parts = parts;
     this.#onChange = onChange;
     parts.context.store.subscribe((now, before) => {
+      if (now.excerptChanges !== before.excerptChanges) this.#excerptChanged();
       if (now.story !== before.story && now.story !== null) this.#traceChanged(before);
       const isNew = now.selection !== before.selection || hasFindingArrived(now, before);
       if (isNew && now.selection !== null && now.selection !== this.#shared) this.#selected(now, now.selection);
@@ -71,6 +72,12 @@ export class ViewSwitch {
   #openIfMain(): void {
     const { trace, context } = this.#parts;
     if (!this.#hasChosen && trace.overview.opensInMessages && context.store.get().selection === null) this.#show(true);
+  }
+
+  #excerptChanged(): void {
+    this.#view?.control.forgetDiagram();
+    this.#isOutdated = true;
+    if (this.#isShown) this.#refresh();
   }
 
   /** The first story of a finished run comes with no new events. */

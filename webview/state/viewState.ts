@@ -41,6 +41,8 @@ export interface ViewState {
   readonly story: RunStory | null;
   /** Whether the times of the story are yet to come: it has only the findings, or the program has ended since it was loaded. */
   readonly isStoryOutdated: boolean;
+  /** How often another part of a long run has been loaded. Each part numbers its items anew. */
+  readonly excerptChanges: number;
   /** The id of the finding that the user went to last. */
   readonly visitedFinding: string | null;
   /** The id of the action that is emphasized on the critical path. */

@@ -97,6 +97,7 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     ...nothingSelected,
     reference: savedView?.reference ?? null,
     story: null,
+    excerptChanges: 0,
     isStoryOutdated: false,
     answers: [],
     answerRows: new Map(),

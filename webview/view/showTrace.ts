@@ -73,7 +73,7 @@ export async function showExcerpt(parts: ViewParts, atNs: Nanoseconds): Promise<
   if (rowOptions === null) return;
   parts.context.store.update({ answers: [] });
   parts.context.selecting.clear();
-  parts.context.store.update({ story: null });
+  parts.context.store.update({ story: null, excerptChanges: parts.context.store.get().excerptChanges + 1 });
   parts.context.navigation.forgetSelections();
   await showNewLanes(parts, rowOptions);
   showFullTrace(parts).then(() => parts.context.loadStory(false), parts.context.onError);
