@@ -178,7 +178,7 @@ describe('a debug session', () => {
       .toEqual([expect.stringMatching(/^17/)]);
     await timeline.locator('.debug-bar').waitFor({ state: 'hidden' });
     await timeline.locator('.status .counts').waitFor();
-    expect(await timeline.locator('.view').innerText()).not.toContain('was not traced');
+    expect(await timeline.locator('.view').innerText()).not.toMatch(/was not traced|has no records/);
     await expect.poll(() => timeline.locator('.labels').innerText()).not.toContain('paused');
   });
 });
