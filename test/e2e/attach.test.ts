@@ -6,8 +6,7 @@ import { type AddressInfo, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { listeningPorts } from '../../src/host/attach/listeningPorts.ts';
-import { listOpenFiles } from '../../src/host/attach/nodeProcess.ts';
-import { readStat } from '../../src/host/system/processes.ts';
+import { listOpenFiles, readStat } from '../../src/host/system/processes.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { commandLine, makeFolder, type Running, start } from '../unit/cli/commandLine.ts';
@@ -61,9 +60,11 @@ describe('attach', () => {
     expect(await ask(program)).toBe('inspector false, child false, probes false');
   });
 
-  it('stops recording if it is killed, and refuses to attach again @variant', async () => {
+  it('stops recording if it is killed, and refuses to attach again, before and after @variant', async () => {
     const program = await startProgram();
-    (await attach(program)).child.kill('SIGKILL');
+    const cli = await attach(program);
+    await expectRefusal(program, 'it is already being recorded');
+    cli.child.kill('SIGKILL');
     await expect.poll(() => isRecording(program)).toBe(false);
     await expectRefusal(program, 'was recorded before');
     expect(await ask(program)).toContain('inspector false');

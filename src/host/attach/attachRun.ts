@@ -10,11 +10,12 @@ import { prepareRun } from '../launch/prepareRun.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import type { PackedRun } from '../launch/superviseRun.ts';
 import { chooseNode } from '../nodes/nodeVersion.ts';
+import { findOpenSegment } from '../runFolder/findRun.ts';
 import { makeRunFolder, removeRunFolder } from '../runFolder/runFolder.ts';
 import { isAlive } from '../runFolder/writers.ts';
 import { readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { attachError, findNodeProcess, listOpenFiles, type NodeProcess } from './nodeProcess.ts';
+import { attachError, findNodeProcess, type NodeProcess } from './nodeProcess.ts';
 import { runInProcess } from './runInProcess.ts';
 
 export interface AttachRequest extends Omit<RunRequest, 'kind' | 'command' | 'node' | 'lifeline'> {
@@ -57,7 +58,7 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, cancell
   const { pid } = target.identity;
   // Also proves that the executable is Node.js, and not only named so.
   chooseNode(`/proc/${pid}/exe`);
-  if (listOpenFiles(pid).some((path) => path.endsWith('.segment'))) throw new Error('it is already being recorded');
+  if (findOpenSegment(pid) !== undefined) throw new Error('it is already being recorded');
   // It would get the signal when this process can no longer close the inspector.
   if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
   const resultFile = join(contract.folder, 'attach-result');

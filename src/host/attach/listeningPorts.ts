@@ -1,8 +1,8 @@
 // Finds the TCP ports that accept connections, and whether a process owns them. Linux only.
 
 import { readFileSync } from 'node:fs';
+import { listOpenFiles } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { listOpenFiles } from './nodeProcess.ts';
 
 const listenState = '0A';
 /** 127.0.0.1 in both byte orders, and 0.0.0.0. */

@@ -1,6 +1,6 @@
 // Finds the Node.js processes that can be attached to. Linux only.
 
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { readFileSync, readlinkSync } from 'node:fs';
 import { constants } from 'node:os';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
@@ -59,10 +59,4 @@ function readNodeProcess(pid: number): NodeProcess {
 /** @throws the Node.js system error if the process has ended */
 export function readList(pid: number, file: 'cmdline' | 'environ'): readonly string[] {
   return readFileSync(`/proc/${pid}/${file}`, 'utf8').replace(/\0+$/, '').split('\0');
-}
-
-/** Paths, and names such as `socket:[inode]`. Empty if the process has ended. */
-export function listOpenFiles(pid: number): readonly string[] {
-  const descriptors = valueOrNull(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
-  return descriptors.flatMap((name) => valueOrNull(() => readlinkSync(`/proc/${pid}/fd/${name}`)) ?? []);
 }

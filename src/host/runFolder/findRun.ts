@@ -1,8 +1,9 @@
 // Finds the folder of the run that a process records into.
 
-import { existsSync, readdirSync, readlinkSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parseSegmentFileName, tracesFolderName } from '../../model/contract/launch.ts';
+import { listOpenFiles } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { liveWriters } from './writers.ts';
 
@@ -24,17 +25,12 @@ function findByOpenFiles(pid: number): string | undefined {
  * Each thread keeps its segment open. But the descriptors can't be read at one instant: if a thread starts its next segment meanwhile,
  * the new one is not in the list, and the listed one is closed. The next list has it.
  */
-function findOpenSegment(pid: number): string | undefined {
+export function findOpenSegment(pid: number): string | undefined {
   for (let listing = 0; listing < maxListings; listing++) {
     const segment = listOpenFiles(pid).find((path) => parseSegmentFileName(basename(path)) !== null);
     if (segment !== undefined) return segment;
   }
   return undefined;
-}
-
-function listOpenFiles(pid: number): readonly string[] {
-  const folder = `/proc/${pid}/fd`;
-  return readdirSync(folder).flatMap((descriptor) => valueOrNull(() => readlinkSync(`${folder}/${descriptor}`)) ?? []);
 }
 
 function findInTraces(pid: number, traces: string): string | undefined {

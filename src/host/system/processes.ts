@@ -1,7 +1,7 @@
 // The processes of this machine, each identified by its pid and its start time, because the system reuses pids.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import type { ProcessIdentity } from '../../model/contract/launch.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -28,6 +28,12 @@ export function listPids(): readonly number[] {
 /** The `name=value` pairs with which a process was started. Null if it has ended or belongs to another user, and without `/proc`. */
 export function readEnvironment(pid: number): readonly string[] | null {
   return valueOrNull(() => readFileSync(`/proc/${pid}/environ`, 'utf8').split('\0'));
+}
+
+/** Paths, and names such as `socket:[inode]`. Empty if the process has ended or belongs to another user, and without `/proc`. */
+export function listOpenFiles(pid: number): readonly string[] {
+  const descriptors = valueOrNull(() => readdirSync(`/proc/${pid}/fd`)) ?? [];
+  return descriptors.flatMap((name) => valueOrNull(() => readlinkSync(`/proc/${pid}/fd/${name}`)) ?? []);
 }
 
 /** Returns null if there is no process with this pid. On Windows, the start time is always empty. */
