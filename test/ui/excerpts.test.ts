@@ -91,3 +91,10 @@ it('the Messages view forgets the events of the previous excerpt', async () => {
   await page.locator('.timeline').press('t');
   await poll(headline).toContain('1 message');
 });
+
+it('the Messages view says which part of the run it shows', async () => {
+  const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
+  await page.locator('.timeline').press('t');
+  await poll(() => page.locator('.messages .panel').innerText()).toContain(`Only the part ${lastPart} of this long run is loaded.`);
+  expect(await page.locator('.run-strip').textContent()).toBe('Loaded part');
+});

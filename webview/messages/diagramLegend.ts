@@ -23,7 +23,7 @@ export function showLegend(theme: Theme): void {
       );
     return element('section', {}, element('h2', {}, t(heading)), element('ul', {}, ...items));
   });
-  const strip = t('In the strip "Whole run", a bar is an unusual state, a red line is a fault, and the frame is the part in view.');
+  const strip = t('In the strip above the diagram, a bar is an unusual state, a red line is a fault, and the frame is the part in view.');
   showDialog(t('Legend'), element('div', { class: 'legend signs' }, ...sections, element('p', { class: 'dim' }, strip)));
 }
 

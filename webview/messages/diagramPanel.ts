@@ -4,10 +4,12 @@ import type { DiagramName } from '../../src/layout/diagram/diagram.ts';
 import { shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
+import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { formatCount, formatInstant } from '../../src/text/format.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { pageHeading, section } from '../dom/sections.ts';
+import { excerptText } from '../panels/header/status.ts';
 import { sourceLink } from '../panels/phrases.ts';
 import { findingList } from '../panels/run/findingList.ts';
 import type { StoryActions } from '../panels/run/storyActions.ts';
@@ -18,12 +20,12 @@ import { withWholeOptions } from './wholeOptions.ts';
 
 type LoadedDiagram = NonNullable<DiagramState['diagram']>;
 
-/** `isMain`: whether the run is about its messages, and so is the headline of its story. */
-export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions, isMain: boolean): readonly Child[] {
+export function diagramPage(control: DiagramControl, story: RunStory | null, actions: StoryActions, overview: Overview): readonly Child[] {
   const { diagram, focus } = control.store.get();
   if (diagram === null) return [];
-  if (diagram.isPartial) return [pageHeading('…', t('This is the start of the run. The rest is being read.'))];
+  if (diagram.isPartial) return [pageHeading('…', t('Loading the rest of the trace…'))];
   const notes = [
+    ...(overview.excerpt === null ? [] : [excerptText(overview.excerpt, overview.ended !== null)]),
     ...(diagram.omittedNodes > 0 ? [t('{0} more nodes are not shown.', formatCount(diagram.omittedNodes))] : []),
     ...(diagram.silentNodes > 0 ? [t('Nodes without any message: {0}.', formatCount(diagram.silentNodes))] : []),
     ...(diagram.unreadStacks > 0
@@ -36,6 +38,7 @@ export function diagramPage(control: DiagramControl, story: RunStory | null, act
       : []),
     ...(story?.missing ?? []),
   ];
+  const isMain = overview.isAboutMessages === true;
   const [heading, ...details] = focus === null ? runSections(diagram, story, actions, isMain) : focusSections(diagram, focus, actions);
   return [
     heading,
@@ -51,7 +54,10 @@ export function countShownMessages(names: readonly DiagramName[]): number {
   return names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.count), 0);
 }
 
-/** A violation is told in the section of the invariants alone. */
+/**
+ * A violation is told in the section of the invariants alone.
+ * @param isMain - whether the run is about its messages, and so is the headline of its story
+ */
 function runSections(
   { nodes, names, violations, simulation }: LoadedDiagram,
   story: RunStory | null,

@@ -61,7 +61,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     { class: 'stage' },
     tools.bar,
     offer,
-    createRunStrip(control),
+    createRunStrip(control, parts.trace),
     createMoreButtons(control),
     canvas.element,
     footer,
@@ -114,7 +114,7 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): { 
   const tabs = createTabs({ events: [t('Events'), events], names: [t('Messages'), names] }, turnTo);
   control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
   const eventPage = (): readonly Child[] =>
-    withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview.isAboutMessages === true), control, simulation);
+    withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview), control, simulation);
   const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
   return {
     panel: element('div', { class: 'panel' }, tabs.element, events, names),

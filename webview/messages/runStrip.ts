@@ -1,15 +1,17 @@
-// The whole run in real time, above the diagram: who was in an unusual state, the faults, and the part that is in view.
+// The loaded run in real time, above the diagram: who was in an unusual state, the faults, and the part that is in view.
 
 import { t } from '../../src/text/translate.ts';
 import { element } from '../dom/element.ts';
 import { cssHue } from '../theme/theme.ts';
+import type { CurrentTrace } from '../view/currentTrace.ts';
 import { type DiagramControl, timesInView } from './diagramControl.ts';
 
 /** More lanes share the height of so many, and have their texts only as tooltips. */
 const maxLabeledLanes = 3;
 const laneHeight = 15;
 
-export function createRunStrip(control: DiagramControl): HTMLElement {
+export function createRunStrip(control: DiagramControl, trace: CurrentTrace): HTMLElement {
+  const label = element('span', {}, t('Whole run'));
   const track = element('div', { class: 'track' });
   const box = element('span', { class: 'in-view' });
   const place = (part: HTMLElement, fromNs: number, toNs: number): HTMLElement => {
@@ -22,6 +24,8 @@ export function createRunStrip(control: DiagramControl): HTMLElement {
     const { diagram } = now;
     if (diagram === null) return;
     if (diagram !== before.diagram) {
+      const isWhole = trace.overview.excerpt === null && !diagram.isPartial;
+      label.textContent = isWhole ? t('Whole run') : t('Loaded part');
       const lanes = Math.max(1, ...diagram.highlights.map(({ lane }) => lane + 1));
       track.style.minHeight = `${Math.min(lanes, maxLabeledLanes) * laneHeight}px`;
       const highlights = diagram.highlights.map(({ fromNs, toNs, text, hue, lane }) => {
@@ -41,5 +45,5 @@ export function createRunStrip(control: DiagramControl): HTMLElement {
       void control.select({ kind: 'time', at: diagram.fromNs + ((clientX - left) / width) * (diagram.toNs - diagram.fromNs) });
   });
   // The keys that pan and find lead to the same places.
-  return element('div', { class: 'run-strip', 'aria-hidden': 'true' }, element('span', {}, t('Whole run')), track);
+  return element('div', { class: 'run-strip', 'aria-hidden': 'true' }, label, track);
 }

@@ -141,7 +141,7 @@ function missingDataTexts({ isPartial, excerpt, ended, gaps }: Overview): readon
   return excerpt === null ? gaps : [excerptText(excerpt, ended !== null)].concat(gaps);
 }
 
-function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): string {
+export function excerptText({ fromNs, toNs, runNs }: RunExcerpt, hasEnded: boolean): string {
   const [from, to] = [fromNs, toNs].map((ns) => formatInstant(ns, toNs - fromNs));
   // While the program runs, earlier parts can't be loaded.
   if (!hasEnded && toNs === runNs) return t('Only the part after {0} of this long run is loaded.', from);
