@@ -74,6 +74,11 @@ describe.each(nodes)('under Node $version', ({ path, version }) => {
     expect([kindsAt(spawnedNs + 1e6).includes('child 42'), kindsAt(1)]).toEqual([false, []]);
   });
 
+  it('a stream that the collector takes right after an event has its state after that event', async () => {
+    const { trace } = await record(['--', path, '--expose-gc', 'collected.mjs'], { node: path, cwd: makeProject() });
+    expectAnnounced(leftOf(trace), 'collected.mjs');
+  });
+
   it('work without an await is left at the line that has started it @variant', async () => {
     const { trace } = loadTrace((await recordWithSnapshot(['callbacks.mjs'], { node: path, cwd: makeProject() })).trace);
     const { left } = createCheckReport(trace, null);

@@ -45,7 +45,7 @@ export class EmitterClass {
   /** Streams that have been read or have ended make room. @returns whether there was room */
   holdNewStream(resource: Resource, stream: object): boolean {
     const streams = this.#newStreams;
-    const isOutdated = streams.length === maxNewStreams && streams[0]!.held === undefined;
+    const isOutdated = streams.length === maxNewStreams && !awaitsFirstReading(streams[0]!);
     if (++this.#added % releaseInterval === 0 || isOutdated) retain(streams, (each) => this.#isStillNew(each));
     if (streams.length === maxNewStreams) return refuse('objects') ?? false;
     streams[streams.length] = resource;
@@ -54,9 +54,13 @@ export class EmitterClass {
   }
 
   #isStillNew(resource: Resource): boolean {
-    if (resource.held === undefined || resource.subject !== undefined) return false;
-    resource.hasEndedEarly = this.family!.stateOf(resource.held) === closed;
+    if (!awaitsFirstReading(resource)) return false;
+    resource.hasEndedEarly = this.family!.stateOf(resource.held!) === closed;
     if (resource.hasEndedEarly) resource.held = undefined;
     return !resource.hasEndedEarly;
   }
+}
+
+function awaitsFirstReading({ held, subject }: Resource): boolean {
+  return held !== undefined && subject === undefined;
 }

@@ -87,6 +87,14 @@ export class History implements Watch {
     recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail, packageSource: stacks.packageSite() });
   }
 
+  /** An event can change the state without being a step. The program may then drop the subject before that state is read. */
+  holdUntilRead(subject: object): void {
+    const resource = this.#resource;
+    if (!this.#isDescribed || this.#state === closed || resource.hasEndedEarly) return;
+    resource.held = subject;
+    resource.pass = 0;
+  }
+
   /** `emitter` is about to pass the subject to the listener from `frame`. */
   handOver(frame: Frame, event: string, emitter: Resource): void {
     const record = (): void => {

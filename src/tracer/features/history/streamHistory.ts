@@ -56,7 +56,9 @@ export const streamHistory: Feature = {
         recordCall(registry.of(target), target, 'pipe', 'target');
       },
       emitting(resource, emitter, event, args) {
-        recordEvent(historyOf(resource), emitter, event, args[2]);
+        const history = historyOf(resource);
+        recordEvent(history, emitter, event, args[2]);
+        history?.holdUntilRead(emitter);
         const line = resource.listenerLines?.get(event);
         if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
       },
