@@ -74,7 +74,7 @@ describe.each(nodes)('under Node $version', ({ path, version }) => {
     expect([kindsAt(spawnedNs + 1e6).includes('child 42'), kindsAt(1)]).toEqual([false, []]);
   });
 
-  it('a stream that the collector takes right after an event has its state after that event', async () => {
+  it('a stream that the collector takes right after a use has its state after that use', async () => {
     const { trace } = await record(['--', path, '--expose-gc', 'collected.mjs'], { node: path, cwd: makeProject() });
     expectAnnounced(leftOf(trace), 'collected.mjs');
   });

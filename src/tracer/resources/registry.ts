@@ -14,6 +14,8 @@ const maxWatched = 12_000;
 /** Reading so many takes about 0.1 ms. New and touched resources are always read, and the others take turns. */
 const maxReadsPerTurn = 400;
 const minSweepInterval = 256;
+/** Between two readings. This limits the memory that a long callback can tie up. */
+const maxHolds = 20;
 
 /** An object that is only told apart from others, such as a lock, has its id in place of a resource. */
 const bySubject = new SafeWeakMap<object, Resource | number>();
@@ -28,6 +30,7 @@ export class Registry {
   readonly #clock: { readonly time: number };
   readonly #watched: Resource[] = [];
   #untilSweep = minSweepInterval;
+  #holds = 0;
   /** A pass reads each resource once, and can take several calls of {@link readStates}. */
   #pass = 1;
   #callbacksAtPass: number | undefined;
@@ -72,6 +75,14 @@ export class Registry {
     return true;
   }
 
+  /** Keeps a watched subject from the collector until its state is read after this turn, if there is room. */
+  holdUntilRead(resource: Resource, subject: object): void {
+    if (resource.held !== undefined || this.#holds === maxHolds) return;
+    this.#holds++;
+    resource.held = subject;
+    resource.pass = 0;
+  }
+
   /**
    * Records at the clock's last reading. O(watched resources).
    * @param callbacks - how many callbacks of the program have run so far; without it, all resources are read at once
@@ -79,6 +90,7 @@ export class Registry {
    */
   readStates(moment: Moment, callbacks?: number): boolean {
     let room = maxReadsPerTurn;
+    this.#holds = 0;
     const started = this.#callbacksAtPass ?? callbacks;
     retain(this.#watched, (resource) => {
       const isDue = callbacks === undefined || resource.pass === 0 || (resource.pass < this.#pass && room-- > 0);

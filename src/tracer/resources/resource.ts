@@ -62,7 +62,7 @@ export class Resource {
   listenerLists: ByEvent<Resource> | undefined;
   /** Null once the event has had a listener. */
   unheard: ByEvent<Unheard | null> | undefined;
-  /** The subject, from its creation, a step or an event until its state is read. The collector would otherwise leave an outdated state. */
+  /** The subject, from its creation or a use until its state is read. The collector would otherwise leave an outdated state. */
   held: object | undefined;
   /** Whether it was let go before its state was first read, because it had ended. */
   hasEndedEarly = false;

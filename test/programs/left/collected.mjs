@@ -1,4 +1,4 @@
-// Each stream changes its state with an event, and the collector takes it before the tracer's next reading. Needs --expose-gc.
+// Each stream changes its state with an event or a call, and the collector takes it before the tracer's next reading. Needs --expose-gc.
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { Readable } from 'node:stream';
@@ -19,7 +19,20 @@ async function readTwice() {
   }
 }
 
-for (const change of [open, readTwice]) {
+// Its history is full before the last read.
+async function readOften() {
+  let source;
+  const stream = new ReadableStream({ start: (controller) => void (source = controller) });
+  for (let round = 0; round < 30; round++) {
+    source.enqueue('text');
+    if (round === 29) await setTimeout(50);
+    const reader = stream.getReader();
+    await reader.read();
+    reader.releaseLock();
+  }
+}
+
+for (const change of [open, readTwice, readOften]) {
   await change();
   await setImmediate();
   globalThis.gc();

@@ -9,7 +9,7 @@ function watchMany(count) {
   const registry = new Registry({ time: 0 });
   const subjects = Array.from({ length: count }, () => ({ reads: 0 }));
   for (const subject of subjects) registry.watch(registry.add(subject), subject, { part: 'test', update: (each) => ++each.reads > 0 });
-  return { registry, withReads: (reads) => subjects.filter((subject) => subject.reads === reads).length };
+  return { registry, subjects, withReads: (reads) => subjects.filter((subject) => subject.reads === reads).length };
 }
 
 it('lasting resources take turns until each has been read since the last callback', () => {
@@ -18,6 +18,17 @@ it('lasting resources take turns until each has been read since the last callbac
   expect([registry.readStates('turn', 2), withReads(2)]).toEqual([true, 400]);
   expect(Array.from({ length: 5 }, () => registry.readStates('turn', 3))).toEqual([true, true, true, true, false]);
   expect(withReads(3)).toBe(1000);
+});
+
+it('only a few used subjects are held, and only until their states are read', () => {
+  const { registry, subjects } = watchMany(100);
+  const countHeld = () => subjects.filter((subject) => registry.of(subject).held !== undefined).length;
+  for (let turn = 0; turn < 2; turn++) {
+    for (const subject of subjects) for (let use = 0; use < 3; use++) registry.holdUntilRead(registry.of(subject), subject);
+    expect(countHeld()).toBe(20);
+    registry.readStates('turn', turn);
+    expect(countHeld()).toBe(0);
+  }
 });
 
 it('a full registry counts what it refuses', () => {

@@ -87,12 +87,10 @@ export class History implements Watch {
     recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail, packageSource: stacks.packageSite() });
   }
 
-  /** An event can change the state without being a step. The program may then drop the subject before that state is read. */
-  holdUntilRead(subject: object): void {
-    const resource = this.#resource;
-    if (!this.#isDescribed || this.#state === closed || resource.hasEndedEarly) return;
-    resource.held = subject;
-    resource.pass = 0;
+  /** An event or a call without a record can change the state too. The program may then drop the subject before that state is read. */
+  noteUse(subject: object): void {
+    const hasEnded = this.#state === closed || this.#resource.hasEndedEarly;
+    if (this.#isDescribed && !hasEnded) this.#tracer.registry.holdUntilRead(this.#resource, subject);
   }
 
   /** `emitter` is about to pass the subject to the listener from `frame`. */

@@ -39,6 +39,7 @@ export const streamHistory: Feature = {
     const recordCall = (resource: Resource | undefined, subject: object, step: ThingStep, detail?: string): void => {
       const history = historyOf(resource);
       if (history?.takes(step)) history.step(step, stacks.capture(classOf(subject).called.of(step))?.[0], detail);
+      history?.noteUse(subject);
     };
     return {
       ...followWebStreams(tracer),
@@ -58,7 +59,7 @@ export const streamHistory: Feature = {
       emitting(resource, emitter, event, args) {
         const history = historyOf(resource);
         recordEvent(history, emitter, event, args[2]);
-        history?.holdUntilRead(emitter);
+        history?.noteUse(emitter);
         const line = resource.listenerLines?.get(event);
         if (line !== undefined) (historyOf(registry.of(args[1])) ?? historyOf(registry.of(args[2])))?.handOver(line, event, resource);
       },
@@ -122,6 +123,7 @@ function followWebStreams(tracer: Tracer): Listening {
     webStreamUsed(stream, step, detail) {
       const history = follow(stream, false);
       if (history?.takes(step)) history.step(step, stacks.capture(share)?.[0], detail);
+      history?.noteUse(stream);
     },
   };
 }
