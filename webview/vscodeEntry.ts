@@ -40,6 +40,7 @@ let current: Channel | null = null;
 let view: Promise<View> | null = null;
 /** The newest state that is not saved yet. */
 let unsaved: HandOver | null = null;
+let savedMessagesOf: Arrangement['messagesOf'] = null;
 
 interface View {
   readonly parts: Awaited<ReturnType<typeof startView>>;
@@ -75,15 +76,22 @@ function openChannel(): Channel {
   };
 }
 
-/** At most ten times a second, because a live trace changes the state without a pause. */
+/**
+ * At most ten times a second, because a live trace changes the state without a pause. A switch of the view is saved at once: if the page
+ * were closed before, the next run would open in the other view.
+ */
 function saveView(savedView: HandOver['savedView'], arrangement: Arrangement): void {
-  if (unsaved === null)
-    setTimeout(() => {
-      editor.setState({ savedView: unsaved!.savedView } satisfies PersistedState);
-      post({ kind: 'handOver', view: JSON.stringify(unsaved) });
-      unsaved = null;
-    }, 100);
+  if (unsaved === null) setTimeout(handOver, 100);
   unsaved = { savedView, arrangement };
+  if (arrangement.messagesOf !== savedMessagesOf) handOver();
+}
+
+function handOver(): void {
+  if (unsaved === null) return;
+  editor.setState({ savedView: unsaved.savedView } satisfies PersistedState);
+  post({ kind: 'handOver', view: JSON.stringify(unsaved) });
+  savedMessagesOf = unsaved.arrangement.messagesOf;
+  unsaved = null;
 }
 
 function takeOver({ handedOver, live, canStop }: EditorMessage & { kind: 'opened' }): Pick<ViewHost, 'savedView' | 'arrangement'> {

@@ -102,6 +102,20 @@ it('names the project of a run, and does not take the view of another project’
   await shown('.view:not(.covered, [aria-busy]) .labels .row', 'greet');
 });
 
+it('hands the choice of a view over at once, because the page may be closed next', async () => {
+  await openRun('words');
+  await press('Messages');
+  await shown('.messages');
+  const handedOver = await page.getByRole('button', { name: 'Timeline', exact: true }).evaluate((button: HTMLElement) => {
+    const [send, sent] = [globalThis.toExtension, []];
+    globalThis.toExtension = (text) => sent.push(text) && send(text);
+    button.click();
+    globalThis.toExtension = send;
+    return sent.map((text) => JSON.parse(text)).filter(({ kind }) => kind === 'handOver');
+  });
+  expect(handedOver.map(({ view }) => JSON.parse(view).arrangement.messagesOf)).toEqual([null]);
+});
+
 it('opens the source line at a double-click on a wait', async () => {
   const w = await openRun('wrong');
   const row = (await page.locator('.labels .row', { hasText: 'waits' }).first().boundingBox())!;
