@@ -40,7 +40,8 @@ let current: Channel | null = null;
 let view: Promise<View> | null = null;
 /** The newest state that is not saved yet. */
 let unsaved: HandOver | null = null;
-let savedMessagesOf: Arrangement['messagesOf'] = null;
+/** The last arrangement without its zoom, as JSON. */
+let lastLayout = '';
 
 interface View {
   readonly parts: Awaited<ReturnType<typeof startView>>;
@@ -77,20 +78,21 @@ function openChannel(): Channel {
 }
 
 /**
- * At most ten times a second, because a live trace changes the state without a pause. A switch of the view is saved at once: if the page
- * were closed before, the next run would open in the other view.
+ * Saves at most ten times a second, because a live trace or a zoom changes the state without a pause. The rest of the arrangement is
+ * saved at once, because the page may be closed next.
  */
 function saveView(savedView: HandOver['savedView'], arrangement: Arrangement): void {
   if (unsaved === null) setTimeout(handOver, 100);
   unsaved = { savedView, arrangement };
-  if (arrangement.messagesOf !== savedMessagesOf) handOver();
+  const layout = JSON.stringify({ ...arrangement, zoom: null });
+  if (layout !== lastLayout) handOver();
+  lastLayout = layout;
 }
 
 function handOver(): void {
   if (unsaved === null) return;
   editor.setState({ savedView: unsaved.savedView } satisfies PersistedState);
   post({ kind: 'handOver', view: JSON.stringify(unsaved) });
-  savedMessagesOf = unsaved.arrangement.messagesOf;
   unsaved = null;
 }
 

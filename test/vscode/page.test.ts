@@ -116,6 +116,32 @@ it('hands the choice of a view over at once, because the page may be closed next
   expect(handedOver.map(({ view }) => JSON.parse(view).arrangement.messagesOf)).toEqual([null]);
 });
 
+it('hands the width of the details over without waiting for a timer', async ({ onTestFinished }) => {
+  const w = await openRun('words');
+  const handedOver = [];
+  (await w.timeline()).onDidReceiveMessage(({ kind, view }) => kind === 'handOver' && handedOver.push(JSON.parse(view).arrangement.sizes));
+  await shown('.labels .row', 'greet');
+  const resumeTimers = await page.evaluateHandle(async () => {
+    const [start, postponed] = [setTimeout, []];
+    globalThis.setTimeout = (...args) => void postponed.push(args);
+    // A save that is already waiting runs before this timer.
+    await new Promise((done) => start(done, 100));
+    return () => {
+      globalThis.setTimeout = start;
+      for (const args of postponed) start(...args);
+    };
+  });
+  onTestFinished(() => resumeTimers.evaluate((resume) => resume()));
+  const separator = page.getByRole('separator', { name: 'Panel width' });
+  await separator.press('ArrowLeft');
+  const sizes = await page
+    .locator('.view')
+    .first()
+    .evaluate((frame) => frame.style.cssText);
+  expect(sizes).not.toBe('');
+  await expect.poll(() => handedOver.at(-1)).toBe(sizes);
+});
+
 it('opens the source line at a double-click on a wait', async () => {
   const w = await openRun('wrong');
   const row = (await page.locator('.labels .row', { hasText: 'waits' }).first().boundingBox())!;

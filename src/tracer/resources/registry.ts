@@ -14,7 +14,7 @@ const maxWatched = 12_000;
 /** Reading so many takes about 0.1 ms. New and touched resources are always read, and the others take turns. */
 const maxReadsPerTurn = 400;
 const minSweepInterval = 256;
-/** Between two readings. This limits the memory that a long callback can tie up. */
+/** At most so many subjects are held for a use between two readings. This limits the memory that a long callback can tie up. */
 const maxHolds = 20;
 
 /** An object that is only told apart from others, such as a lock, has its id in place of a resource. */

@@ -87,7 +87,7 @@ export class History implements Watch {
     recorder.observe('thingStep', stacks.siteOf(frame), { thing: resource.id, step, amount, detail, packageSource: stacks.packageSite() });
   }
 
-  /** An event or a call without a record can change the state too. The program may then drop the subject before that state is read. */
+  /** A step holds its subject until the state is read. This does the same for an event or a call that has no step, if there is room. */
   noteUse(subject: object): void {
     const hasEnded = this.#state === closed || this.#resource.hasEndedEarly;
     if (this.#isDescribed && !hasEnded) this.#tracer.registry.holdUntilRead(this.#resource, subject);
