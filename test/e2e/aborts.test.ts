@@ -2,7 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { noStalls } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { record } from './support/record.ts';
@@ -60,7 +59,7 @@ describe.each(nodes)('abort signals under Node $version', ({ path }) => {
 
   it('level watch records no aborts, and the program behaves the same when traced @variant', async () => {
     const untraced = await run(path, ['aborts.mjs'], { cwd: folder });
-    const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder, thresholds: noStalls });
+    const { trace, ...traced } = await record(['--level', 'watch', 'aborts.mjs'], { node: path, cwd: folder });
     expect(traced).toEqual(untraced);
     const lines = exportLines(trace);
     expect(lines.filter(({ type, kind }) => type === 'span' && kind === 'look')).toEqual([]);

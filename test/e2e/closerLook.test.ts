@@ -9,7 +9,7 @@ import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { lookCloser } from '../../src/host/runFolder/lookCloser.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
-import { neverNs, noStalls, withoutAutomaticLooks } from '../support/anySpeed.ts';
+import { neverNs, realThresholds } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { startDirectly } from './support/directRun.ts';
 import { record } from './support/record.ts';
@@ -36,18 +36,14 @@ async function serve(
 
 describe.each(nodes)('a server under Node $version', ({ path }) => {
   it('records the first request after a demand for a closer look in full detail, although it was idle', async () => {
-    const trace = await serve(
-      path,
-      async (get, folder, pid) => {
-        await get('/before');
-        await untilAsleep(pid);
-        lookCloser(folder, 3600e9);
-        // The server need not run meanwhile: a request makes it check for a demand, if its last check is at least this old.
-        await setTimeout(100);
-        await get('/after');
-      },
-      withoutAutomaticLooks,
-    );
+    const trace = await serve(path, async (get, folder, pid) => {
+      await get('/before');
+      await untilAsleep(pid);
+      lookCloser(folder, 3600e9);
+      // The server need not run meanwhile: a request makes it check for a demand, if its last check is at least this old.
+      await setTimeout(100);
+      await get('/after');
+    });
     const lines = linesOf(trace);
     const look = spansOf(lines, 'look').find(({ name }) => name === 'on demand')!;
     const [before, after] = spansOf(lines, 'request');
@@ -58,7 +54,7 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
   });
 
   it('takes a closer look by itself after a stall, and reports the line that has blocked the request', async () => {
-    const trace = await serve(path, (get) => get('/block'));
+    const trace = await serve(path, (get) => get('/block'), realThresholds);
     expect(spansOf(linesOf(trace), 'look')[0]?.name).toBe('stall');
     expect(collectFindings(trace).map(({ rule, name }) => `${rule} ${name}`)).toContain('event-loop-blocked handle');
   });
@@ -67,7 +63,7 @@ describe.each(nodes)('a server under Node $version', ({ path }) => {
     ['/fail', 'error'],
     ['/slow', 'slow request'],
   ])('takes a closer look by itself after %s @variant', async (route, reason) => {
-    const lines = linesOf(await serve(path, (get) => get(route), noStalls));
+    const lines = linesOf(await serve(path, (get) => get(route), { lookNs: neverNs }));
     expect(spansOf(lines, 'look')[0]?.name).toBe(reason);
   });
 });
@@ -86,7 +82,7 @@ setTimeout(() => {
 it.each(nodes)('stack traces during a closer look are those of the untraced program, under Node $version @variant', async ({ path }) => {
   const file = join(makeFolder(), 'stacks.cjs');
   writeFileSync(file, stacksAfterStall);
-  const { stdout, trace } = await record(['--level', 'watch', file], { node: path, thresholds: { lookNs: neverNs } });
+  const { stdout, trace } = await record(['--level', 'watch', file], { node: path, thresholds: { ...realThresholds, lookNs: neverNs } });
   expect(spansOf(await exportLines(trace), 'look')).not.toEqual([]);
   expect(stdout).toBe((await run(path, [file])).stdout);
 });

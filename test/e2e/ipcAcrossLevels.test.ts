@@ -1,7 +1,7 @@
 // A thread can change its level between two messages of an IPC channel.
 
 import { expect, it } from 'vitest';
-import { neverNs, noStalls } from '../support/anySpeed.ts';
+import { neverNs } from '../support/anySpeed.ts';
 import { recordSource } from './support/record.ts';
 import { exportLinesOf } from './support/runs.ts';
 
@@ -21,7 +21,7 @@ else {
 }`;
 
 it('each message has its own receive, also the first one in a closer look', async () => {
-  const { trace } = await recordSource('echo.mjs', program, ['--level', 'watch'], { thresholds: { ...noStalls, lookNs: neverNs } });
+  const { trace } = await recordSource('echo.mjs', program, ['--level', 'watch'], { thresholds: { lookNs: neverNs } });
   const receives = exportLinesOf(trace, 'message').map(({ receive }) => receive);
   expect(exportLinesOf(trace, 'span').map(({ kind }) => kind)).toContain('look');
   expect(receives).not.toContain(null);

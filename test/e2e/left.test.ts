@@ -15,6 +15,7 @@ import { reportRun } from '../../src/cli/summary/runReport.ts';
 import { historyMarkdown } from '../../src/cli/tools/historyMarkdown.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
+import { realThresholds } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -146,8 +147,8 @@ globalThis.members = () => [jobs, byId];`;
 it('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
   const cwd = makeProject();
   const started = Promise.withResolvers<string>();
-  // On a crowded machine, a snapshot can outlast the default limit.
-  const options = { node, cwd, env, onOutput: started.resolve, thresholds: { stopDelayMs: 600_000 } };
+  // A snapshot must not count as a stall.
+  const options = { node, cwd, env, onOutput: started.resolve, thresholds: { stallNs: realThresholds.stallNs } };
   const ending = recordWithSnapshot(['--variables', 'holders.mjs', 'stay'], options);
   const pid = Number(await started.promise);
   let hasEnded = false;

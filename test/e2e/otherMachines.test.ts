@@ -12,7 +12,7 @@ import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { spanCode } from '../../src/model/codes.ts';
 import { counterKinds } from '../../src/model/vocabulary.ts';
 import { totalsOf } from '../../src/replay/totals/runTotals.ts';
-import { noStalls } from '../support/anySpeed.ts';
+import { realThresholds } from '../support/anySpeed.ts';
 import { readerProblems } from '../support/timeLaws.ts';
 import { startDirectly } from './support/directRun.ts';
 import { recordSource } from './support/record.ts';
@@ -23,13 +23,18 @@ it('without samples of the launcher and without the addon, a call that waits is 
   const file = join(makeFolder(), 'app.cjs');
   const wait = `require('child_process').execFileSync(process.execPath, ['-e', 'setTimeout(() => {}, 600)'])`;
   writeFileSync(file, `setTimeout(() => ${wait}, 150);`);
-  const times = timeByState(await startDirectly(process.execPath, file, { level: 'full', writeMode: 'buffered' }).trace, 0, 0, Infinity);
+  const times = timeByState(
+    await startDirectly(process.execPath, file, { level: 'full', writeMode: 'buffered', thresholds: realThresholds }).trace,
+    0,
+    0,
+    Infinity,
+  );
   expect(times.offCpu).toBeGreaterThan(300e6);
   expect(times.blocked).toBe(0);
 });
 
 it('only the first call of fetch is recorded as loading', async () => {
-  const { trace } = await recordSource('app.mjs', "await fetch('data:,a'); await fetch('data:,b');", [], { thresholds: noStalls });
+  const { trace } = await recordSource('app.mjs', "await fetch('data:,a'); await fetch('data:,b');");
   expect(observationsOf(loadTrace(trace).trace, 'nodeLoading')).toHaveLength(1);
 });
 
@@ -38,14 +43,14 @@ it('the samples of a stall show that Node.js loads another part of itself', asyn
   const source = `const get = new Function('for (const end = Date.now() + 300; Date.now() < end; );');
 for (const version of [1, 2]) Object.defineProperty(globalThis, Symbol.for('undici.globalDispatcher.' + version), { get, configurable: true });
 setTimeout(() => new Headers(), 20);`;
-  const { trace } = await recordSource('app.cjs', source);
+  const { trace } = await recordSource('app.cjs', source, [], { thresholds: realThresholds });
   expect(observationsOf(loadTrace(trace).trace, 'nodeLoading')).not.toEqual([]);
 });
 
 it('every reader counts the time by which a timer was overdue', async () => {
   const source = `async function victim() { await new Promise((resolve) => setTimeout(resolve, 10)); }
 setImmediate(() => { victim(); for (const end = Date.now() + 320; Date.now() < end; ); });`;
-  const { cwd, trace } = await recordSource('app.cjs', source, ['--level', 'full']);
+  const { cwd, trace } = await recordSource('app.cjs', source, ['--level', 'full'], { thresholds: realThresholds });
   const info = JSON.parse((await runCliHere(cwd, 'info', '--json', trace)).stdout);
   const { manifest, threads } = readRecordedRun(trace);
   const summed = totalsOf(manifest, threads);
@@ -70,7 +75,10 @@ const asleep = pause();
 process.env.SLEPT_SECONDS = 3600;
 await asleep;
 await pause();`;
-    const ending = await recordSource('app.mjs', source, ['--level', level], { env: { ...process.env, LD_PRELOAD: library } });
+    const ending = await recordSource('app.mjs', source, ['--level', level], {
+      env: { ...process.env, LD_PRELOAD: library },
+      thresholds: realThresholds,
+    });
     const { trace } = loadTrace(ending.trace);
     const { spans } = trace;
     expect(summarizeTrace(trace).functions.filter(({ readyNs }) => readyNs > 3500e9)).toEqual([]);

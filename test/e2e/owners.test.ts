@@ -8,7 +8,6 @@ import { createInterface } from 'node:readline';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { ownerOf } from '../../src/analysis/attribution/owners.ts';
 import { taskCode } from '../../src/model/codes.ts';
-import { noStalls } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { byEffort, isThorough } from '../support/thorough.ts';
 import { startDirectly } from './support/directRun.ts';
@@ -51,7 +50,7 @@ type Counts = Record<'recorded' | 'presumed' | 'unknown' | 'wrongRecorded' | 'wr
 async function countLinks(node: string, level: 'full' | 'watch', counts: Counts, basesOfBound: Set<string | undefined>) {
   vi.stubEnv('REDIS_PORT', String(await startRedis()));
   onTestFinished(() => void vi.unstubAllEnvs());
-  const run = startDirectly(node, join(programs, 'levels/ownTruth.mjs'), { level, thresholds: { ...noStalls, lookNs: 1 } });
+  const run = startDirectly(node, join(programs, 'levels/ownTruth.mjs'), { level, thresholds: { lookNs: 1 } });
   const lines = createInterface(run.child.stdout)[Symbol.asyncIterator]();
   await sendRequests(Number((await lines.next()).value));
   const truth: number[] = JSON.parse((await lines.next()).value!);

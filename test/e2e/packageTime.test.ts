@@ -7,6 +7,7 @@ import { type CheckReport, createCheckReport } from '../../src/cli/check/checkRe
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { spanCode } from '../../src/model/codes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { realThresholds } from '../support/anySpeed.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
 import { factsIn } from './support/factsIn.ts';
 import { record } from './support/record.ts';
@@ -43,7 +44,7 @@ beforeAll(async () => {
   mkdirSync(join(cwd, 'node_modules/slow'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/slow/index.js'), library);
   writeFileSync(join(cwd, 'main.cjs'), program);
-  const traced = await record(['--level', 'full', 'main.cjs'], { node: process.execPath, cwd });
+  const traced = await record(['--level', 'full', 'main.cjs'], { node: process.execPath, cwd, thresholds: realThresholds });
   ({ trace } = loadTrace(traced.trace));
   [report, stdout, facts] = [createCheckReport(trace, null), traced.stdout, factsIn(traced.trace)];
 });

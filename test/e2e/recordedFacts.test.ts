@@ -175,7 +175,7 @@ async function expectFacts(program: string, expected: readonly string[], options
 
 it('the tracer records the facts of programs that end, and takes no state that another method has changed for a flag', async () => {
   const files = ['flag-left-set/stateMachine.mjs', ...Object.keys(ending)].map(fileOf);
-  const options = { node: process.execPath, cwd: makeFolder(), thresholds: noStalls };
+  const options = { node: process.execPath, cwd: makeFolder() };
   const facts = factsIn((await record(['--level=full', join(programs, 'inSequence.cjs'), ...files], options)).trace);
   expect(storedFacts(ending).filter((fact) => !facts.has(fact))).toEqual([]);
   expect([...facts].filter((fact) => fact.startsWith('flagLeft flag-left-set/stateMachine'))).toEqual([]);

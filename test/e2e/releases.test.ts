@@ -6,7 +6,6 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
 import type { GlobalState } from '../../src/analysis/nodes/searchCuts.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
-import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import {
   clusterRelease,
   type Fields,
@@ -59,7 +58,7 @@ describe('a program for an earlier release', () => {
     );
     expect([code, JSON.parse(stderr).level]).toEqual([0, 'light']);
     const args = ['--level', 'light', '--recording', 'buffered', 'steps.mjs', '50'];
-    const { trace } = await record(args, { node: process.execPath, cwd, thresholds: withoutAutomaticLooks });
+    const { trace } = await record(args, { node: process.execPath, cwd });
     for (const path of ['a.ctrace', trace]) {
       const info: unknown = JSON.parse((await runCliHere(cwd, 'info', path, '--json')).stdout);
       expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });

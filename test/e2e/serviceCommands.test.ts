@@ -7,7 +7,6 @@ import { callsOf } from '../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, unreadFrom } from '../../src/analysis/attribution/commandFacts.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
-import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { startFakeRedis } from '../support/fakeRedis.ts';
 import { recordedBytesOf } from '../support/recordedBytes.ts';
 import { factsIn } from './support/factsIn.ts';
@@ -18,7 +17,7 @@ async function recordClient(...options: readonly string[]) {
   const answered = makeFolder();
   const port = await startFakeRedis((name) => writeFileSync(join(answered, name), ''));
   const args = [...options, 'services/client.cjs', String(port), answered];
-  const ended = await record(args, { node: process.execPath, thresholds: withoutAutomaticLooks });
+  const ended = await record(args, { node: process.execPath });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
   expect(recordedBytesOf(ended.trace)).not.toMatch(/hush|valueSecret/);
   const { trace } = loadTrace(ended.trace);

@@ -7,6 +7,7 @@ import { timeByState } from '../../src/analysis/account/threadStates.ts';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { spanCode } from '../../src/model/codes.ts';
+import { realThresholds } from '../support/anySpeed.ts';
 import { factsIn } from './support/factsIn.ts';
 import { waitUntil } from './support/flightServer.ts';
 import { recordSource } from './support/record.ts';
@@ -29,7 +30,10 @@ async function continueLater(pid: number): Promise<void> {
 it.runIf(process.platform === 'linux').each(['full', 'watch'])(
   'a stop is no stall, and starts no closer look, at level %s @variant %#',
   async (level) => {
-    const ending = await recordSource('app.cjs', source, ['--level', level], { onOutput: (pid) => void continueLater(Number(pid)) });
+    const ending = await recordSource('app.cjs', source, ['--level', level], {
+      thresholds: realThresholds,
+      onOutput: (pid) => void continueLater(Number(pid)),
+    });
     const { trace } = loadTrace(ending.trace);
     expect([ending.code, collectFindings(trace), trace.spans.kind.includes(spanCode.look)]).toEqual([0, [], false]);
     expect(timeByState(trace, 0, 0, Infinity).stopped).toBeGreaterThan(0);

@@ -10,7 +10,6 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { spanCode, taskCode } from '../../src/model/codes.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { lineOf } from '../../src/viewmodel/table/cells.ts';
-import { noStalls } from '../support/anySpeed.ts';
 import { factsIn } from './support/factsIn.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
@@ -43,7 +42,7 @@ let [file, trace] = [] as unknown as [string, Trace];
 beforeAll(async () => {
   const cwd = makeFolder();
   writeFileSync(join(cwd, 'app.cjs'), program);
-  file = (await record(['--level=full', 'app.cjs'], { node: process.execPath, cwd, thresholds: noStalls })).trace;
+  file = (await record(['--level=full', 'app.cjs'], { node: process.execPath, cwd })).trace;
   ({ trace } = loadTrace(file));
 });
 

@@ -7,7 +7,7 @@ import { findOverfills } from '../../src/analysis/failures/overfilledBuffers.ts'
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { tickNs } from '../../src/model/contract/levels.ts';
 import { countActivities, countRequests } from '../../src/report/activityCounts.ts';
-import { noStalls, withoutAutomaticLooks } from '../support/anySpeed.ts';
+import { realThresholds } from '../support/anySpeed.ts';
 import { nodes } from '../support/nodes.ts';
 import { onlyThorough } from '../support/thorough.ts';
 import { checkTrace } from '../support/traceInvariants.ts';
@@ -67,10 +67,7 @@ async function recordWaits(node: string, mode: string, level: string): Promise<r
 
 it('a thread under load omits short calls, says so, and records each long wait of the full level @variant', async () => {
   const full = await fullLines(process.execPath, 'mapped');
-  const traced = await record([...watch, join(programs, 'levels/loaded.mjs')], {
-    node: process.execPath,
-    thresholds: withoutAutomaticLooks,
-  });
+  const traced = await record([...watch, join(programs, 'levels/loaded.mjs')], { node: process.execPath });
   const { trace } = loadTrace(traced.trace);
   expect(checkTrace(trace)).toEqual([]);
 
@@ -92,7 +89,7 @@ const [healthy, stuck] = [new PassThrough().resume(), new Writable({ objectMode:
 for (let count = 0; count < 20_000; count++) healthy.write('x');
 setTimeout(() => { for (let count = 0; count < 200_000; count++) stuck.write(count); }, 200);`,
   );
-  const trace = await startDirectly(process.execPath, file, { level: 'watch', thresholds: noStalls }).trace;
+  const trace = await startDirectly(process.execPath, file, { level: 'watch' }).trace;
   expect(findOverfills(trace).map(({ source }) => trace.sources.line[source])).toEqual([4]);
 });
 
@@ -100,7 +97,7 @@ it('records a long call that follows a stall in the same turn @variant', async (
   const file = join(makeFolder(), 'afterStall.cjs');
   const spin = 'for (const start = Date.now(); Date.now() - start < 80; );';
   writeFileSync(file, ['first', 'second', 'third'].map((name) => `setImmediate(async function ${name}() { ${spin} });`).join('\n'));
-  const { tasks, strings } = await startDirectly(process.execPath, file, { level: 'watch' }).trace;
+  const { tasks, strings } = await startDirectly(process.execPath, file, { level: 'watch', thresholds: realThresholds }).trace;
   expect([...tasks.name].map((name) => strings[name])).toEqual(expect.arrayContaining(['first', 'second', 'third']));
 });
 
@@ -118,8 +115,7 @@ async function computes() {
 }
 computes();`,
     );
-    const { tasks, slices, strings } = await startDirectly(process.execPath, file, { level: 'watch', writeMode, thresholds: noStalls })
-      .trace;
+    const { tasks, slices, strings } = await startDirectly(process.execPath, file, { level: 'watch', writeMode }).trace;
     const first = [...slices.task].findIndex((task) => strings[tasks.name[task]] === 'computes');
     expect(slices.endNs.at(first) - slices.startNs.at(first)).toBeGreaterThan(290e6);
   },
@@ -165,7 +161,7 @@ describe.each(nodes)('at level watch under Node $version', ({ path }) => {
   ])('writes nothing for a turn that has short calls and %s', async (_what, statement) => {
     const file = join(makeFolder(), 'turns.mjs');
     writeFileSync(file, `let rest = 20_000;\nasync function step() {\n  ${statement}\n  if (--rest > 0) setImmediate(step);\n}\nstep();`);
-    const { header } = await startDirectly(path, file, { level: 'watch', thresholds: noStalls }).trace;
+    const { header } = await startDirectly(path, file, { level: 'watch' }).trace;
     // Each tick can find one call in progress, however short the calls are.
     expect(header.records).toBeLessThan(1000 + (10 * header.durationNs) / tickNs);
   });

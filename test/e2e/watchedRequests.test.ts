@@ -7,7 +7,6 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { anchorOf } from '../../src/viewmodel/causes/anchor.ts';
-import { withoutAutomaticLooks } from '../support/anySpeed.ts';
 import { storedTrace } from '../support/storedRuleTraces.ts';
 import { record } from './support/record.ts';
 import { programs } from './support/runs.ts';
@@ -15,7 +14,7 @@ import { programs } from './support/runs.ts';
 const program = 'slow-await/watchedRequests.mjs';
 
 async function recordWithoutLooks(): Promise<Trace> {
-  const options = { node: process.execPath, thresholds: withoutAutomaticLooks };
+  const options = { node: process.execPath };
   return loadTrace((await record(['--level', 'watch', join(programs, 'rules', program)], options)).trace).trace;
 }
 

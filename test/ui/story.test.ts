@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { record } from '../e2e/support/record.ts';
-import { noStalls } from '../support/anySpeed.ts';
 import { storedPathOf } from '../support/storedRuleTraces.ts';
 import { type Color, createUiFixture, isNear, themeColor, type UiFixture, waitForPaint } from './support/openPage.ts';
 
@@ -119,7 +118,7 @@ it('the graph of messages is also a list', async () => {
 it('a run without findings announces how many tasks were checked, and shows its last output with words', async () => {
   const file = join(fixture.folder, 'app.mjs');
   writeFileSync(file, `console.log('first'); console.log('done'); console.log('---');`);
-  const opened = await fixture.openTrace((await record([file], { node: process.execPath, thresholds: noStalls })).trace);
+  const opened = await fixture.openTrace((await record([file], { node: process.execPath })).trace);
   await opened.page.locator('[role=status]', { hasText: /No problems found in \d+ task/ }).waitFor({ state: 'attached' });
   expect(await opened.page.locator('.last-output').textContent()).toBe('Last output: “done”');
 });

@@ -14,7 +14,6 @@ import { contentKey } from '../../src/model/contentKey.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { record } from '../e2e/support/record.ts';
-import { noStalls } from '../support/anySpeed.ts';
 import { sourceOfTrace } from '../support/sourceOfTrace.ts';
 import { createUiFixture, type UiFixture } from './support/openPage.ts';
 
@@ -26,7 +25,7 @@ let trace: Trace;
 let source: TimelineSource;
 
 async function recordValues(file: string): Promise<string> {
-  return (await record(['--variables', file], { node: process.execPath, cwd: process.cwd(), thresholds: noStalls })).trace;
+  return (await record(['--variables', file], { node: process.execPath, cwd: process.cwd() })).trace;
 }
 
 beforeAll(async () => {

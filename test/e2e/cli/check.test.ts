@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readFileSync, statSync, truncateSync } from 'n
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import type { CheckReport, ReportedFinding } from '../../../src/cli/check/checkReport.ts';
+import type { CheckReport } from '../../../src/cli/check/checkReport.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
 import { lazily } from '../support/inTurn.ts';
@@ -31,10 +31,6 @@ async function record(source: string, takesHeapSnapshot = false) {
 }
 
 const recordFailing = lazily(() => record(failing, true));
-
-/** On a busy machine, there may be additional stalls. */
-const withoutStalls = (findings: readonly ReportedFinding[]): readonly ReportedFinding[] =>
-  findings.filter(({ rule }) => rule !== 'event-loop-blocked');
 
 describe('check', () => {
   it('prints no error if the reader of its output has gone, and keeps its exit code @variant', async () => {
@@ -71,7 +67,7 @@ describe('check', () => {
     });
     expect(report.criticalPath[0]).toEqual({ what: 'started', name: 'app.mjs', place: null, ns: expect.any(Number) });
     const file = join(folder, 'app.mjs');
-    expect(withoutStalls(findings)).toEqual([
+    expect(findings).toEqual([
       {
         rule: 'unhandled-rejection',
         severity: 'error',

@@ -7,6 +7,7 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { findLatestTrace } from '../../../src/host/traces/tracesFolder.ts';
 import { pathInPackage } from '../../../src/model/packageName.ts';
 import { describeMemoryGrowth } from '../../../src/report/memoryGrowth.ts';
+import { realThresholds } from '../../support/anySpeed.ts';
 import { runCli } from '../../unit/cli/commandLine.ts';
 import { recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
@@ -112,7 +113,7 @@ it('names what has piled up in the heap, although it is gone at the end', async 
 it('reports no stall, which the probes may have caused', async () => {
   const source = `setTimeout(() => {}, 20);
     setTimeout(() => { for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ); });`;
-  const { findings, missing } = check((await recordSource('stall.mjs', source, ['--deep'])).trace);
+  const { findings, missing } = check((await recordSource('stall.mjs', source, ['--deep'], { thresholds: realThresholds })).trace);
   expect(findings).toEqual([]);
   expect(missing).toContainEqual(expect.stringContaining('Stalls of the event loop were not checked'));
 });

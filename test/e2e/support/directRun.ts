@@ -10,6 +10,7 @@ import { writeManifest } from '../../../src/host/runFolder/runFolder.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { makeTemporaryFolder } from '../../../src/ownFiles/ownFiles.ts';
+import { anySpeed } from '../../support/anySpeed.ts';
 import { makeFolder, root } from './runs.ts';
 
 export interface DirectRun {
@@ -26,7 +27,9 @@ export function startDirectly(
 ): DirectRun {
   const folder = makeTemporaryFolder(makeFolder());
   const preload = join(root, 'dist/preload.cjs');
-  const { manifest, contract } = prepareRun(folder, { command: [file], cwd: root, environment: process.env, preload, ...options });
+  const thresholds = { ...anySpeed, ...options.thresholds };
+  const recording = { command: [file], cwd: root, environment: process.env, preload, ...options, thresholds };
+  const { manifest, contract } = prepareRun(folder, recording);
   const child = spawn(node, [file], { env: programEnvironment(process.env, contract), stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const trace = once(child, 'exit').then(([code, signal]) => {

@@ -64,8 +64,8 @@ export async function expectPlace(project: Case, path: string): Promise<void> {
     cwd: folder,
     env: { ...process.env, NODE_OPTIONS: project.options },
   });
-  const places = collectFindings(loadTrace(trace).trace)
-    .filter(({ rule }) => rule !== 'event-loop-blocked')
-    .map(({ location }) => (location === null ? 'unknown' : `${relative(folder, location.file)}:${location.line}:${location.column}`));
+  const places = collectFindings(loadTrace(trace).trace).map(({ location }) =>
+    location === null ? 'unknown' : `${relative(folder, location.file)}:${location.line}:${location.column}`,
+  );
   expect(places).toEqual([project.place]);
 }

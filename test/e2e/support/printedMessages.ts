@@ -2,7 +2,6 @@
 
 import { expect } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { withoutAutomaticLooks } from '../../support/anySpeed.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 import { byPair, edgesOf, printedEdges } from './edges.ts';
 import { record } from './record.ts';
@@ -15,7 +14,7 @@ function argumentsOf(program: string): readonly string[] {
 
 /** `program`: a file with its arguments, or several files for one process. */
 export async function expectPrintedMessages(program: string, level: string, path: string): Promise<void> {
-  const options = { node: path, cwd: `${programs}/transports`, thresholds: withoutAutomaticLooks };
+  const options = { node: path, cwd: `${programs}/transports` };
   const traced = await record(['--level', level, ...argumentsOf(program)], options);
   expect(traced.stderr).toBe('');
   const printed = printedEdges(traced.stdout);

@@ -5,9 +5,12 @@ import { join } from 'node:path';
 import { type RunRequest, runTraced } from '../../../src/host/launch/runTraced.ts';
 import { parseOptions } from '../../../src/host/options/parseOptions.ts';
 import { readRecordingOptions, recordingKinds } from '../../../src/host/options/readRecording.ts';
+import { anySpeed } from '../../support/anySpeed.ts';
 import { makeFolder, programs, rejectTracerFailures, root, type TracedEnding } from './runs.ts';
 
-interface RecordOptions extends Pick<RunRequest, 'thresholds' | 'onOutput' | 'out'> {
+interface RecordOptions extends Pick<RunRequest, 'onOutput' | 'out'> {
+  /** Absent ones are those of {@link anySpeed}. */
+  readonly thresholds?: RunRequest['thresholds'];
   readonly node: string;
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
@@ -37,7 +40,7 @@ export async function record(
     command: [first, ...rest],
     cwd,
     environment: env,
-    ...(thresholds && { thresholds }),
+    thresholds: { ...anySpeed, ...thresholds },
     // The launcher would start any other Node.js once more, to ask for its version.
     node: node === process.execPath ? undefined : node,
     out: trace,

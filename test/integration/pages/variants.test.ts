@@ -7,7 +7,6 @@ import { defaultRowOptions } from '../../../src/layout/rows.ts';
 import { noIndexes } from '../../../webview/state/viewState.ts';
 import { record } from '../../e2e/support/record.ts';
 import { runCliHere } from '../../e2e/support/runCliHere.ts';
-import { noStalls } from '../../support/anySpeed.ts';
 import { runOfWorkers } from '../../support/generatedRuns.ts';
 import { createUiFixture, type UiFixture } from '../../ui/support/openPage.ts';
 import { openRunPage, sampleRun } from '../../ui/support/openRunPage.ts';
@@ -34,7 +33,7 @@ it('a program that the user has stopped has neither failed nor succeeded', async
 it('a run with code that was not instrumented has no tick, and says which code and why', async () => {
   const file = join(fixture.folder, 'evaluates.cjs');
   writeFileSync(file, `require('vm').runInThisContext('(async () => {})()', __dirname + '/plugin.js');`);
-  const opened = await fixture.openTrace((await record([file], { node: process.execPath, thresholds: noStalls })).trace);
+  const opened = await fixture.openTrace((await record([file], { node: process.execPath })).trace);
   const lines = opened.page.getByRole('region', { name: 'Findings' }).locator('p');
   await expect
     .poll(() => lines.allTextContents())

@@ -10,6 +10,7 @@ import { exportNdjson } from '../../../src/interchange/ndjson.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { startDirectly } from '../../e2e/support/directRun.ts';
 import { type Line, makeFolder, programs } from '../../e2e/support/runs.ts';
+import { realThresholds } from '../../support/anySpeed.ts';
 import { nodes } from '../../support/nodes.ts';
 import { onlyThorough } from '../../support/thorough.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
@@ -74,7 +75,7 @@ it.each(switchings)(
   async ({ path, writeMode }) => {
     const file = join(makeFolder(), 'random.mjs');
     writeFileSync(file, programOf(fc.sample(awaited, { numRuns: 30 })));
-    const run = startDirectly(path, file, { level: 'watch', writeMode });
+    const run = startDirectly(path, file, { level: 'watch', writeMode, thresholds: realThresholds });
     let changes = 0;
     const timer = setInterval(() => lookCloser(run.folder, changes++ % 2 === 0 ? 3600e9 : 0), 37);
     const trace = await run.trace.finally(() => clearInterval(timer));
