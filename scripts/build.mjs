@@ -7,6 +7,7 @@ import { installNative } from './buildNative.mjs';
 import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
 import { escapeToAscii } from './escapeToAscii.mjs';
 import { writeLicenses } from './licenses.mjs';
+import { ownBuiltIns } from './ownBuiltIns.mjs';
 import { packTemplates } from './packTemplates.mjs';
 
 const isDevelopment = process.argv.includes('--development');
@@ -90,7 +91,7 @@ async function buildForNode(name, input) {
     logLevel: 'warning',
     // A script from the code cache has no `import()`.
     ...(name === 'commandLine' && { supported: { 'dynamic-import': false } }),
-    ...(name === 'tracer' && { define: { packageVersion: JSON.stringify(version) } }),
+    ...(name === 'tracer' && { define: { packageVersion: JSON.stringify(version) }, plugins: [ownBuiltIns] }),
     ...(name === 'compile' && compilerOptions),
     // The library salts its markers, and must not take a replay's seeded numbers for that.
     ...(name === 'globs' && { define: { 'Math.random': 'Number' } }),

@@ -78,7 +78,7 @@ describe('contents of the bundles', () => {
   }
 
   it.each(['preload', 'tracer'])('the %s bundle contains only tracer, ownFiles, model and node:*', (bundle) => {
-    expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:)/)).toEqual([]);
+    expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:|own-built-ins:)/)).toEqual([]);
   });
 
   it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names, commands and annotations', () => {

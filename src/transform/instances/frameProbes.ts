@@ -91,8 +91,15 @@ function operandsOf(path: FunctionPath, name: string, traits: number, probed: Re
     encodeFunctionFacts({ traits, name, selector: selectorOf(path, walk), parameters: parameters.map(([key]) => key) }),
   );
   const target = hasArguments && !node.async && (node.kind ?? 'constructor') === 'constructor' ? ',new.target' : '';
-  const values = parameters.map(([, value]) => value).join();
-  return escapeNonAscii(`${facts},${outerFrameOf(path, probed)},${selfOf(path, target !== '', walk)},[${values}]${target}`);
+  const values = valuesOf(parameters.map(([, value]) => value));
+  return escapeNonAscii(`${facts},${outerFrameOf(path, probed)},${selfOf(path, target !== '', walk)},${values}${target}`);
+}
+
+/** A spread of the rest parameter would call the iterator of arrays, which the program may have replaced. */
+function valuesOf(values: readonly string[]): string {
+  const rest = values.at(-1);
+  if (!rest?.startsWith('...')) return `[${values.join()}]`;
+  return `${G}.n.R([${values.slice(0, -1).join()}],${rest.slice('...'.length)})`;
 }
 
 /** The value of its first `switch`, or else one that it compares with several texts. */

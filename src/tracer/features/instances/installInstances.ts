@@ -96,6 +96,11 @@ function createFrameProbes(stack: CallStack, frames: Map<number, Frame>): object
       guarded(part, enter, stack, outer, self, values, target);
       return stack.top;
     },
+    /** Appends the items of a rest parameter to the other values. */
+    R(values: unknown[], rest: readonly unknown[]): unknown[] {
+      for (let at = 0; at < rest.length; at++) values[values.length] = rest[at];
+      return values;
+    },
     r(frame: Frame, result: unknown): unknown {
       frame.result = result;
       return result;
