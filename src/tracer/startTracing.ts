@@ -34,6 +34,7 @@ import { ipcChannels } from './features/messages/ipcChannels.ts';
 import { portMessages } from './features/messages/portMessages.ts';
 import { socketMessages } from './features/messages/socketMessages.ts';
 import { changedFields } from './features/nodes/changedFields.ts';
+import { failedListens } from './features/nodes/failedListens.ts';
 import { identity } from './features/nodes/followIdentity.ts';
 import { annotations } from './features/nodes/installAnnotations.ts';
 import { instanceLabels } from './features/nodes/instanceLabels.ts';
@@ -136,6 +137,7 @@ const features: readonly Feature[] = [
   sqliteCommands,
   openHandles,
   connectionEnds,
+  failedListens,
   unreadResponses,
   secondResponses,
   workOrigins,

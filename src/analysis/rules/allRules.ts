@@ -17,6 +17,7 @@ import { ignoredBackpressure } from './ignored-backpressure/rule.ts';
 import { invariantViolated } from './invariant-violated/rule.ts';
 import { keepsProcessOpen } from './keeps-process-open/rule.ts';
 import { lateListener } from './late-listener/rule.ts';
+import { listenFailed } from './listen-failed/rule.ts';
 import { listenersPileUp } from './listeners-pile-up/rule.ts';
 import { messageRace } from './message-race/rule.ts';
 import { neverSettled } from './never-settled/rule.ts';
@@ -47,6 +48,7 @@ export const rules: readonly Rule[] = [
   sharedTransaction,
   transactionLeftOpen,
   resourceExhausted,
+  listenFailed,
   uncaughtException,
   unhandledRejection,
   lateListener,

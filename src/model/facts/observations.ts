@@ -511,6 +511,14 @@ const rows = {
   },
   /** A command has had no record for lack of budget. It is repeated at most every five seconds. */
   commandsOmitted: {},
+  /** The thread had run out of work before an `exit` listener threw the error that follows. */
+  ranOutOfWork: {},
+  /** The `listen` at the site has failed. `address`: a host with a port, or a path. `failure` counts them within the thread. */
+  listenFailed: { failure: 'number', errorCode: 'text', address: 'text' },
+  /** The error of that failure is the uncaught error or the unhandled rejection before this record. */
+  listenErrorThrown: { failure: 'number' },
+  /** The `listen` at the site, which was called at `calledNs`, has succeeded after a `listenFailed` of its thread. */
+  listenedAfterFailure: { calledNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -115,6 +115,7 @@ export class ThreadReplay implements Records {
   /** Set if the thread closed its segment properly. */
   ended: { readonly exitCode: number; readonly lost: number } | null = null;
   #calledExit = false;
+  #ranOutOfWork = false;
   /** Number of its errors that may have ended it. */
   #alarms = 0;
   /** Number of tasks that were on the stack when it ended. */
@@ -319,6 +320,7 @@ export class ThreadReplay implements Records {
 
   /** See `Thread.isFinished`. */
   get isFinished(): boolean {
+    if (this.#ranOutOfWork) return true;
     if (this.ended === null || this.#calledExit) return false;
     // The creator of a terminated worker writes its last record, with exit code 1.
     const mayBeForced = this.#alarms > 0 || (this.header?.threadId !== 0 && this.ended.exitCode === 1);
@@ -753,6 +755,7 @@ export class ThreadReplay implements Records {
     if (observation?.kind === 'nodeLoading') this.nodeLoads.push({ fromNs: observation.startNs, toNs: observation.endNs });
     if (observation?.kind === 'timerOverdue') this.state.lateTimer.start(Math.max(observation.dueNs, this.stops.at(-1)?.toNs ?? 0));
     if (observation !== null) this.#coroutines.generators.observe(observation);
+    if (observation?.kind === 'ranOutOfWork') this.#ranOutOfWork = true;
     if (observation?.kind === 'moduleEntry') this.state.entry = 'ahead';
     if (observation?.kind === 'heapSnapshot') this.hasHeapSnapshot = true;
     if (observation?.kind === 'tlsSession') return this.messages.setSession(observation.endpoint, observation.session);

@@ -31,6 +31,7 @@ export const socketSource: Feature = {
     subscribe(name, 'tracing:net.server.listen:asyncStart', ({ server, options }) =>
       topicOf('listenCalled').publish(server as object, options),
     );
+    subscribe(name, 'tracing:net.server.listen:error', ({ server, error }) => topicOf('listenFailed').publish(server as object, error));
     subscribe(name, 'tracing:net.server.listen:asyncEnd', ({ server }) => topicOf('serverListening').publish(server as object));
   },
 };

@@ -84,6 +84,7 @@ export interface Events {
   webSocketOpened: [localHost: unknown, localPort: unknown];
 
   listenCalled: [server: object, options: unknown];
+  listenFailed: [server: object, error: unknown];
   serverListening: [server: object];
   socketConnecting: [socket: object];
   /** A socket is about to pass a chunk, or a list of chunks, to its handle. It does that again if it is still connecting. */

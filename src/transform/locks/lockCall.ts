@@ -1,11 +1,12 @@
 // Describes a call that may use a lock: its name, and an expression without side effects that identifies the lock.
 
 import type { SiteFacts } from '../../model/facts/sites.ts';
+import { keyOperators } from '../../model/source/keyOperators.ts';
 import { endsWithWord, hasWord, namesMutex } from '../../model/words.ts';
 import { originsOf } from '../bindings.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { calleeName, lastSegment } from '../names.ts';
-import { type CallNode, is, type Node, unwrap } from '../syntax.ts';
+import { type CallNode, is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
 
 export interface LockCall {
@@ -93,6 +94,7 @@ export function accessPathOf(wrapped: Node, walk: Walk): string | null {
   if (is(node, 'StringLiteral', 'NumericLiteral')) return JSON.stringify(node.value);
   if (is(node, 'SequenceExpression')) return accessPathOf(node.expressions.at(-1)!, walk);
   if (is(node, 'CallExpression')) return pathOfResult(node, walk);
+  if (is(node, 'BinaryExpression')) return pathOfOperation(node, walk);
   if (!is(node, 'MemberExpression')) return node.type === 'ThisExpression' ? 'this' : null;
   const name = lastSegment(node)?.name;
   if (name?.startsWith('#') && is(node.object, 'ThisExpression') && !/\bget\s*#/.test(walk.source)) return `this.${name}`;
@@ -103,6 +105,12 @@ export function accessPathOf(wrapped: Node, walk: Walk): string | null {
 function pathOfResult({ callee, arguments: args }: CallNode, walk: Walk): string | null {
   const isLookup = is(callee, 'MemberExpression') && lastSegment(callee)?.name === 'get';
   return args.reduce((path, each) => append(path, accessPathOf(each, walk)), accessPathOf(isLookup ? callee.object : callee, walk));
+}
+
+/** `i + 1` is the path from `i` through the keys `"+"` and `1`. The tracer computes it, because an operator could call `valueOf`. */
+function pathOfOperation({ left, operator, right }: NodeOf<'BinaryExpression'>, walk: Walk): string | null {
+  if (!Object.hasOwn(keyOperators, operator)) return null;
+  return append(append(accessPathOf(left, walk), JSON.stringify(operator)), accessPathOf(right, walk));
 }
 
 function append(path: string | null, key: string | null): string | null {

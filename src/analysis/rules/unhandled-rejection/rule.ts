@@ -1,8 +1,11 @@
 // The rule `unhandled-rejection`: promises that were rejected without a handler.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import { adviceForAssertion } from '../../failures/assertions.ts';
 import { type Failure, findFailures } from '../../failures/findFailures.ts';
 import { functionName, type Rule } from '../../findings/rule.ts';
+
+const addHandler = translatableText('Await the promise in a try block, or add a catch handler.');
 
 export const unhandledRejection: Rule = {
   name: 'unhandled-rejection',
@@ -10,16 +13,17 @@ export const unhandledRejection: Rule = {
   help: [
     'A promise was rejected, and no code was waiting for it or had added a `catch` handler. By default, Node.js then ends the process.',
     'The finding shows where the error was created. Its related locations lead back through the callers and emitters on the stack, and through the timers, ticks and async functions that started the work.',
+    'A failed assertion needs no handler. It means that [a result is wrong](../how-to/the-result-is-wrong.md).',
     'Its severity is lowered in the same cases as that of `uncaught-exception`, such as a run that succeeded anyway.',
   ].join('\n\n'),
   severity: 'error',
   causes: 'error',
-  suggestion: translatableText('Await the promise in a try block, or add a catch handler.'),
+  suggestion: addHandler,
   find: (trace) =>
     findFailures(trace, 'unhandledRejection').map((found) => ({
       ...found,
       message: messageOf(found),
-      ...(found.location === null && { suggestion: null }),
+      suggestion: adviceForAssertion(found) ?? (found.location === null ? null : addHandler),
       ...(isInvalidModule(found) && { message: translatableText('Uncaught error: {0}', found.error), suggestion: null }),
     })),
 };

@@ -4,6 +4,7 @@ import { codeOf, type MarkKind, markKinds } from '../../../model/vocabulary.ts';
 import { describeError, nameError } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
+import { hasFinished } from '../../sources/processEmit.ts';
 import { recordCutWrites } from '../process/cutWrites.ts';
 import { noteSignalListeners } from '../process/signalListeners.ts';
 
@@ -25,6 +26,7 @@ function installFailureMarks(tracer: Tracer): Listening {
   };
   return {
     uncaughtException(error, isRejection) {
+      if (hasFinished()) recorder.observe('ranOutOfWork', 0, {});
       guarded('failures', recordFailure, isRejection ? 'unhandledRejection' : 'uncaughtException', error);
       loading?.explainFailure(error);
     },

@@ -1,11 +1,12 @@
 // Finds the id of a lock, without running getters or proxy traps and without keeping it alive.
 
 import { contentKey } from '../../../model/contentKey.ts';
-import { createObject } from '../../base/intrinsics.ts';
+import { keyOperators } from '../../../model/source/keyOperators.ts';
+import { createObject, hasOwn } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import { idOf } from '../../resources/registry.ts';
-import { evaluate, type Operand, peek } from '../sharedState/operands.ts';
+import { evaluate, type Operand, peek, unreadable } from '../sharedState/operands.ts';
 
 /** A longer key is kept as its hash. */
 const maxKeyLength = 200;
@@ -15,8 +16,39 @@ let sparePlaceholders = 10_000;
 
 /** The operand of `accounts[from.id]` is `[accounts, [from, ['id']]]`. @returns 0 if the lock is unknown */
 export function lockIdAt(operand: Operand): number {
-  const lock = evaluate(operand, readOrStandIn);
+  const lock = evaluate(operand, computeOrRead);
   return isObject(lock) ? idOf(lock) : 0;
+}
+
+/** `i + 1` is `[i, ['+'], [1]]`, and this is what it is after the operator. */
+class Operation {
+  readonly #left: unknown;
+  readonly #operator: string;
+
+  constructor(left: unknown, operator: string) {
+    this.#left = left;
+    this.#operator = operator;
+  }
+
+  /** Unlike `instanceof`, it calls no trap of a proxy. */
+  static is(value: unknown): value is Operation {
+    return isObject(value) && #left in value;
+  }
+
+  complete(right: unknown): unknown {
+    if (!isPlainKey(this.#left) || !isPlainKey(right)) return unreadable;
+    return keyOperators[this.#operator]!(this.#left as number, right as number);
+  }
+}
+
+/** An operator runs no code of the program for it, and does not throw. */
+function isPlainKey(value: unknown): boolean {
+  return typeof value === 'number' || typeof value === 'string';
+}
+
+function computeOrRead(owner: unknown, key: unknown): unknown {
+  if (Operation.is(owner)) return owner.complete(key);
+  return typeof key === 'string' && hasOwn(keyOperators, key) ? new Operation(owner, key) : readOrStandIn(owner, key);
 }
 
 function readOrStandIn(owner: unknown, key: unknown): unknown {
