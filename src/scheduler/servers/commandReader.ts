@@ -60,7 +60,7 @@ export class CommandReader {
     if (database === undefined) return;
     const ignore = (): void => {};
     const sent = (statement: Statement | null): void => this.#tell(statement);
-    this.#decoder = new database.Decoder({ sent, answered: ignore, abandoned: ignore, failing: ignore, link: ignore });
+    this.#decoder = new database.Decoder({ sent, sentOneWay: sent, answered: ignore, abandoned: ignore, failing: ignore, link: ignore });
   }
 
   #readCommands(bytes: Buffer, length: number): void {

@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { findOutsideServers } from '../../../src/model/schedule/servers.ts';
 import { CommandReader } from '../../../src/scheduler/servers/commandReader.ts';
+import { bson, little, mongo } from '../../support/serviceBytes.ts';
 
 const peer = { host: '127.0.0.1', port: 80, address: 'localhost:80', isOnThisMachine: true };
 const redis = (verb) => `*2\r\n$${verb.length}\r\n${verb}\r\n$1\r\nk\r\n`;
@@ -53,4 +54,22 @@ it.each([
   reader.read(ready, ready.length);
   reader.written(query, query.length);
   expect(findOutsideServers(lines)).toMatchObject([{ protocol: 'Postgres', effect }]);
+});
+
+const text = (name, value) => `\x02${name}\0${little(value.length + 1)}${value}\0`;
+const aggregate = (...stages) =>
+  mongo(2, 0, `${text('aggregate', 'logs')}\x04pipeline\0${bson(stages.map((stage, at) => `\x03${at}\0${bson(stage)}`).join(''))}`);
+const withoutAnswer = (message) => `${message.slice(0, 16)}\x02${message.slice(17)}`;
+
+it.each([
+  ['a pipeline that counts', aggregate(text('$count', 'n')), 'read'],
+  ['a pipeline with $merge', aggregate(text('$count', 'n'), text('$merge', 'totals')), 'unknown'],
+  ['a pipeline with $out', aggregate(text('$out', 'totals')), 'unknown'],
+  ['a pipeline whose end is not read', aggregate(text('$count', 'n'.repeat(100_000)), text('$out', 'totals')), 'unknown'],
+  ['an insert that asks for no answer', withoutAnswer(mongo(2, 0, text('insert', 'logs'))), 'write'],
+])('in MongoDB, %s has its effect', (_, message, effect) => {
+  const lines = [];
+  const reader = new CommandReader((command) => lines.push({ kind: 'contact', peer, command }));
+  for (const each of [mongo(1, 0, `\x10hello\0${little(1)}`), message]) reader.written(Buffer.from(each, 'latin1'), each.length);
+  expect(findOutsideServers(lines)).toMatchObject([{ protocol: 'MongoDB', effect }]);
 });

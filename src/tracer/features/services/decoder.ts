@@ -21,6 +21,8 @@ export interface Conversation {
   readonly contents?: ContentTools | undefined;
   /** `statement`: null for the housekeeping of a client, which is not recorded. The decoder fills `content` until the answer. */
   sent(statement: Statement | null, content?: Draft): void;
+  /** A command that asks for no answer, and is none of those that the other methods count. */
+  sentOneWay?(statement: Statement | null): void;
   /** The oldest command has its answer. `error`: a code, never a text of the server; empty if it succeeded, and null if that can't be read. */
   answered(error: string | null, isInTransaction: boolean, rows: number): void;
   /** The client no longer waits for the oldest command, which has probably asked for no answer. */

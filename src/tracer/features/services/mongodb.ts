@@ -77,7 +77,8 @@ export class MongoDecoder implements Decoder {
       expect(this.#requests.first === undefined);
       this.#conversation.abandoned();
     }
-    if (kind === opcode.message && (bytes[at + 16]! & moreToCome) !== 0) return;
+    if (kind === opcode.message && (bytes[at + 16]! & moreToCome) !== 0)
+      return this.#conversation.sentOneWay?.(readCommand(bytes, documentOf(bytes, at, end), end));
     const statement = this.#hasStarted ? readCommand(bytes, documentOf(bytes, at, end), end) : connect;
     this.#mayWrite = statement === unnamed || statement?.role === 'write' || (this.#mayWrite && this.#requests.first !== undefined);
     const content = this.#contentOf(statement, bytes, at, end);
@@ -118,6 +119,27 @@ function documentOf(bytes: Buffer, at: number, end: number): number {
 }
 
 function readCommand(bytes: Buffer, document: number, end: number): Statement | null {
+  const statement = readName(bytes, document, end);
+  const fields = new BsonFields(bytes, document, end);
+  const isPipeline = statement?.role === 'read' && fields.next() && fields.is('aggregate');
+  return isPipeline && !onlyReads(fields) ? { name: statement.name, role: 'other' } : statement;
+}
+
+/** Whether all stages of an `aggregate` are known, and none writes. */
+function onlyReads(command: BsonFields): boolean {
+  while (command.next()) {
+    if (!command.is('pipeline')) continue;
+    const stages = command.enter();
+    while (stages?.next()) {
+      const stage = stages.enter();
+      if (!stage?.next() || stage.is('$merge') || stage.is('$out')) return false;
+    }
+    return stages?.isAtEnd === true;
+  }
+  return command.isAtEnd;
+}
+
+function readName(bytes: Buffer, document: number, end: number): Statement | null {
   const nameEnd = endOfText(bytes, document + 5, end);
   const name = textOf(bytes, document + 5, nameEnd);
   const command = commands.get(name);
