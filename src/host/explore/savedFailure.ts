@@ -1,5 +1,6 @@
 // Writes and reads the schedule of a failure, and finds the command that belongs to it.
 
+import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
@@ -30,9 +31,9 @@ const maxFileBytes = 200e6;
 
 /** Creates the folder of the file, so that a wrong path does not cost a whole exploration. @throws HostError OUTPUT_UNWRITABLE */
 export function prepareSchedulePath(cwd: string, out: string | undefined, program: string): string {
-  const stem = join(cwd, tracesFolderName, traceNameOf(program, new Date()));
-  let path = out === undefined ? stem + scheduleExtension : resolve(cwd, out);
-  for (let number = 2; out === undefined && existsSync(path); number++) path = `${stem}-${number}${scheduleExtension}`;
+  // The file is written much later, so its absence does not show that no other search has chosen the name.
+  const name = `${traceNameOf(program, new Date())}-${randomBytes(3).toString('hex')}${scheduleExtension}`;
+  const path = out === undefined ? join(cwd, tracesFolderName, name) : resolve(cwd, out);
   return reportAsUnwritable(path, () => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
     checkSameKind(path, 'schedule');

@@ -2,8 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
-import { readSchedule, saveFailure } from '../../../src/host/explore/savedFailure.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { prepareSchedulePath, readSchedule, saveFailure } from '../../../src/host/explore/savedFailure.ts';
 import { makeFolder } from '../cli/commandLine.ts';
 
 it.each([
@@ -20,4 +20,11 @@ it('saves a schedule whose folder is gone', () => {
   const cwd = makeFolder();
   saveFailure(join(cwd, 'gone/a.json'), { cwd, command: ['app.js'], isProgram: true, threads: [] } as never);
   expect(existsSync(join(cwd, 'gone/a.json'))).toBe(true);
+});
+
+it('two searches that start in the same second get different files', () => {
+  vi.setSystemTime(0);
+  onTestFinished(() => void vi.useRealTimers());
+  const cwd = makeFolder();
+  expect(prepareSchedulePath(cwd, undefined, 'app.js')).not.toBe(prepareSchedulePath(cwd, undefined, 'app.js'));
 });
