@@ -274,7 +274,7 @@ export class Exploration {
       // Unlike a run of the search, a replay has the lines of the original sources.
       failing = this.#classify(await this.#runner.replay(failure.failing.schedule));
       if (!haveSameOutcome(failing, failure.failing)) return false;
-      if ((await this.#runner.replay(failure.passing.schedule)).ended !== 0) return false;
+      if (this.#classify(await this.#runner.replay(failure.passing.schedule)).failure !== null) return false;
       if (count > 0 || failure.story.order === null) continue;
       this.failure = failure;
       this.#options.onFailure?.(failure);

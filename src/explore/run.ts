@@ -3,7 +3,7 @@
 import type { Plan } from '../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
-import { checksumOf, noFailure, withoutMessage } from './savedErrors.ts';
+import { checksumOf, noFailure, savedDeadlock, withoutMessage } from './savedErrors.ts';
 
 interface Failure {
   /** One line for the user. */
@@ -20,7 +20,7 @@ export interface Run extends ScheduledRun {
 /** False if two commands, each as `<thread> <step id>`, have used different rows. */
 export type RowConflicts = (a: string, b: string) => boolean;
 
-/** Runs the command. Several calls may be pending. */
+/** Runs the command, and adds its deadlock to a run that ends with code 0. Several calls may be pending. */
 export interface Runner {
   /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun>;
@@ -54,8 +54,18 @@ export function findUsualErrors(output: string): readonly string[] {
   return [...new Set(lines.map(withoutDetails))];
 }
 
+/** A deadlock decides the signature only if nothing else has failed, because the search does not look for one in other runs. */
 export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): Run {
-  if (run.ended === 0) return { ...run, failure: null };
+  const failure = run.ended === 0 ? null : readFailure(run, usualErrors);
+  if (run.deadlock === undefined) return { ...run, failure };
+
+  const { message, place } = run.deadlock;
+  const located = place === null ? message : `${message.replace(/\.$/, '')} (${place}).`;
+  if (failure === null) return { ...run, failure: { error: located, signature: withoutDetails(message) } };
+  return { ...run, failure: { ...failure, error: `${located} ${failure.error}` } };
+}
+
+function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure {
   const usual = new Set(usualErrors);
   const lines = linesOf(run.output);
   // A schedule has their checksums.
@@ -72,14 +82,14 @@ export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): 
   const test = jestAt < 0 ? lines[testAt] : lines.slice(jestAt, jestAt + 2).join(': ');
   const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? ending);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
-  return { ...run, failure: { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') } };
+  return { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') };
 }
 
 /** Its failure for a schedule, without any message that the program has printed. */
-export function failureToSave({ failure, ended }: Run): Failure {
-  return failure === null
-    ? noFailure
-    : { error: withoutMessage(failure.error) ?? describeEnd(ended), signature: checksumOf(failure.signature) };
+export function failureToSave({ failure, ended, deadlock }: Run): Failure {
+  if (failure === null) return noFailure;
+  const error = deadlock === undefined ? (withoutMessage(failure.error) ?? describeEnd(ended)) : savedDeadlock;
+  return { error, signature: checksumOf(failure.signature) };
 }
 
 export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {

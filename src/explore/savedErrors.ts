@@ -7,6 +7,9 @@ import { mask } from '../model/texts/secrets.ts';
 /** What the schedule of a test has in place of a failure if its run has passed. */
 export const noFailure: ScheduleFile['failure'] = { error: '', signature: '' };
 
+/** What a schedule has as the error of a run with a deadlock. */
+export const savedDeadlock = 'Deadlock';
+
 export function checksumOf(text: string): string {
   return `#${hashText(text).toString(36)}`;
 }

@@ -101,6 +101,12 @@ export class Sites {
     return this.#locate(frames[depth] ?? frames.at(-1));
   }
 
+  /** Like {@link findUserCode}, but without source maps, and the same in all runs: `bank.js:12`. */
+  findUserLine(frameCount: number, above: CallableFunction): string | undefined {
+    const frame = this.#captureFrames(frameCount, above).find((each) => this.#scriptOf(each)?.kind === 'user');
+    return frame && this.#lineOf(frame);
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }

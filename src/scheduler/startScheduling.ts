@@ -43,6 +43,7 @@ import { holdUserBuffers } from './sources/userBuffers.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
+import { watchWaitingLines } from './waitingLines.ts';
 import { WallClock, waitUntilBeforeSecond } from './wallClock.ts';
 
 export interface Thread {
@@ -112,11 +113,13 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const checkModules = watchNativeWork(wallClock);
   syncBuiltinESMExports();
 
+  const logWaitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log) : undefined;
   const poolWait = new PoolWait(operations);
   const loopbackWait = new PoolWait(operations);
   loop.start({
     decide(hasWaited) {
       checkModules();
+      logWaitingLines?.();
       // Only a skipped wait could overtake loopback. TLS, whose ends of streams are not seen here, always takes real time.
       const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
       if (wait !== undefined) return wait;

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
-import { errorLine, failureToSave, linesOf, type Run, type Runner } from '../../explore/run.ts';
+import { classifyRun, errorLine, failureToSave, linesOf, type Run, type Runner } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { passingPathOf, prepareSchedulePath, rememberFile, saveFailure } from '../../host/explore/savedFailure.ts';
@@ -22,6 +22,7 @@ import type {
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { Deadlocks } from './deadlocks.ts';
 import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
@@ -53,9 +54,10 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   const startMs = performance.now();
   const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload: installation.preload, scheduler: installation.scheduler });
-  const session: Session = { command, path, request };
+  const deadlocks = new Deadlocks(command);
+  const session: Session = { command, deadlocks, path, request };
   let restoreFile: (() => void) | undefined;
-  const exploration: Exploration = new Exploration(createRunner(command, request), {
+  const exploration: Exploration = new Exploration(createRunner(session), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),
     isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
@@ -82,12 +84,15 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   });
   try {
     await unlessCanceled(exploration.explore(), request.signal);
-    const { failure: found, usualErrors } = exploration;
-    if (found === undefined) {
+    const { usualErrors, hasPassed, unconfirmed } = exploration;
+    if (exploration.failure === undefined) {
       restoreFile?.();
-      const file = keepBaseline(exploration, session);
-      return { ...reportOf(await describeWithoutFailure(exploration, command, request.signal)), file };
+      const baseline =
+        exploration.baseline && !hasPassed ? await withDeadlock(exploration.baseline, usualErrors, session) : exploration.baseline;
+      const file = keepBaseline({ baseline, hasPassed, usualErrors }, session);
+      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed }, session)), file };
     }
+    const found = { ...exploration.failure, failing: await withDeadlock(exploration.failure.failing, usualErrors, session) };
     const failure = keepFailure(found, usualErrors, session);
     if (!request.recordsTimelines || request.signal.aborted) return reportOf({ kind: 'failure', failure });
     request.onInterim?.(reportOf({ kind: 'failure', failure }));
@@ -114,21 +119,21 @@ export function startClock(ms: number): () => boolean {
 }
 
 /** The first run sets the time limit of the others, and shows whether there is anything to schedule. */
-function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreRequest): Runner {
+function createRunner({ command, deadlocks, request: { limitMs, cwd } }: Session): Runner {
   let isFirst = true;
   command.limitMs = limitMs ?? firstLimitMs;
   return {
-    replay: (schedule) => command.replay(schedule),
+    replay: async (schedule) => deadlocks.judge(await command.replay(schedule)),
     sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
     findRowConflicts: (run) => findRowConflicts(command, run),
     async run(plan, usesSourceMaps) {
-      if (!isFirst) return command.run(plan, usesSourceMaps);
+      if (!isFirst) return deadlocks.judge(await command.run(plan, usesSourceMaps));
       isFirst = false;
       const startMs = performance.now();
       const run = await command.run(plan, usesSourceMaps);
       command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
-      if (run.schedule.threads.length > 0) return run;
+      if (run.schedule.threads.length > 0) return deadlocks.judge(run);
       const lines = linesOf(run.output);
       const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
       const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
@@ -137,24 +142,30 @@ function createRunner(command: ScheduledCommand, { limitMs, cwd }: ExploreReques
   };
 }
 
+/** A deadlock can be the cause of a timeout or of a failed assertion, so the run of the report is checked for one. */
+async function withDeadlock(failing: Run, usualErrors: readonly string[], { deadlocks, request }: Session): Promise<Run> {
+  const explained = await unlessCanceled(deadlocks.explain(failing), request.signal);
+  return explained?.deadlock === undefined ? failing : classifyRun(explained, usualErrors);
+}
+
 async function describeWithoutFailure(
-  { baseline, hasPassed, unconfirmed }: Exploration,
-  command: ScheduledCommand,
-  signal: AbortSignal,
+  { baseline, hasPassed, unconfirmed }: Pick<Exploration, 'baseline' | 'hasPassed' | 'unconfirmed'>,
+  { deadlocks, request }: Session,
 ): Promise<ExplorationOutcome> {
   if (hasPassed || !baseline?.failure)
     return { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0]?.failure?.error ?? null };
-  const unscheduled = await unlessCanceled(command.runUnscheduled(), signal);
+  const passes = await unlessCanceled(deadlocks.passesUnscheduled(baseline), request.signal);
   return {
     kind: 'alwaysFails',
     error: baseline.failure.error,
     output: baseline.output.slice(-keptOutput),
-    passesUnscheduled: unscheduled?.ended === 0,
+    passesUnscheduled: passes === true,
   };
 }
 
 interface Session {
   readonly command: ScheduledCommand;
+  readonly deadlocks: Deadlocks;
   /** Of the schedule's file. */
   readonly path: string;
   readonly request: ExploreRequest;
@@ -180,7 +191,10 @@ function saveRun(run: Run, summary: string, usualErrors: readonly string[], { co
 }
 
 /** Saves the run without delays if all runs have failed, or if `--out` asks for a schedule. Returns its path if it has. */
-function keepBaseline({ baseline, hasPassed, usualErrors }: Exploration, session: Session): string | null {
+function keepBaseline(
+  { baseline, hasPassed, usualErrors }: Pick<Exploration, 'baseline' | 'hasPassed' | 'usualErrors'>,
+  session: Session,
+): string | null {
   if (baseline === undefined || (hasPassed && session.request.out === undefined)) return null;
   const path = hasPassed ? passingPathOf(session.path) : session.path;
   if (path === null) return null;

@@ -76,6 +76,7 @@ and each run has other faults. The report has the faults that a failure needs.
 
 Ctrl+C stops the search and prints what is known so far.
 Exits with code 1 if the command failed, 0 if it didn't, and 130 if canceled.
+A run with a deadlock has failed, whatever its exit code.
 `;
 
 export const replayHelp = `Usage: trace-concurrency replay FILE [options] [-- command [args…]]

@@ -21,6 +21,7 @@ import { standalonePage } from '../output/htmlExport.ts';
 import { writeOutput } from '../output/output.ts';
 import { exploredRunToShare } from '../output/sharedValues.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { withDeadlockOfTrace } from './deadlocks.ts';
 
 interface Recorder {
   readonly command: ScheduledCommand;
@@ -77,7 +78,7 @@ async function recordIfSame(
     { thread, lineage, text: `${orderMarks[index]}${translateText(text)}` },
   ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
-  if (recorded !== null && haveSameOutcome(classifyRun(recorded, usualErrors), run)) return trace;
+  if (recorded !== null && haveSameOutcome(classifyRun(withDeadlockOfTrace(recorded, trace), usualErrors), run)) return trace;
   removeOwn(trace);
   return null;
 }

@@ -2,6 +2,7 @@
 
 import { resolve } from 'node:path';
 import { classifyRun } from '../../explore/run.ts';
+import { savedDeadlock } from '../../explore/savedErrors.ts';
 import { findExploredCommand, orPassingRun, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
@@ -11,6 +12,7 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type ClusterScheduleFile, isOfCluster, type ScheduleFile } from '../../model/schedule/scheduleFile.ts';
 import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { serverLines } from '../../report/outsideServers.ts';
@@ -18,6 +20,7 @@ import { translateText } from '../../text/translate.ts';
 import { namesCommand, readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
+import { Deadlocks, withDeadlockOfTrace } from '../explore/deadlocks.ts';
 import { replayCluster } from '../explore/faults/replayCluster.ts';
 import { replayHelp } from '../explore/help.ts';
 import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
@@ -79,10 +82,15 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     debuggedThread: isDebugged ? file.thread : null,
     trace: trace === undefined ? undefined : resolve(trace),
   };
+  const deadlocks = new Deadlocks(command);
+  const withDeadlock = async (run: ScheduledRun): Promise<ScheduledRun> => {
+    if (options.trace !== undefined) return withDeadlockOfTrace(run, options.trace);
+    return file.failure.error === savedDeadlock ? deadlocks.explain(run) : deadlocks.judge(run);
+  };
   const results = new Map<string, number>();
   try {
     for (let count = 0; count < (times ?? 1); count++) {
-      const run = classifyRun(await command.replay(file, options), file.usualErrors);
+      const run = classifyRun(await withDeadlock(await command.replay(file, options)), file.usualErrors);
       const text = describeReplay(file, run, command.servers.all);
       results.set(text, (results.get(text) ?? 0) + 1);
       if (run.failure !== null) process.exitCode = exitCodes.commandFailed;

@@ -12,7 +12,7 @@ import {
   type SchedulerContract,
   unsupportedFileName,
 } from '../../model/schedule/contract.ts';
-import type { OperationSite, Origin, ScheduleStep, ThreadSchedule, Touch, Turn } from '../../model/schedule/schedule.ts';
+import type { OperationSite, Origin, ScheduleStep, ThreadSchedule, Touch, Turn, WaitingLines } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError, reportAsUnwritable } from '../errors.ts';
 import { createFolders } from '../files/createFolders.ts';
@@ -22,6 +22,8 @@ import { valueOrNull } from '../valueOrNull.ts';
 interface RunFacts {
   readonly touches: Map<string, Touch[]>;
   readonly uncontrolled: Set<string>;
+  /** By thread. */
+  readonly waitingLines: Map<string, WaitingLines>;
 }
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
@@ -42,7 +44,7 @@ export function readLogs(
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
-  const facts: RunFacts = { touches: new Map(), uncontrolled: new Set() };
+  const facts: RunFacts = { touches: new Map(), uncontrolled: new Set(), waitingLines: new Map() };
   const threads = logs
     .sort()
     .map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts, recordsNames));
@@ -56,7 +58,7 @@ export function readSharedLog<Entry>(path: string): readonly Entry[] {
   return lines.map((line) => valueOrNull(() => JSON.parse(line) as Entry)).filter((entry) => entry !== null);
 }
 
-function parseLog(name: string, text: string, { touches, uncontrolled }: RunFacts, recordsNames: boolean): ThreadSchedule {
+function parseLog(name: string, text: string, { touches, uncontrolled, waitingLines }: RunFacts, recordsNames: boolean): ThreadSchedule {
   const thread = {
     name,
     epochMs: 0,
@@ -77,6 +79,7 @@ function parseLog(name: string, text: string, { touches, uncontrolled }: RunFact
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
+    else if (line[0] === 'waiting') waitingLines.set(name, line[1]);
     else if (line[0] === 'command') {
       turns[line[1]] = line[2];
       thread.origins[line[1]] = { command: recordsNames ? line[3] : { ...line[3], name: 'command' } };

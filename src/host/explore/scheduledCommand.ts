@@ -43,6 +43,7 @@ export class ScheduledCommand {
   /** The real paths of the folders to which the tracer writes. */
   readonly #tracerFolders: string[] = [];
   #hasRun = false;
+  #traceCount = 0;
 
   /** @throws HostError */
   constructor(request: CommandRequest & LimitListener & ServerListener) {
@@ -64,7 +65,7 @@ export class ScheduledCommand {
   /** Returns the path of a trace with the values of a replay. It is deleted with the copies. Null if the user rules values out. */
   async recordVariables(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string | null> {
     if (this.#request.recordsOutput === false || this.#request.recordsNames === false) return null;
-    const trace = join(this.#slots.folder, 'variables.ctrace');
+    const trace = this.newTracePath();
     const { variablesIn = [] } = this.#request;
     const { ended } = await this.replay(schedule, { trace, marks, variablesIn, isPaced: false, usesSourceMaps: false });
     if (typeof ended !== 'number') this.limits.add([['cutVariables', ended === 'timeLimit' ? '--timeout' : ended]]);
@@ -73,13 +74,18 @@ export class ScheduledCommand {
 
   /** Returns the path of a trace of a replay. It is deleted with the copies. */
   async recordCommands(schedule: Schedule, marks: SchedulerContract['marks']): Promise<string> {
-    const trace = join(this.#slots.folder, 'commands.ctrace');
+    const trace = this.newTracePath();
     await this.replay(schedule, { trace, marks, isPaced: false, usesSourceMaps: false });
     return trace;
   }
 
-  runUnscheduled(): Promise<ScheduledRun> {
-    return this.#start(null, [], {});
+  /** A path for a trace that is deleted with the copies. */
+  newTracePath(): string {
+    return join(this.#slots.folder, `${++this.#traceCount}.ctrace`);
+  }
+
+  runUnscheduled(options: Pick<RunOptions, 'trace'> = {}): Promise<ScheduledRun> {
+    return this.#start(null, [], options);
   }
 
   /** Deletes the copies when all runs have ended. */
@@ -120,6 +126,7 @@ export class ScheduledCommand {
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,
+          logsWaitingLines: trace === undefined,
           debuggedThread,
           debuggedRoot,
           marks,
@@ -132,13 +139,14 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record(request, trace));
-      const { threads, touches, uncontrolled, isEndless } = readLogs(slot.logs, this.#request.recordsNames);
+      const { threads, touches, uncontrolled, waitingLines, isEndless } = readLogs(slot.logs, this.#request.recordsNames);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: output.replaceAll(root, this.#slots.cwd),
         schedule: { seed: plan?.seed ?? 0, threads },
         touches,
         uncontrolled: [...uncontrolled],
+        waitingLines: [...waitingLines.values()].flat(),
       };
     } finally {
       this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));

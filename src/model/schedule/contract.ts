@@ -1,7 +1,7 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
 import type { WritableFolders } from './lockstep.ts';
-import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn } from './schedule.ts';
+import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -52,6 +52,8 @@ export interface SchedulerContract {
   readonly usesSourceMaps: boolean;
   /** Whether waiting takes real time, so that a timeline shows it. */
   readonly isPaced: boolean;
+  /** Whether the threads log the lines at which calls wait. */
+  readonly logsWaitingLines?: boolean;
   /** Under a debugger, a replay waits for other threads without a limit. This thread waits for the debugger, unless one is attached. */
   readonly debuggedThread: string | null;
   /** Steps that call `performance.mark`, for the timeline. The lineage of an operation marks its start. */
@@ -84,4 +86,5 @@ export type LogLine =
   | readonly ['userBuffer']
   | readonly ['command', step: string, turn: Turn, facts: CommandFacts]
   | readonly ['uncontrolled', name: string]
+  | readonly ['waiting', lines: WaitingLines]
   | readonly ['step', step: ScheduleStep];

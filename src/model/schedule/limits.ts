@@ -11,6 +11,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `realClock`: the program has used this API, which does not follow virtual time.
  * - `manyReadings`: this file has read `Date` last before the limit up to which the clock can tick.
  * - `cutVariables`: this signal or the time limit has ended the run that records variables.
+ * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
  */
 export type LimitKind =
   | 'realFile'
@@ -20,6 +21,7 @@ export type LimitKind =
   | 'unseenProgram'
   | 'realClock'
   | 'cutVariables'
+  | 'uncheckedWait'
   | 'manyReadings'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
@@ -92,6 +94,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     translatableText('These files read Date so often that no tick of the clock was tried between the later readings: {0}.', names),
   cutVariables: (names) =>
     translatableText('The run that records variables has ended early ({0}), so no delay was aimed at those that it did not reach.', names),
+  uncheckedWait: (names) =>
+    translatableText(
+      'A run has left calls waiting ({0}), and its traced replay ended in another way. It is not known whether that is a deadlock.',
+      names,
+    ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

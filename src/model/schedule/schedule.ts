@@ -130,6 +130,16 @@ export interface Touch {
   readonly onlyReads?: boolean;
 }
 
+/** Such as `2 at bank.js:12`: so many promises that an `await` or a `then` has made at that line are pending. */
+export type WaitingLines = readonly string[];
+
+/** A finding of the rule `deadlock`. */
+export interface Deadlock {
+  readonly message: string;
+  /** Such as `bank.js:12`. */
+  readonly place: string | null;
+}
+
 export interface ScheduledRun {
   readonly schedule: Schedule;
   /** The exit code or the signal. */
@@ -138,6 +148,10 @@ export interface ScheduledRun {
   readonly output: string;
   /** What has made callbacks that were not scheduled, such as `HTTP/2`. */
   readonly uncontrolled?: readonly string[];
+  /** At the end of each thread. A traced run has none, because its trace says more. */
+  readonly waitingLines?: WaitingLines;
+  /** Set if a trace of the run has one. */
+  readonly deadlock?: Deadlock | undefined;
   /** By `<thread> <step id>`. They are never saved. */
   readonly touches?: ReadonlyMap<string, readonly Touch[]>;
 }

@@ -1,0 +1,96 @@
+// Decides whether a scheduled run has ended in a deadlock, by asking the rule `deadlock` about a traced replay.
+//
+// The scheduler only knows at which lines calls still wait. A run without such lines is not traced. Neither is one that leaves as many
+// calls at the same lines as an earlier run without a deadlock, so a consumer that always waits for more work costs one replay.
+
+import { collectFindings } from '../../analysis/rules/collectFindings.ts';
+import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
+import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { valueOrNull } from '../../host/valueOrNull.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import { type Deadlock, type Schedule, type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
+import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { translateText } from '../../text/translate.ts';
+
+export class Deadlocks {
+  readonly #command: ScheduledCommand;
+  /** The waiting lines of runs without a deadlock. */
+  readonly #harmless = new Set<string>();
+  /** By the waiting lines and the order of a run. */
+  readonly #verdicts = new Map<string, Promise<Deadlock | undefined>>();
+
+  constructor(command: ScheduledCommand) {
+    this.#command = command;
+  }
+
+  /** Adds the deadlock to a run that would otherwise pass. */
+  async judge(run: ScheduledRun): Promise<ScheduledRun> {
+    return run.ended === 0 ? this.explain(run) : run;
+  }
+
+  /** Adds the deadlock also to a run that has failed anyway, unless that would take the whole time limit again. */
+  async explain<Run extends ScheduledRun>(run: Run): Promise<Run> {
+    const lines = run.waitingLines?.join() ?? '';
+    if (lines === '' || run.ended === 'timeLimit' || this.#harmless.has(lines)) return run;
+
+    const order = run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join();
+    const found = await entryOf(this.#verdicts, `${lines} ${order}`, () => this.#findInReplay(run));
+    if (found === undefined) this.#harmless.add(lines);
+    return { ...run, deadlock: found };
+  }
+
+  /** Whether the command passes without the scheduler. Only a trace shows that, if it has had a deadlock with the scheduler. */
+  async passesUnscheduled(scheduled: ScheduledRun): Promise<boolean> {
+    if (scheduled.deadlock === undefined) return (await this.#command.runUnscheduled()).ended === 0;
+    const path = this.#command.newTracePath();
+    const run = withDeadlockOfTrace(await this.#command.runUnscheduled({ trace: path }), path);
+    return run.ended === 0 && run.deadlock === undefined;
+  }
+
+  async #findInReplay(run: ScheduledRun): Promise<Deadlock | undefined> {
+    const hurried = await this.#trace(run, false);
+    const found = hurried && deadlockIn(hurried);
+    if (hurried === undefined || found !== undefined || !this.#needsRealTime(hurried, run.schedule)) return found;
+    const paced = await this.#trace(run, true);
+    return paced && deadlockIn(paced);
+  }
+
+  /** If a thread was ended before it had run out of work, the rule asks how long its calls had waited, and skipped time does not count. */
+  #needsRealTime({ threads, header }: Trace, schedule: Schedule): boolean {
+    const scheduledMs = Math.max(...schedule.threads.map((thread) => userSteps(thread).at(-1)?.atMs ?? 0));
+    const hasSkippedTime = scheduledMs * 1e6 > header.durationNs;
+    const fitsLimit = scheduledMs < (this.#command.limitMs ?? Number.POSITIVE_INFINITY);
+    return hasSkippedTime && fitsLimit && threads.some(({ isFinished }) => !isFinished);
+  }
+
+  /** Undefined if the trace does not show this run. If the run seems to have passed, that is a doubt. */
+  async #trace(run: ScheduledRun, isPaced: boolean): Promise<Trace | undefined> {
+    const path = this.#command.newTracePath();
+    const { ended } = await this.#command.replay(run.schedule, { trace: path, isPaced, usesSourceMaps: false });
+    const trace = ended === run.ended ? loadTrace(path) : undefined;
+    removeOwn(path);
+    if (trace === undefined && run.ended === 0) this.#command.limits.add(run.waitingLines!.map((line) => ['uncheckedWait', line]));
+    return trace;
+  }
+}
+
+/** For a run that was traced to this file. */
+export function withDeadlockOfTrace(run: ScheduledRun, path: string): ScheduledRun {
+  const trace = loadTrace(path);
+  return { ...run, deadlock: trace && deadlockIn(trace) };
+}
+
+function loadTrace(path: string): Trace | undefined {
+  return valueOrNull(() => replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords))) ?? undefined;
+}
+
+/** One that a database has resolved is a warning, and one that a passing test has provoked is information. */
+function deadlockIn(trace: Trace): Deadlock | undefined {
+  const finding = collectFindings(trace).find(({ rule, severity }) => rule === deadlock.name && severity === 'error');
+  return finding && { message: translateText(finding.message), place: finding.location && shortLocation(finding.location) };
+}
