@@ -128,9 +128,10 @@ Without a rule, lists all rules.
 export const diffHelp = `Usage: trace-concurrency diff A B [--json|--markdown]
 
 Compares two runs of a program, such as a passing and a failing run of a flaky
-test. Reports events that swapped their order, races with another winner, other
-outcomes, what happened in only one run, findings that came or went, and waits
-that got longer. The most likely cause of a failure comes first.
+test. Starts with the lines of output that differ. Then reports events that
+swapped their order, races with another winner, other outcomes, what happened in
+only one run, findings that came or went, and waits that got longer. The most
+likely cause of a failure is the first of these.
 
 A and B are .ctrace files or folders of runs. Pass the good or older run as A.
 
@@ -138,7 +139,7 @@ A and B are .ctrace files or folders of runs. Pass the good or older run as A.
   --markdown   Print Markdown, for example for a pull request
 
 Exits with code 1 if the runs diverged, and with 0 if they differ at most in
-durations and in findings that are not errors.
+output, in durations and in findings that are not errors.
 `;
 
 export const pauseHelp: string = `Usage: trace-concurrency pause RUN

@@ -60,10 +60,18 @@ function describeSwap(swap: Swap, ordinals: Uint32Array): Omit<Divergence, 'coun
 function swapText([first, second]: Swap, describe: (step: RunStep, inA?: RunStep) => TranslatableText): TranslatableText {
   const inA = [describe(first), describe(second)];
   const inB = [describe(second.twin, second), describe(first.twin, first)];
-  if (second.hasHappened && first.twin.hasHappened) return translatableText('In A, {0} before {1}. In B, the order was reversed.', ...inA);
+  if (second.hasHappened && first.twin.hasHappened)
+    return hasOtherWords(first) || hasOtherWords(second)
+      ? translatableText('In A, {0} before {1}. In B, {2} before {3}.', ...inA, ...inB)
+      : translatableText('In A, {0} before {1}. In B, the order was reversed.', ...inA);
   if (!second.hasHappened && !first.twin.hasHappened) return translatableText('In A, {0}. In B, {1} instead.', inA[0], inB[0]);
   const values = second.hasHappened ? ['A', ...inA, 'B'] : ['B', ...inB, 'A'];
   return translatableText('In {0}, {1} before {2}. In {3}, only the latter happened.', ...values);
+}
+
+/** Lines and requests correspond even if their numbers differ, and then B has not had what A has. A message is named by its sender. */
+function hasOtherWords({ kind, name, twin }: MatchedStep): boolean {
+  return kind !== 'message' && name !== twin.name;
 }
 
 /** Distinguishes calls of the same function. */

@@ -12,6 +12,7 @@ import { type CommandSwap, differenceOf, findCommandSwaps } from './compareComma
 import { compareCounts } from './compareCounts.ts';
 import { compareOrder } from './compareOrder.ts';
 import { compareOutcomes, compareRaces } from './compareOutcomes.ts';
+import { compareOutputs } from './compareOutputs.ts';
 import { findLongerWaits } from './compareWaits.ts';
 import type { Comparison, Difference } from './difference.ts';
 import { Identities } from './identities.ts';
@@ -21,6 +22,8 @@ import { matchSteps, StepRows } from './stepRows.ts';
 
 /** In each part of the list. */
 const maxListed = 50;
+/** Lines of output come first, and must not push their cause far down. */
+const maxOutputs = 20;
 /** This many divergences come before the findings, even if they are common. */
 const minLeading = 3;
 
@@ -49,6 +52,7 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   );
   const result = compareResults(a, b, tests);
   const swaps = missing.length === 0 ? swapsOfCommands(a, b, result !== null) : [];
+  const outputs = compareOutputs(a, b, identities, missing.length === 0);
   const lists = [
     swaps.slice(0, minLeading).map(differenceOf),
     leading,
@@ -62,10 +66,11 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   const hasDiverged =
     result !== null || divergences.length + swaps.length > 0 || findings.some(({ finding }) => finding.severity === 'error');
   return {
-    headline: result ?? (hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0)),
+    headline:
+      result ?? (hasDiverged ? translatableText('The runs behaved differently.') : describeAgreement(missing.length === 0, outputs)),
     hasDiverged,
-    differences: listed,
-    omitted: lists.flat().length - listed.length + Math.max(0, findings.length - maxListed),
+    differences: [...outputs.slice(0, maxOutputs), ...listed],
+    omitted: lists.flat().length - listed.length + Math.max(0, findings.length - maxListed) + Math.max(0, outputs.length - maxOutputs),
     missing,
   };
 }
@@ -98,7 +103,8 @@ function compareResults(a: Run, b: Run, [test]: readonly ChangedTest[]): Transla
   return translatableText('A ended with {0}, and B with {1}.', describe(endOfA), describe(endOfB));
 }
 
-function describeAgreement(isComplete: boolean): TranslatableText {
+function describeAgreement(isComplete: boolean, outputs: readonly Difference[]): TranslatableText {
+  if (outputs.length > 0) return translatableText('The runs printed different output.');
   return isComplete
     ? translatableText('Both runs had the same events in the same order.')
     : translatableText('The compared parts of the runs agree.');

@@ -9,9 +9,9 @@ export type RunName = 'A' | 'B';
 export interface Comparison {
   /** One sentence. */
   readonly headline: TranslatableText;
-  /** Whether the runs differ in more than durations, warnings and advice. */
+  /** Whether the runs differ in more than durations, output, warnings and advice. */
   readonly hasDiverged: boolean;
-  /** The most likely cause first. */
+  /** The lines of output first, and then the most likely cause. */
   readonly differences: readonly Difference[];
   /** The number of further differences. */
   readonly omitted: number;
@@ -20,13 +20,15 @@ export interface Comparison {
 }
 
 export interface Difference {
-  readonly kind: 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
+  readonly kind: 'output' | 'order' | 'race' | 'outcome' | 'count' | 'finding' | 'wait';
   /** One or two sentences, which include the source lines. */
   readonly message: TranslatableText;
   /** Number of occurrences. The message and the places describe one of them. */
   readonly count: number;
   /** At least one. */
   readonly places: readonly Place[];
+  /** Of the kind `output`: the line of each run, or null. */
+  readonly lines?: Readonly<Record<RunName, string | null>>;
 }
 
 /** Where one of the runs shows a difference. */

@@ -12,9 +12,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { pointOfTask } from '../blocks/blocks.ts';
+import type { Evidence } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
 
-interface Output {
+export interface Output {
   /** `joined` is a line whose parts are listed too. */
   readonly form: 'console' | 'line' | 'joined' | 'part';
   readonly text: string;
@@ -23,6 +24,8 @@ interface Output {
   readonly task: TaskIndex;
   readonly source: SourceIndex;
   readonly atNs: Nanoseconds;
+  /** The mark of a line, or the task of a part. */
+  readonly evidence: Evidence;
 }
 
 /** Stands for what a step has added to a line that is already at its limit. */
@@ -45,7 +48,8 @@ function* linesOf(trace: Trace): Generator<Output> {
     if (events.kind[event] !== eventCode.mark || !outputCodes.has(events.detail[event])) continue;
     const thread = threadOfEvent(trace, event);
     const atNs = events.timeNs.at(event);
-    const line = { text: strings[events.name[event]], thread, task: events.task[event], source: events.source[event], atNs };
+    const evidence: Evidence = { kind: 'event', index: event };
+    const line = { text: strings[events.name[event]], thread, task: events.task[event], source: events.source[event], atNs, evidence };
     if (events.detail[event] === markCode.console) yield { ...line, form: 'console' };
     else yield { ...line, form: joinedAt.delete(`${thread} ${atNs}`) ? 'joined' : 'line' };
   }
@@ -62,6 +66,7 @@ function* partsOf(trace: Trace): Generator<Output> {
       task: isInTask ? task : -1,
       source,
       atNs: timeNs,
+      evidence: { kind: 'task', index: task },
     };
   }
 }

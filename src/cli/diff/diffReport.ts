@@ -13,12 +13,14 @@ export interface DiffReport {
   readonly traces: Readonly<Record<RunName, string>>;
   readonly headline: string;
   readonly diverged: boolean;
+  /** The lines of output that differ. They don't make `diverged` true. */
+  readonly outputs: readonly ReportedDifference[];
   readonly differences: readonly ReportedDifference[];
   readonly omitted: number;
   readonly missing: readonly string[];
 }
 
-export interface ReportedDifference extends Pick<Difference, 'kind' | 'count'> {
+export interface ReportedDifference extends Pick<Difference, 'kind' | 'count' | 'lines'> {
   readonly message: string;
   readonly places: readonly {
     readonly run: RunName;
@@ -33,21 +35,23 @@ export interface ReportedDifference extends Pick<Difference, 'kind' | 'count'> {
 export function createDiffReport(pathA: string, pathB: string, ignoredRules: readonly string[] = []): DiffReport {
   const runs = { A: loadForComparison(pathA), B: loadForComparison(pathB) };
   const { headline, hasDiverged, differences, omitted, missing } = compareTraces(runs.A, runs.B, ignoredRules);
+  const reported = differences.map((difference) => ({
+    ...difference,
+    message: translateText(difference.message),
+    places: difference.places.map(({ run, message, location, evidence }) => ({
+      run,
+      message: translateText(message),
+      place: location,
+      evidence: evidenceId(runs[run].trace, evidence),
+    })),
+  }));
   return {
     version: 1,
     traces: { A: pathA, B: pathB },
     headline: translateText(headline),
     diverged: hasDiverged,
-    differences: differences.map((difference) => ({
-      ...difference,
-      message: translateText(difference.message),
-      places: difference.places.map(({ run, message, location, evidence }) => ({
-        run,
-        message: translateText(message),
-        place: location,
-        evidence: evidenceId(runs[run].trace, evidence),
-      })),
-    })),
+    outputs: reported.filter(({ kind }) => kind === 'output'),
+    differences: reported.filter(({ kind }) => kind !== 'output'),
     omitted,
     missing: missing.map(translateText),
   };

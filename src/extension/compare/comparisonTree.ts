@@ -22,6 +22,7 @@ export class ComparisonRow extends vscode.TreeItem {
 }
 
 const icons: Readonly<Record<ShownDifference['kind'], string>> = {
+  output: 'output',
   order: 'arrow-swap',
   race: 'milestone',
   outcome: 'git-branch',

@@ -34,6 +34,21 @@ describe('a comparison', () => {
     ]);
   });
 
+  it('quotes only the lines that a run has printed, if lines with other numbers have swapped', () => {
+    expect(compare('ann1 bob', 'bob ann2')).toEqual([
+      'A printed "ann1", and B printed "ann2".',
+      'In A, "ann1" was printed before "bob" was printed. In B, "bob" was printed before "ann2" was printed.',
+    ]);
+  });
+
+  it.each([
+    ['in another order', 'one two', 'two one', 'The same lines came in another order: line 1 is "one" in A, and "two" in B.'],
+    ['more often', 'one one', 'one', 'A printed "one" more often than B.'],
+    ['while the other trace has no output', '', 'one two', 'B printed "one". A has no recorded output.'],
+  ])('starts with a line that was printed %s', (_, a, b, message) => {
+    expect(compare(a, b)[0]).toBe(message);
+  });
+
   it('reports a timer that fired before it could be cancelled', () => {
     const start = 'enter(f) call(setTimeout) init(t,Timeout) await(f)';
     expect(compare(`${start} resume(f) cancel(t) exit(f) settle(f)`, `${start} before(t) after(t) ${finish('f')}`)).toEqual([

@@ -31,6 +31,8 @@ it('diff names both lines of a flaky test among the first three differences, des
   const file = 'noisyCache.test.mjs';
   const run = (UNLUCKY: string) => storedRun({ files: programFiles('flaky', file, 'support/harness.mjs'), args: [file], env: { UNLUCKY } });
   expect(rankIn(file, await run(''), await run('1'))).toBeLessThanOrEqual(3);
+  // The lines of the runner's report have other durations.
+  expect(createDiffReport(await run(''), await run('1')).outputs).toEqual([]);
 });
 
 it('diff ignores folders, process ids, ports, timestamps and moved lines, but not an added await or another status', async () => {
@@ -38,7 +40,11 @@ it('diff ignores folders, process ids, ports, timestamps and moved lines, but no
   const [first, moved, changed] = await recordAll(client, `\n\n${client}`, edited);
   expect(await runCliHere(makeFolder(), 'diff', first, moved)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^Both runs had the same/),
+    stdout: expect.stringMatching(/^The runs printed different output/),
+  });
+  expect(createDiffReport(first, moved)).toMatchObject({
+    differences: [],
+    outputs: [{ lines: { A: expect.stringMatching(/^\d+$/), B: expect.stringMatching(/^\d+$/) } }],
   });
   expect(createDiffReport(first, changed).differences.slice(0, 2)).toMatchObject([
     { message: 'Only in B: top-level code resumed at app.mjs:9.' },
@@ -55,6 +61,22 @@ await Promise.race(entries.map(({ promise }) => promise));`;
   expect(code).toBe(1);
   expect(report.differences[0]).toMatchObject({ kind: 'race', places: ['A', 'B'].map((run) => ({ run, place: { line: 3 } })) });
   expect(diffMarkdown(report)).toMatch(/^1\. The race at app.mjs:3 had another winner. In A, promise 1 won.* In B, promise 2 won/m);
+});
+
+it('diff starts with the lines of output that differ, which do not change the exit code', async () => {
+  const total = (sum: number, more: string): string => `console.log('start');\nconsole.log('total', ${sum});\n${more}`;
+  const traces = await recordAll(total(6, ''), total(3, "process.stdout.write('lost\\n');"));
+  const { code, stdout } = await runCliHere(makeFolder(), 'diff', ...traces);
+  expect([code, stdout.split('\n')[0]]).toEqual([0, 'The runs printed different output.']);
+  expect(stdout).toContain('1. A printed "total 6", and B printed "total 3".');
+
+  const report = createDiffReport(traces[0], traces[1]);
+  expect(report.outputs).toMatchObject([
+    { lines: { A: 'total 6', B: 'total 3' }, places: ['A', 'B'].map((run) => ({ run, place: { line: 2 } })) },
+    { lines: { A: null, B: 'lost' }, message: 'Only B printed "lost".' },
+  ]);
+  expect(diffMarkdown(report)).toContain('1. A printed "total 6", and B printed "total 3".');
+  expect(createDiffReport(traces[0], traces[0])).toMatchObject({ headline: expect.stringMatching(/^Both runs had the same/), outputs: [] });
 });
 
 it('diff names a hook that threw in only one run', async () => {

@@ -1,0 +1,113 @@
+// Finds the lines of output that differ between two runs. Unlike their events, lines are compared with their numbers.
+//
+//     A: start, took 12 ms, total 6        "took 12 ms" and "took 9 ms" differ only in a number, so they are a pair.
+//     B: start, took 9 ms, total 6, lost   "lost" has no such partner, and none from the same line of source.
+
+import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { isUserCall } from '../../model/userCode.ts';
+import { testsOf } from '../activities/tests.ts';
+import { type Output, printedOutputOf } from '../steps/printedOutput.ts';
+import type { Difference, Place, RunName } from './difference.ts';
+import { identifyThreads } from './identifyThreads.ts';
+import { type Identities, withoutIds } from './identities.ts';
+import type { Run } from './step.ts';
+
+interface Line extends Output {
+  readonly run: Run;
+  /** Among the lines of its run, from 1. */
+  readonly number: number;
+}
+
+/** It has a line of at least one run. */
+type Change = Readonly<Partial<Record<RunName, Line>>>;
+
+/** In the order of the output, one for all lines that differ only in their numbers. `isComplete`: whether no line is missing. O(output log output). */
+export function compareOutputs(a: Run, b: Run, identities: Identities, isComplete: boolean): readonly Difference[] {
+  const inA = linesOf(a, identities);
+  const inB = linesOf(b, identities);
+  if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
+
+  const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
+  if (unequal.length === 0) return describeOtherOrder(inA, inB);
+
+  const byWords = pairBy(({ text }) => withoutIds(text), unequal);
+  const bySource = pairBy(({ run, source }) => run.sites[source] || run.name, byWords.unpaired);
+  const single = isComplete ? bySource.unpaired.map((line): Change => ({ [line.run.name]: line })) : [];
+  const changes = [...byWords.pairs, ...bySource.pairs, ...single].sort((one, other) => numberOf(one) - numberOf(other));
+  const groups = Map.groupBy(changes, ({ A, B }) => JSON.stringify([A, B].map((line) => line && withoutIds(line.text))));
+
+  const texts = { A: new Set(inA.map(({ text }) => text)), B: new Set(inB.map(({ text }) => text)) };
+  return Array.from(groups.values(), (alike) => differenceOf(alike[0], describeChange(alike[0], texts), alike.length));
+}
+
+/** Without the report of a test runner, which has other durations in each run. In a thread with tests, it writes that to a stream. */
+function linesOf(run: Run, identities: Identities): readonly Line[] {
+  const { trace } = run;
+  const threads = identifyThreads(trace, identities);
+  const withTests = new Set(testsOf(trace).map((test) => trace.spans.thread[test]));
+  const isReport = ({ thread, form, task }: Output): boolean =>
+    threads[thread].isRunner || (withTests.has(thread) && form !== 'console' && !isUserCall(trace, task));
+  return printedOutputOf(trace)
+    .filter((output) => !isReport(output))
+    .flatMap((output) => output.text.split('\n').map((text) => ({ ...output, text })))
+    .map((output, at) => ({ ...output, run, number: at + 1 }));
+}
+
+/** Pairs the n-th line of A that has a key with the n-th such line of B. */
+function pairBy(keyOf: (line: Line) => unknown, lines: readonly Line[]): { pairs: readonly Change[]; unpaired: readonly Line[] } {
+  const pairs: Change[] = [];
+  const paired = new Set<Line>();
+  for (const alike of Map.groupBy(lines, keyOf).values()) {
+    const { A: ofA = [], B: ofB = [] } = Object.groupBy(alike, ({ run }) => run.name);
+    for (let at = 0; at < Math.min(ofA.length, ofB.length); at++) {
+      pairs.push({ A: ofA[at], B: ofB[at] });
+      paired.add(ofA[at]).add(ofB[at]);
+    }
+  }
+  return { pairs, unpaired: lines.filter((line) => !paired.has(line)) };
+}
+
+function numberOf({ A, B }: Change): number {
+  return (A ?? B)!.number;
+}
+
+function describeChange({ A, B }: Change, texts: Readonly<Record<RunName, ReadonlySet<string>>>): TranslatableText {
+  if (A !== undefined && B !== undefined) return translatableText('A printed "{0}", and B printed "{1}".', A.text, B.text);
+  const { run, text } = (A ?? B)!;
+  const other = otherThan(run);
+  return texts[other].has(text)
+    ? translatableText('{0} printed "{1}" more often than {2}.', run.name, text, other)
+    : translatableText('Only {0} printed "{1}".', run.name, text);
+}
+
+/** A trace does not say whether it was recorded without output. */
+function describeOnlyOutput(lines: readonly Line[]): readonly Difference[] {
+  if (lines.length === 0) return [];
+  const { run, text } = lines[0];
+  const message = translatableText('{0} printed "{1}". {2} has no recorded output.', run.name, text, otherThan(run));
+  return [differenceOf({ [run.name]: lines[0] }, message, 1)];
+}
+
+function describeOtherOrder(inA: readonly Line[], inB: readonly Line[]): readonly Difference[] {
+  const A = inA.find(({ text }, at) => text !== inB[at].text);
+  if (A === undefined) return [];
+  const B = inB[A.number - 1];
+  const values = [{ count: A.number }, A.text, B.text];
+  return [
+    differenceOf({ A, B }, translatableText('The same lines came in another order: line {0} is "{1}" in A, and "{2}" in B.', ...values), 1),
+  ];
+}
+
+function otherThan({ name }: Run): RunName {
+  return name === 'A' ? 'B' : 'A';
+}
+
+function differenceOf({ A, B }: Change, message: TranslatableText, count: number): Difference {
+  const places = [A, B].filter((line) => line !== undefined).map(placeOf);
+  return { kind: 'output', message, count, places, lines: { A: A?.text ?? null, B: B?.text ?? null } };
+}
+
+function placeOf({ run, text, source, evidence }: Line): Place {
+  return { run: run.name, message: translatableText('"{0}" was printed', text), location: sourceLocation(run.trace, source), evidence };
+}
