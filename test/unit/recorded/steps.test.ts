@@ -24,6 +24,21 @@ process.nextTick(() => console.log('tick'));
 greet('ann');
 console.log('end');`;
 
+const gate = `const { stat } = require('node:fs/promises');
+const start = Promise.withResolvers();
+async function runner(name, warmsUp) {
+  if (warmsUp) await stat('.');
+  await start.promise;
+  console.log(name, 'starts');
+  setImmediate(() => console.log(name, 'runs'));
+  setTimeout(() => console.log(name, 'rests'), 5);
+  await null;
+  console.log(name, 'waves');
+}
+for (const name of ['ann', 'bob']) runner(name, false);
+for (const name of ['cy', 'di']) runner(name, true);
+setTimeout(start.resolve, 300);`;
+
 const counter = `import { setTimeout as sleep } from 'node:timers/promises';
 let total = 0;
 async function add(amount) {
@@ -147,6 +162,16 @@ describe('the order of two steps', () => {
       explanation: expect.stringContaining(reason),
     });
   });
+
+  it.each(['starts', 'waves', 'runs', 'rests'])(
+    'that print "%s" is fixed only if their calls came to the gate in a fixed order',
+    async (verb) => {
+      const { source, steps } = await open(pathOf('main.cjs', gate));
+      const select = (name) => ({ kind: 'slice', index: steps.find(({ output }) => output.includes(`${name} ${verb}`)).slices[0] });
+      expect((await source.order(select('ann'), select('bob'))).verdict).toBe('A queue runs A first');
+      expect((await source.order(select('cy'), select('di'))).verdict).toMatch(/^[AB] ran first in this run$/);
+    },
+  );
 
   it('is not fixed by the microtask queue if two timers have led to them', async () => {
     const { source, steps } = await open(pathOf('main.mjs', counter));
