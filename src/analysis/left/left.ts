@@ -36,6 +36,8 @@ export interface Left {
   readonly evidence: Evidence | null;
   /** Whether a tidy program, or a healthy server that is stopped, would not have it. */
   readonly isUnusual: boolean;
+  /** Set for the handle of a server that listens. */
+  readonly isServer?: true;
   /** Set for a wait if a heap snapshot has shown what can still end it. `holders` is the sentence that says so. */
   readonly hasHolder?: true;
   readonly holders?: TranslatableText;

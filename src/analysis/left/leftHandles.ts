@@ -71,6 +71,7 @@ function keptOpen({ trace, timeOf, hasThings, atNs }: Moment): readonly Left[] {
         : [{ location: first.caller, message: translatableText('Called from here') }],
     evidence: null,
     isUnusual: false,
+    ...(first.kind === 'server' && { isServer: true }),
   }));
 }
 

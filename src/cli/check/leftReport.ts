@@ -20,19 +20,22 @@ export interface ReportedLeft {
   readonly related: readonly { readonly message: string; readonly place: SourceLocation }[];
   /** Whether a tidy program, or a healthy server that is stopped, would not have it. */
   readonly isUnusual: boolean;
+  /** Set for the handle of a server that listens. */
+  readonly isServer?: true;
   /** Set for a wait if the message says what can still end it. */
   readonly hasHolder?: true;
   readonly holders?: string;
 }
 
 export function reportLeft(trace: Trace): readonly ReportedLeft[] {
-  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, holders }) => ({
+  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, isServer, holders }) => ({
     kind,
     count,
     message: translateText(message),
     place: location,
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     isUnusual,
+    ...(isServer && { isServer }),
     ...(holders && { hasHolder: true, holders: translateText(holders) }),
   }));
 }

@@ -71,6 +71,11 @@ describe('the commands of services', () => {
     expect(specificFindings(await casesOf(program, names))).toEqual(expected);
   });
 
+  it('advises no command of Redis for queries of Postgres', async () => {
+    const { suggestion } = collectFindings(await traceOfLoad('queryPerRow')).find(({ rule }) => rule === 'sequential-awaits')!;
+    expect(translateText(suggestion!)).toBe('Read all rows with one query, such as a join or a list of ids.');
+  });
+
   it('names the connection that a closing pool waits for', async () => {
     const findings = collectFindings(await casesOf('transactions', ['endedClient']));
     const { related, suggestion } = findings.find(({ rule }) => rule === 'deadlock' || rule === 'never-settled')!;

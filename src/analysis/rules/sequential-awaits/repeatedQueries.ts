@@ -2,7 +2,8 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { AnyService } from '../../../model/kinds/serviceKinds.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { type Command, isSynchronous } from '../../../model/trace/commands.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
@@ -83,6 +84,15 @@ function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {
   return spanKinds[trace.spans.kind[span]] === 'request' && trace.spans.endNs.at(span) >= untilNs;
 }
 
+const singleQuery = translatableText('Read all rows with one query, such as a join or a list of ids.');
+const singleReads: Readonly<Record<AnyService, TranslatableText>> = {
+  Postgres: singleQuery,
+  MySQL: singleQuery,
+  SQLite: singleQuery,
+  MongoDB: translatableText('Read all documents with one command, such as a find with $in.'),
+  Redis: translatableText('Read all keys with one command such as MGET, or in one pipeline.'),
+};
+
 function describe(trace: Trace, steps: readonly AwaitedQuery[], alike: readonly (readonly AwaitedQuery[])[]): Found {
   const { waits } = trace;
   const [{ wait, command }] = steps;
@@ -102,9 +112,7 @@ function describe(trace: Trace, steps: readonly AwaitedQuery[], alike: readonly 
       { ns },
     ),
     suggestion:
-      command.role === 'read'
-        ? translatableText('Read all items with one command, such as a join, a list of ids or MGET.')
-        : translatableText('Write all items with one command, or in one batch.'),
+      command.role === 'read' ? singleReads[command.service] : translatableText('Write all items with one command, or in one batch.'),
     evidence: steps.map((step) => ({ kind: 'wait', index: step.wait })),
     explains: alike.flat().map((step): Evidence => ({ kind: 'wait', index: step.wait })),
     related:
