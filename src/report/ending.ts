@@ -23,6 +23,7 @@ export function hasEndedWell(ended: TraceHeader['ended']): boolean {
 
 /** `exit code 1` */
 export function describeStatus({ code, signal }: NonNullable<TraceHeader['ended']>): string {
-  if (signal !== null) return signal === unknownSignal ? t('stopped by a signal') : t('killed by {0}', signal);
+  if (signal === unknownSignal) return t('stopped by a signal');
+  if (signal !== null) return stopSignals.has(signal) ? t('stopped by {0}', signal) : t('killed by {0}', signal);
   return code === null ? t('detached') : t('exit code {0}', String(code));
 }

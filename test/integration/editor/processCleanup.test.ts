@@ -35,7 +35,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
     for (const terminal of findProcesses(workbench.server, 'terminalMain.cjs', 'family.ts')) process.kill(terminal, 'SIGKILL');
     await waitFor(() => !pids.some(isRunning), 'the processes to end');
     await waitFor(() => tracesIn(workspace).length === 1, 'the trace');
-    await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
+    await (await workbench.timeline()).locator('.status .outcome', { hasText: 'stopped by' }).waitFor();
     await workbench.page.locator('.statusbar-item', { hasText: 'family.ts' }).waitFor({ state: 'detached' });
     expect(await workbench.page.locator('.notification-toast', { hasText: 'No trace was recorded' }).count()).toBe(0);
     await closeEditors(workbench);
@@ -49,7 +49,7 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
       await waitFor(() => !pids.some(isRunning), 'the processes to end');
       await waitFor(() => tracesIn(workspace).length === 2, 'the trace');
       await workbench.execute('traceConcurrency.showTimeline');
-      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
+      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'stopped by' }).waitFor();
       await closeEditors(workbench);
     });
 
@@ -64,6 +64,6 @@ describe.runIf(process.platform !== 'win32')('process cleanup', () => {
       // Reload the window to restart the extension host. Recently opened tabs are lost, so open the trace from the list of runs.
       await workbench.page.reload();
       await (await workbench.runs()).filter({ hasText: 'family.ts' }).first().click();
-      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'killed by' }).waitFor();
+      await (await workbench.timeline()).locator('.status .outcome', { hasText: 'stopped by' }).waitFor();
     });
 });

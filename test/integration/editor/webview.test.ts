@@ -78,7 +78,7 @@ describe('packaged extension', () => {
 
   it('Stop in the status bar ends the program, and keeps the terminal and its output', async () => {
     await workbench.page.locator('.statusbar-item', { hasText: /^\s*Stop$/ }).click();
-    await workbench.timeline('.status .outcome:has-text("killed by SIGTERM")');
+    await workbench.timeline('.status .outcome:has-text("stopped by SIGTERM")');
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
     await workbench.execute('workbench.action.terminal.focus');
     await waitForOutput(/round\s\d+\s*Program\sended\s\(SIGTERM\)/);

@@ -29,7 +29,7 @@ void (async () => await new Promise(() => {}))();
 setTimeout(() => { fs.writeSync(1, String(process.pid)); for (;;); }, 100);`;
   const { pid, report } = await start(makeProject({ 'spins.cjs': source }), 'spins.cjs');
   process.kill(pid, 'SIGTERM');
-  expect(await report).toContain('Killed by SIGTERM');
+  expect(await report).toContain('Stopped by SIGTERM');
 });
 
 it('a snapshot does not wait for its reader when the run folder is gone', async () => {

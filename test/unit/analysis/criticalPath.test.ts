@@ -153,7 +153,9 @@ describe('criticalPath', () => {
   it('does not explain a killed run with a wait that was over', () => {
     const { header } = traceFromText('A: a', { atNs: 3e9, code: null, signal: 'SIGINT' });
     const timer: PathPart = { what: 'waited', name: 'setTimeout', location: { file: '/a.js', line: 1, column: 1 }, ns: 2e9 };
-    expect(describeOutcome(header, [timer, { what: 'waited', name: 'A', location: null, ns: 1e9 }])).toBe('Killed by SIGINT after 3.00 s.');
+    expect(describeOutcome(header, [timer, { what: 'waited', name: 'A', location: null, ns: 1e9 }])).toBe(
+      'Stopped by SIGINT after 3.00 s.',
+    );
     expect(describeOutcome(header, [timer])).toContain('of which');
   });
 

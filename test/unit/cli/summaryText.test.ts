@@ -144,7 +144,7 @@ describe('summaryLines', () => {
   it('prints how the program ended', () => {
     const first = (ended: Summary['ended']): string => summaryLines({ ...summary, ended }, style)[0];
     expect(first({ code: 0, signal: null })).toBe('Exit code 0 after 1.46 s');
-    expect(first({ code: null, signal: 'SIGTERM' })).toBe('Killed by SIGTERM after 1.46 s');
+    expect(first({ code: null, signal: 'SIGTERM' })).toBe('Stopped by SIGTERM after 1.46 s');
     expect(first(null)).toBe('No exit status after 1.46 s: still running, or the launcher was killed');
   });
 });

@@ -30,7 +30,11 @@ describe('overview', () => {
   });
   it('reports a program that the user has stopped as neither failed nor succeeded', async () => {
     const header = { ...trace.header, ended: { code: null, signal: 'SIGINT' } };
-    expect(await sourceOfTrace({ ...trace, header }).overview()).toMatchObject({ ended: 'killed by SIGINT', failed: false, stopped: true });
+    expect(await sourceOfTrace({ ...trace, header }).overview()).toMatchObject({
+      ended: 'stopped by SIGINT',
+      failed: false,
+      stopped: true,
+    });
   });
   it('reports damage of the file before other gaps', async () => {
     expect((await sourceOfTrace(trace, 'byte 12: expected a chunk').overview()).gaps).toEqual([

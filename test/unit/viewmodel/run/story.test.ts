@@ -37,7 +37,7 @@ describe('the headline', () => {
     ['Failed after 2.00 s: exit code 3', 'test', ['succeeded'], exit(3)],
     ['Failed after 2.00 s: killed by SIGKILL', 'request', ['succeeded'], signal('SIGKILL')],
     ['Handled 2 requests in 2.00 s', 'request', ['succeeded', 'succeeded'], signal('SIGINT')],
-    ['Saved because of how the program ended: killed by SIGTERM', 'request', ['succeeded'], { ...signal('SIGTERM'), trigger: onExit }],
+    ['Saved because of how the program ended: stopped by SIGTERM', 'request', ['succeeded'], { ...signal('SIGTERM'), trigger: onExit }],
     ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], signal('SIGINT')],
     ['1 of 2 requests failed', 'request', ['succeeded', 'failed'], exit(0)],
     ['1 request so far', 'request', ['succeeded'], {}],
