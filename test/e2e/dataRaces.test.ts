@@ -71,6 +71,34 @@ describe('the forms of accesses and of order', () => {
   });
 });
 
+it.each([
+  '({ 3: x }) => x',
+  '(a) => { const { ...copy } = a.subarray(0, 4); }',
+  '(a) => { let x; ({ 3: x } = a); }',
+  '(a) => { for (const { 3: x } of [a]); }',
+  '(a) => { const [{ 3: x }] = [a]; }',
+  '(a) => { const [, , , x] = a; }',
+])('does not pass over the read of %s in silence @variant %#', async (read) => {
+  await expectUnchecked('a[3] = 1', `(${read})(a)`);
+});
+
+it('does not pass over the elements that an iterator reads after it has let another thread go on', async () => {
+  await expectUnchecked(
+    'while (!Atomics.load(a, 9)); a[3] = 1',
+    'let at = 0; for (const x of a.subarray(0, 4)) if (at++ === 0) Atomics.store(a, 9, 1)',
+  );
+});
+
+/** A worker runs `write`, and the main thread `read`. */
+async function expectUnchecked(write: string, read: string): Promise<void> {
+  const source = `const { isMainThread, Worker, workerData } = require('node:worker_threads');
+    const a = workerData ?? new Int32Array(new SharedArrayBuffer(40));
+    if (!isMainThread) { ${write}; }
+    else { new Worker(__filename, { workerData: a }); ${read}; }`;
+  const { found, unchecked } = judge(loadTrace((await recordSource('app.cjs', source, ['--variables'])).trace).trace);
+  expect([found, unchecked]).toEqual([[], expect.stringMatching(/not checked between .*app\.cjs:3/)]);
+}
+
 describe('workers that have exited', () => {
   const source = `import { isMainThread, Worker, workerData } from 'node:worker_threads';
     const { a, at } = workerData ?? { a: new Int32Array(new SharedArrayBuffer(32)) };

@@ -2,7 +2,7 @@
 
 import { numberMethod, wholeReads } from '../../model/kinds/memorySteps.ts';
 import { fail, guarded } from '../base/guard.ts';
-import { apply, getOwnPropertyDescriptor, getPrototypeOf } from '../base/intrinsics.ts';
+import { apply, defineProperty, getOwnPropertyDescriptor, getPrototypeOf } from '../base/intrinsics.ts';
 import { type Method, substitute } from '../base/patch.ts';
 import { dataProperty } from '../base/properties.ts';
 
@@ -12,6 +12,7 @@ export interface MethodListener {
   created(buffer: object): void;
   /** It grows whenever the thread may have been ordered with another one. */
   orderings(): number;
+  isShared(view: unknown): boolean;
   /** NaN for anything but a typed array. */
   lengthOf(view: unknown): number;
   /** `from` and `count` are in elements. If one is NaN, any element may have been used. */
@@ -52,6 +53,27 @@ const readsSome: Use = (on, site, view) => on.used(site, false, view, NaN, NaN);
 const writesSome: Use = (on, site, view) => on.used(site, true, view, NaN, NaN);
 const readsAll: Use = (on, site, view) => useRange(on, site, false, view);
 const writesAll: Use = (on, site, view) => useRange(on, site, true, view);
+
+/** An iterator reads its elements later, perhaps after the thread has been ordered with another one. Its first step after that counts too. */
+const iterates: Use = (on, site, view, iterator) => {
+  on.used(site, false, view, NaN, NaN);
+  if (!on.isShared(view)) return;
+  let orderings = on.orderings();
+  const noteStep = (step: IteratorResult<unknown>): void => {
+    if (orderings === on.orderings() || dataProperty(step, 'done') === true) return;
+    on.used(site, false, view, NaN, NaN);
+    orderings = on.orderings();
+  };
+  const { next } = {
+    next(this: object): unknown {
+      const step: IteratorResult<unknown> = apply(getPrototypeOf(iterator).next, this, []);
+      if (this === iterator) guarded('shared memory', noteStep, step);
+      return step;
+    },
+  };
+  defineProperty(iterator as object, 'next', { value: next, writable: true, configurable: true });
+};
+
 /** A text in the place of a position is an encoding. */
 const withoutEncoding = (value: unknown): unknown => (typeof value === 'string' ? undefined : value);
 
@@ -59,6 +81,8 @@ const ofTypedArrays: Readonly<Record<string, Use | null>> = {
   subarray: null,
   keys: null,
   toString: null,
+  values: iterates,
+  entries: iterates,
   sort: writesAll,
   reverse: writesAll,
   ...Object.fromEntries(wholeReads.map((name) => [name, readsAll])),

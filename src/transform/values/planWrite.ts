@@ -8,6 +8,7 @@ import { childOf, type IndexedPath, innermost, inSubtree } from '../treeIndex.ts
 import { missed, planBlindWrite } from './blindWrites.ts';
 import { isDerived, nameOfExpression } from './describe.ts';
 import { planElement, planQuotedElement } from './memoryProbes.ts';
+import { patternProbes } from './patternReads.ts';
 import { type Anchor, anchorAt, conditional, type Found, type Planner } from './planner.ts';
 import { type Context, type Draft, joined, peek, probe } from './region.ts';
 import { isSecretName } from './secretNames.ts';
@@ -109,6 +110,7 @@ function planPattern(path: IndexedPath, context: Context, anchor: Anchor, isQuot
   region.effects++;
   if (isQuoted) return planBlindWrite(path, context, anchor);
   const after = anchorAt(region);
+  after.probes.push(...patternProbes(left, undefined, path, context));
   after.probes.push(...bindingProbes('setVariable', left, path, { first, holder }, context));
   const targets = targetsIn(left).map(([target]) => unwrap(target));
   for (const field of inSubtree(walk.tree.all('MemberExpression'), childOf(path, left)).filter(({ node }) => targets.includes(node))) {

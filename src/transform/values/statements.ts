@@ -14,6 +14,7 @@ import { childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';
 import { blindProbes } from './blindWrites.ts';
 import { isDerived } from './describe.ts';
 import { planner } from './expressions.ts';
+import { patternProbes } from './patternReads.ts';
 import { anchorAt } from './planner.ts';
 import { type Context, counter, type Draft, emptyDeclarator, joined, type LateText, probe, unlessIdle } from './region.ts';
 import { formulaFacts, reachOf } from './tests.ts';
@@ -93,7 +94,9 @@ function planDeclaration(path: IndexedPath, context: Context, recordsNames = tru
     if (kind.endsWith('using') || (kind === 'var' && !init)) continue;
     const formula = is(id, 'Identifier') && formulaFacts(init, region);
     const facts = { first, isDerived: isDerived(init), holder: holder?.index ?? 0, ...formula };
-    const after = recordsNames ? bindingProbes('declaration', id, declarator, facts, context) : [];
+    const names = recordsNames ? bindingProbes('declaration', id, declarator, facts, context) : [];
+    // `var` can assign a variable of its own source.
+    const after = [...names, ...patternProbes(id, kind === 'var' ? undefined : (init ?? undefined), declarator, context)];
     const text = (probes: readonly LateText[], start: string, end: string) => (): string =>
       probes.length === 0 ? '' : start + emptyDeclarator(joined(probes)) + end;
     region.surround(declarator.node, text(anchor.probes, '', ','), text(after, ',', ''));
@@ -103,7 +106,10 @@ function planDeclaration(path: IndexedPath, context: Context, recordsNames = tru
 function planCatch(path: IndexedPath, { param, body }: NodeOf<'CatchClause'>, context: Context): void {
   const block = childOf(path, body);
   const start = childrenOf(block).find(({ isErased }) => !isErased);
-  if (param && start) addBefore(start, joined(bindingProbes('caught', param, path, {}, context)), context);
+  if (param && start) {
+    const probes = [...bindingProbes('caught', param, path, {}, context), ...patternProbes(param, undefined, path, context)];
+    addBefore(start, joined(probes), context);
+  }
   const first = context.region.next;
   planStatement(block, context);
   for (const spot of context.region.spots.slice(first)) if (spot.role === 'statement') spot.isInCatch = true;
@@ -141,7 +147,8 @@ function planLoop(path: IndexedPath, context: Context): void {
   const start = unlessIdle(`${probe('l')}(\0,${pass.index},${id},${region.site('', path.node)})`, region.declareCache(own));
   walk.statements.add('before', body!, region.code(`const ${own}=${last}=${id}&&${start};`));
   const fields = patterns.flatMap((each) => targetsIn(each)).filter(([target]) => !is(target, 'Identifier'));
-  addBefore(body!, joined([...items, ...fields.flatMap(([target]) => blindProbes(target, path, inner))]), inner);
+  const reads = left ? patterns.flatMap((each) => patternProbes(each, undefined, path, inner)) : [];
+  addBefore(body!, joined([...items, ...reads, ...fields.flatMap(([target]) => blindProbes(target, path, inner))]), inner);
   if (test) planner.wrapped(test, head, { use: 'tested', canLeave: true });
   planStatement(body!, inner);
   if (update) planner.wrapped(update, head);

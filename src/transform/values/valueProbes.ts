@@ -17,6 +17,7 @@ import type { Walk } from '../walk.ts';
 import { planBlindWrite } from './blindWrites.ts';
 import { literalKey } from './describe.ts';
 import { planner } from './expressions.ts';
+import { patternProbes } from './patternReads.ts';
 import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region } from './region.ts';
 import { planStatement } from './statements.ts';
 import { bindingProbes, classOfPrivate, contextOfValue } from './variables.ts';
@@ -68,7 +69,8 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   const parameters = node.params
     .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
     .flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
-  const start = `${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined(parameters)};`;
+  const reads = node.params.flatMap((each) => patternProbes(each, undefined, path, context));
+  const start = `${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined([...parameters, ...reads])};`;
   const [open, close] = canBeBlock(node) ? [`${start}try{`, `}finally{${exitProbe(id)}}`] : [start, `;${exitProbe(id)}`];
   if (is(body.node, 'BlockStatement')) planStatement(body, context);
   else planResult(body, contextOfValue(name, context));

@@ -27,6 +27,10 @@ const cases = [
   [(a) => (a[3] = 1), (a) => a.includes(0)], // not checked
   [(a) => (a[3] = 1), (a) => new Int32Array(a)], // not checked
   [(a) => { for (let i = 0; i < 9000; i++) { a[0] = i; if (i === 8000) Atomics.add(a, 1, 1); } }, (a) => { while (!Atomics.load(a, 1)); return a[0]; }], // race
+  [(a) => (a[3] = 1), (a) => { const { 3: x } = a; }], // race
+  [(a) => (a[3] = 1), (a) => { const { 2: x, length } = a; }],
+  [(a) => (a[3] = 1), (a, port, i = 3, data = { a }) => { let { a: { [i]: x = 0 } } = data; }], // race
+  [(a) => (a[3] = 1), (a) => [{ b: 'text' }].map(({ ['b' + '']: x, ...rest }) => x)],
   [(a) => bytes(a).write('abc', 2), (a) => bytes(a).readUint16LE(4)], // race
   [(a) => bytes(a).write('abc', 2), (a) => bytes(a).toString('utf8', 5, 9)],
   [(a) => data(a).setFloat64(1, 1), (a) => new BigInt64Array(a.buffer)[1]], // race

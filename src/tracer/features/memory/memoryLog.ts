@@ -50,10 +50,11 @@ export class MemoryLog {
   readonly recorder: Recorder;
   /** See `processCells`. */
   readonly cells: Int32Array;
+  /** The maximum size of each buffer, whose id is one more than its position. */
+  readonly sizes: number[] = [];
   readonly #buffers = new SafeWeakMap<object, number>();
   readonly #views = new SafeWeakMap<object, SharedView | null>();
   readonly #doubts: Partial<Record<MemoryDoubt, true>> = createObject(null);
-  #bufferCount = 0;
 
   constructor(recorder: Recorder, cells: Int32Array) {
     this.recorder = recorder;
@@ -101,10 +102,11 @@ export class MemoryLog {
   idOf(buffer: object, origin: 'created' | 'found' = 'found'): number {
     const known = this.#buffers.get(buffer);
     if (known !== undefined) return known;
-    const id = ++this.#bufferCount;
+    const size = apply(maxByteLength, buffer, []);
+    const id = this.sizes.push(size);
     this.#buffers.set(buffer, id);
     this.cells[processCells.hasMemory] = 1;
-    this.step(origin, noSite, id, 0, apply(maxByteLength, buffer, []));
+    this.step(origin, noSite, id, 0, size);
     if (id === 1) this.onFirstBuffer();
     return id;
   }

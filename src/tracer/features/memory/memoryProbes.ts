@@ -6,7 +6,7 @@ import { prepareMemoryMethods } from '../../sources/memoryMethods.ts';
 import { interceptAtomics } from '../../sources/memoryOrder.ts';
 import { processCells } from '../../sources/sharedBuffers.ts';
 import { topicOf } from '../../sources/topics.ts';
-import { evaluate, type Operand, peekExactly } from '../sharedState/operands.ts';
+import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { recordAtomics } from './atomicAccesses.ts';
 import { HandedMemory } from './handedMemory.ts';
 import { lengthOf, type MemoryLog } from './memoryLog.ts';
@@ -36,6 +36,7 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     takeSite,
     created: (buffer) => log.idOf(buffer, 'created'),
     orderings: () => otherRecords() + atomicCalls,
+    isShared: (view) => log.isOn && log.viewOf(view, true) !== null,
     lengthOf: (view) => (util.types.isTypedArray(view) ? lengthOf(view, false) : NaN),
     used: (site, isWrite, view, from, count) => log.hasBudget && plain.add(site, isWrite, view, from, count),
     usedAgain: (site, view, offset, bytes) => !log.hasBudget || (site !== 0 && plain.tryAdd(site, view, offset, bytes)),
@@ -59,6 +60,12 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     const index = key && evaluate(key);
     if (typeof index === 'number') plain.element(site, isWrite, view, index + addend);
     else if (index === undefined) plain.add(site, isWrite, view, NaN, NaN);
+  };
+  const destructured = (site: number, source: Operand | undefined, key: Operand | undefined, value: Operand | undefined): void => {
+    const view = source === undefined ? unreadable : evaluate(source, peekExactly);
+    if (view !== unreadable) return quoted(site, false, [view], key, 0);
+    const element = value === undefined ? unreadable : evaluate(value, peekExactly);
+    if (element === unreadable || typeof element === 'number' || typeof element === 'bigint') plain.addUnknownRead(site);
   };
   const handed = new HandedMemory(log, plain);
   const handOver = (site: number, value: object, callee: Operand | undefined): void =>
@@ -95,6 +102,9 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     checksMemory: (): boolean => log.isOn,
     quotedElement: (site: number, isWrite: boolean, object: Operand, key?: Operand, addend = 0): void =>
       guarded(part, quoted, site, isWrite, object, key, addend),
+    /** An object pattern has read `value` from `source`. See transform/values/patternReads.ts. */
+    patternElement: (site: number, source?: Operand, key?: Operand, value?: Operand): void =>
+      guarded(part, destructured, site, source, key, value),
     /** A method is about to be called with this last argument. */
     beforeMethod(site: number, last: unknown): unknown {
       if (!log.isOn) return last;

@@ -103,6 +103,18 @@ export class PlainAccesses {
     recent.records = log.recorder.records;
   }
 
+  /** The site may have read any byte of any buffer that this thread has had. O(buffers), once in each epoch. */
+  addUnknownRead(site: number): void {
+    const { recorder, sizes } = this.#log;
+    if (recorder.isBusy) return;
+    if (this.#epoch !== this.#otherRecords()) this.endEpoch();
+    const recent = this.#recentAt(site);
+    if (recent.view === sizes && recent.records === recorder.records) return;
+    for (let at = 0; at < sizes.length; at++) this.#touch(site, 'possible read', at + 1, 0, sizes[at]!);
+    recent.view = sizes;
+    recent.records = recorder.records;
+  }
+
   #recentAt(site: number): Recent {
     const all = this.recent;
     for (let at = all.length; at <= site; at++) all[at] = undefined;
