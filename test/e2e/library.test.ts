@@ -1,14 +1,18 @@
 // The main export of the package. The soak test `installation` runs its examples from the packed file and from Git.
 
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { compileFunction, createContext, runInContext } from 'node:vm';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { isAlive } from '../../src/host/runFolder/writers.ts';
+import { identifyProcess } from '../../src/host/system/processes.ts';
 import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import { lazily } from './support/inTurn.ts';
+import { recordSource } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
-import { makeFolder, root } from './support/runs.ts';
+import { makeFolder, root, run } from './support/runs.ts';
 
 const { record, openTrace } = createRequire(import.meta.url)('trace-concurrency');
 
@@ -23,7 +27,7 @@ const recorded = lazily(async () => {
 
 it('has the rows of the exports, and the ending of a program that fails', async () => {
   const { cwd, trace } = await recorded();
-  expect(trace).toMatchObject({ exitCode: 1, stdout: 'got\n' });
+  expect(trace).toMatchObject({ exitCode: 1, stdout: 'got\n', timedOut: false });
   await runCliHere(cwd, 'export', 'a.ctrace', '--format=ndjson', '-o', 'a.ndjson');
   const lines = readFileSync(join(cwd, 'a.ndjson'), 'utf8').trim().split('\n');
   const rows = Object.groupBy(lines.map(JSON.parse), ({ type }) => type);
@@ -48,8 +52,64 @@ it('stops a program after its time, and has its trace', async () => {
   const recording = record(['idle.cjs'], { cwd, timeoutMs: 1e9 });
   await vi.waitUntil(() => existsSync(join(cwd, 'started')), { timeout: 60_000 });
   vi.advanceTimersByTime(1e9);
-  expect((await recording).exitCode).toBeNull();
+  expect(await recording).toMatchObject({ exitCode: null, timedOut: true });
   expect([...(await recording).tasks()]).not.toEqual([]);
+});
+
+const library = JSON.stringify(join(root, 'dist/library.cjs'));
+const idle =
+  "require('node:fs').writeFileSync('pid.new', String(process.pid)); require('node:fs').renameSync('pid.new', 'pid'); setTimeout(() => {}, 120_000);";
+
+/** Resolves with the process that runs {@link idle}. */
+async function idleProcessIn(cwd: string) {
+  await vi.waitUntil(() => existsSync(join(cwd, 'pid')), { timeout: 60_000 });
+  return identifyProcess(Number(readFileSync(join(cwd, 'pid'), 'utf8')));
+}
+
+it('a signal ends a program that ignores SIGTERM, and gives its trace', async () => {
+  const [cwd, stop] = [makeFolder(), new AbortController()];
+  writeFileSync(join(cwd, 'app.cjs'), `process.on('SIGTERM', () => {}); ${idle}`);
+  const recording = record(['app.cjs'], { cwd, signal: stop.signal });
+  const program = await idleProcessIn(cwd);
+  stop.abort();
+  expect([(await recording).timedOut, isAlive(program)]).toEqual([false, false]);
+  expect([...(await recording).tasks()]).not.toEqual([]);
+  await expect(record(['app.cjs'], { cwd, signal: stop.signal })).rejects.toBe(stop.signal.reason);
+});
+
+it('the program ends with a caller that is killed, and its folder does not stay', async () => {
+  const [cwd, temporary] = [makeFolder(), makeFolder()];
+  writeFileSync(join(cwd, 'idle.cjs'), idle);
+  const script = `require(${library}).record(['idle.cjs'], { env: { ...process.env, TMPDIR: '${cwd.replaceAll('\\', '/')}' } })`;
+  const caller = spawn(process.execPath, ['-e', script], { cwd, env: { ...process.env, TMPDIR: temporary }, stdio: 'ignore' });
+  onTestFinished(() => void caller.kill('SIGKILL'));
+  const program = await idleProcessIn(cwd);
+  if (process.platform !== 'win32') expect(readdirSync(temporary)).toHaveLength(1);
+  caller.kill('SIGKILL');
+  await expect.poll(() => isAlive(program)).toBe(false);
+  await expect.poll(() => readdirSync(temporary)).toEqual([]);
+});
+
+it('has the calls of the program under coverage, and within a traced caller', async () => {
+  const source = `require('node:fs').writeFileSync('app.cjs', 'async function inner() {} inner();');
+    require(${library}).record(['app.cjs']).then((trace) => console.log([...trace.tasks()].some(({ name }) => name === 'inner'), trace.missing()));`;
+  const { cwd, stdout, trace } = await recordSource('caller.cjs', source);
+  const covered = await run(process.execPath, ['caller.cjs'], { cwd, env: { ...process.env, NODE_V8_COVERAGE: join(cwd, 'coverage') } });
+  expect([stdout, covered.stdout]).toEqual(['true []\n', 'true []\n']);
+  expect([...(await openTrace(trace)).tasks()].map(({ name }) => name)).not.toContain('inner');
+});
+
+it('returns arrays and objects of the realm that has loaded it, as a test in Jest needs', async () => {
+  const context = createContext({ process, Buffer, structuredClone, TextDecoder, TextEncoder, performance });
+  const module = { exports: {} as { openTrace: typeof openTrace } };
+  const code = readFileSync(join(root, 'dist/library.cjs'), 'utf8');
+  compileFunction(code, ['module', 'exports', 'require'], { parsingContext: context })(
+    module,
+    module.exports,
+    createRequire(import.meta.url),
+  );
+  const findings = (await module.exports.openTrace(join((await recorded()).cwd, 'a.ctrace'))).findings();
+  expect(runInContext('(list) => [list instanceof Array, list[0] instanceof Object].join()', context)(findings)).toBe('true,true');
 });
 
 it("hides the caller's test runner, and refuses a second recording to the same file", async () => {
@@ -63,6 +123,8 @@ it("hides the caller's test runner, and refuses a second recording to the same f
 it.each([
   ['RECORDING_FAILED', (cwd) => record(['app.cjs'], { cwd: join(cwd, 'app.cjs') })],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeoutMs: -1 })],
+  ['RECORDING_FAILED', (cwd) => record(['app.cjs'], { cwd: join(cwd, 'missing') })],
+  ['INVALID_ARGUMENT', () => record(['app.cjs'], { signal: {} })],
   ['INVALID_ARGUMENT', () => record('app.cjs')],
   ['INVALID_ARGUMENT', () => record(['app.cjs'], { timeout: 5 })],
   ['RECORDING_FAILED', (cwd) => record(['--', 'no-such-command'], { cwd, out: 'a.ctrace' })],

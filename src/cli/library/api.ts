@@ -15,8 +15,17 @@ export interface RecordOptions {
   readonly out?: string;
   /** Also records values, as `--variables` does. */
   readonly variables?: boolean;
-  /** Stops the program with SIGTERM after this time. Its trace is still complete. */
+  /** Stops all processes of the program after this time, with SIGTERM and then SIGKILL. Its trace is still complete. */
   readonly timeoutMs?: number;
+  /** Stops the program in the same way. If it was aborted before the call, nothing runs, and `record` rejects with its reason. */
+  readonly signal?: StopSignal;
+}
+
+/** An `AbortSignal`. These declarations need neither the types of Node.js nor those of the DOM. */
+export interface StopSignal {
+  throwIfAborted(): void;
+  addEventListener(type: 'abort', listener: () => void): void;
+  removeEventListener(type: 'abort', listener: () => void): void;
 }
 
 export interface Trace {
@@ -37,6 +46,8 @@ export interface Trace {
 export interface Recording extends Trace {
   /** Null if a signal has ended the program. */
   readonly exitCode: number | null;
+  /** Whether `timeoutMs` has stopped the program. It may still have exited with 0. */
+  readonly timedOut: boolean;
   readonly stdout: string;
   readonly stderr: string;
 }

@@ -1,16 +1,16 @@
 // The main export of the package. A recording runs in a process of its own, so that the caller's signals and built-ins stay as they are.
 
-import { execFile } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { inspect } from 'node:util';
-import { runnerVariables } from '../../host/system/environment.ts';
+import { type ScriptGuard, startScriptGuard } from '../../host/system/guards.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { fileVersion } from '../../host/traces/tracePath.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
-import { installationIn } from '../installation.ts';
 import type * as api from './api.ts';
 import { LibraryError } from './libraryError.ts';
 import { readTrace } from './readTrace.ts';
+import { runLauncher } from './runLauncher.ts';
 
 const optionTypes: Readonly<Record<string, string>> = {
   cwd: 'string',
@@ -18,6 +18,7 @@ const optionTypes: Readonly<Record<string, string>> = {
   out: 'string',
   variables: 'boolean',
   timeoutMs: 'number',
+  signal: 'object',
 } satisfies Record<keyof api.RecordOptions, string>;
 
 const maxTimerMs = 2 ** 31 - 1;
@@ -30,11 +31,14 @@ export const openTrace: typeof api.openTrace = async (path) => {
 
 export const record: typeof api.record = async (command, options = {}) => {
   checkArguments(command, options);
+  options.signal?.throwIfAborted();
   if (options.out !== undefined) return recordTo(resolve(options.cwd ?? '', options.out), command, options);
   const folder = makeTemporaryFolder(tmpdir());
+  const guard = startScriptGuard(join(__dirname, 'cleanUp.cjs'), folder);
   try {
-    return await recordTo(join(folder, 'run.ctrace'), command, options);
+    return await recordTo(join(folder, 'run.ctrace'), command, options, guard);
   } finally {
+    guard.release();
     removeOwn(folder);
   }
 };
@@ -49,42 +53,30 @@ function checkArguments(command: unknown, options: unknown): void {
     const expected = name in optionTypes ? `the type ${optionTypes[name]}` : `one of ${Object.keys(optionTypes).join(', ')}`;
     throw new LibraryError('INVALID_ARGUMENT', `record: the option ${name} is wrong; expected ${expected}`);
   }
-  const { timeoutMs = 1 } = options as api.RecordOptions;
+  const { timeoutMs = 1, signal } = options as api.RecordOptions;
+  if (signal !== undefined && typeof signal?.throwIfAborted !== 'function')
+    throw new LibraryError('INVALID_ARGUMENT', `record: expected an AbortSignal as signal, found ${inspect(signal, { depth: -1 })}`);
   if (!(timeoutMs > 0 && timeoutMs <= maxTimerMs))
     throw new LibraryError('INVALID_ARGUMENT', `record: expected timeoutMs from 1 to ${maxTimerMs}, found ${timeoutMs}`);
 }
 
-async function recordTo(path: string, command: readonly string[], options: api.RecordOptions): Promise<api.Recording> {
+async function recordTo(path: string, command: readonly string[], options: api.RecordOptions, guard?: ScriptGuard): Promise<api.Recording> {
   if (pathsInUse.has(path)) throw new LibraryError('INVALID_ARGUMENT', `record: another recording is writing ${path}`);
   const before = fileVersion(path);
   pathsInUse.add(path);
-  const ending = await runCommandLine(
-    ['run', '--quiet', '--level=full', `--out=${path}`, ...(options.variables ? ['--variables'] : []), ...command],
-    options,
-  )
+  const { isOverdue, ...ending } = await runLauncher(path, command, options, guard)
     .catch((error: Error) => {
       throw new LibraryError('RECORDING_FAILED', `record: ${error.message}; check cwd and env`);
     })
     .finally(() => pathsInUse.delete(path));
-  if (fileVersion(path) !== before) return { ...readTrace(path), ...ending };
-  const reason =
-    ending.stderr.trim().split('\n').at(-1) || `nothing was recorded in ${resolve(options.cwd ?? '')}; check cwd and timeoutMs`;
-  throw new LibraryError('RECORDING_FAILED', reason);
-}
+  if (fileVersion(path) === before) {
+    const reason =
+      ending.stderr.trim().split('\n').at(-1) || `nothing was recorded in ${resolve(options.cwd ?? '')}; check cwd and timeoutMs`;
+    throw new LibraryError('RECORDING_FAILED', reason);
+  }
 
-async function runCommandLine(
-  args: readonly string[],
-  { cwd, env: given = process.env, timeoutMs }: api.RecordOptions,
-): Promise<Omit<api.Recording, keyof api.Trace>> {
-  const { commandLine } = installationIn(__dirname);
-  const env = Object.fromEntries(Object.entries(given).filter(([name]) => !runnerVariables.test(name)));
-  return new Promise((done) => {
-    const child = execFile(process.execPath, [commandLine, ...args], { cwd, env, maxBuffer: Infinity }, (_error, stdout, stderr) => {
-      clearTimeout(timer);
-      done({ exitCode: child.exitCode, stdout, stderr });
-    });
-    // The option `timeout` would close the streams before the program has ended.
-    const timer = timeoutMs === undefined ? undefined : setTimeout(() => child.kill(), timeoutMs).unref();
-    child.stdin?.end();
-  });
+  const run = readRecordedRun(path);
+  // The time can also run out while the trace of a program that has ended is written.
+  const wasStopped = run.manifest.ended?.stoppedNs !== undefined;
+  return { ...readTrace(path, run), ...ending, timedOut: isOverdue && wasStopped };
 }

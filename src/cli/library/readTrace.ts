@@ -9,7 +9,7 @@ import { eventLines, messageLines, taskLines } from '../../interchange/ndjson.ts
 import { NdjsonText } from '../../interchange/ndjsonText.ts';
 import { nodeLines } from '../../interchange/nodeLines.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
-import { countRecords } from '../../model/stored/recordedRun.ts';
+import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
@@ -27,8 +27,7 @@ type Lines = (trace: Trace, text: NdjsonText) => Iterable<string>;
 const threadsById = oncePerTrace(({ threads }) => new Map(threads.map((thread) => [`l${thread.lane}`, thread])));
 
 /** Reads the whole file, which may then be deleted. Unlike `loadTrace`, it leaves the flags of V8 alone. */
-export function readTrace(path: string): api.Trace {
-  const run = readRecordedRun(path);
+export function readTrace(path: string, run: RecordedRun = readRecordedRun(path)): api.Trace {
   const records = countRecords(run);
   if (records > maxLoadedRecords)
     throw new LibraryError(
@@ -38,7 +37,8 @@ export function readTrace(path: string): api.Trace {
   const trace = replay(run.manifest, run.threads, { live: isLive(path, run.manifest) });
   const { damage } = run;
   return {
-    findings: () => structuredClone([...reportFindings(trace).values()]),
+    // In Jest, `structuredClone` returns objects of another realm, which `assert.deepEqual` tells from those of the test.
+    findings: () => JSON.parse(JSON.stringify([...reportFindings(trace).values()])),
     missing: () => [...createCheckReport(trace, damage, { isBrief: true }).missing],
     tasks: () => rowsOf(trace, 'task', taskLines),
     events: () => rowsOf(trace, 'event', eventLines),

@@ -1,4 +1,5 @@
 // The process that ends the runs of an exploration and deletes their copies, if the command was killed before it could do so.
+// It also deletes the temporary folder of a recording of the library.
 
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { killLeftovers } from './leftovers.ts';

@@ -2,8 +2,8 @@
 // even if it was killed.
 
 /**
- * The environment variable with the file descriptor of the pipe. Only the extension sets it: a run that was started from a shell may
- * outlive the shell on purpose.
+ * The environment variable with the file descriptor of the pipe. The extension and the library set it. A run that was started from a
+ * shell may outlive the shell on purpose.
  */
 export const lifelineVariable = 'TRACE_CONCURRENCY_LIFELINE';
 
@@ -26,7 +26,7 @@ export async function takeLifeline(environment: NodeJS.ProcessEnv): Promise<Life
   const descriptor = environment[lifelineVariable];
   delete environment[lifelineVariable];
   if (descriptor === undefined) return null;
-  // Loaded on demand: it takes a fifth of the launcher's startup time, and only runs of the extension need it.
+  // Loaded on demand: it takes a fifth of the launcher's startup time, and only runs with a lifeline need it.
   const { Socket } = await import('node:net');
   const pipe = new Socket({ fd: Number(descriptor), readable: true, writable: false });
   let isCut = false;

@@ -1,6 +1,7 @@
 // Starts our command line as a child that cleans up when this process ends or asks it to.
 
 import { type ChildProcess, spawn } from 'node:child_process';
+import type { Writable } from 'node:stream';
 import { lifelineVariable } from '../launch/lifeline.ts';
 import { withoutEditorVariable, withVariables } from './environment.ts';
 
@@ -25,11 +26,24 @@ export function startCommandLine(
   variables: NodeJS.ProcessEnv,
   input: 'ignore' | 'pipe' = 'ignore',
 ): CommandLineProcess {
+  return startWithLifeline(node, args, { cwd, env: withVariables(withoutEditorVariable(process.env), variables), input });
+}
+
+interface StartOptions {
+  readonly cwd: string | undefined;
+  /** The whole environment. */
+  readonly env: NodeJS.ProcessEnv;
+  readonly input: 'ignore' | 'pipe';
+  /** The command line keeps this pipe open until it ends. */
+  readonly held?: Writable | null;
+}
+
+export function startWithLifeline(node: string, args: readonly string[], { cwd, env, input, held }: StartOptions): CommandLineProcess {
   const isWindows = process.platform === 'win32';
   const child = spawn(node, args, {
     cwd,
-    env: withVariables(withoutEditorVariable(process.env), { ...variables, [lifelineVariable]: String(lifelineDescriptor) }),
-    stdio: [input, 'pipe', 'pipe', 'pipe'],
+    env: withVariables(env, { [lifelineVariable]: String(lifelineDescriptor) }),
+    stdio: [input, 'pipe', 'pipe', 'pipe', ...(held ? [held] : [])],
     // Otherwise Windows kills it together with this process, before it has written its trace.
     detached: isWindows,
     windowsHide: true,

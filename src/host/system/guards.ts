@@ -2,6 +2,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
+import type { Writable } from 'node:stream';
 import { hasProcessGroups } from './processes.ts';
 
 /** Keeps the list of groups: `+ 12` adds one, and `- 12` removes it. The system closes its input when this process dies. */
@@ -31,9 +32,19 @@ export function guardGroup(pid: number | undefined, graceMs: number): () => void
 
 /** Runs a script of Node.js if this process dies before it has called the returned function. */
 export function guardWithScript(script: string, argument: string): () => void {
-  if (!hasProcessGroups) return () => undefined;
-  const guard = startGuard('read -r line || exec "$@"', [process.execPath, script, argument]);
-  return () => void guard.stdin?.end('\n');
+  return startScriptGuard(script, argument).release;
+}
+
+export interface ScriptGuard {
+  /** The script also waits for the end of a child that inherits this pipe. Null without a guard. */
+  readonly pipe: Writable | null;
+  readonly release: () => void;
+}
+
+/** As {@link guardWithScript}. */
+export function startScriptGuard(script: string, argument: string): ScriptGuard {
+  const pipe = hasProcessGroups ? startGuard('read -r line || exec "$@"', [process.execPath, script, argument]).stdin : null;
+  return { pipe, release: () => void pipe?.end('\n') };
 }
 
 /** It is in a group of its own, so that it survives a signal to the group of this process. */

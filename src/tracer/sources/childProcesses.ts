@@ -166,9 +166,15 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
     ownOptions ??
     optionsFromEnvFiles(command, (path) => readNodeOptions(resolve(typeof spawned.cwd === 'string' ? spawned.cwd : '', path)));
   if (refusesPreload(command, options) || !isReadable(contract.preload)) return environment;
+  // The tracer has removed its own variable, so the program has set this one: it starts a run of its own, as `record` does.
+  if (environment.some((pair) => isOfOtherRun(pair, contract))) return environment;
   const others = environment.filter((pair) => !isOptions(pair) && !pair.startsWith(`${launchVariable}=`));
   const inherited = { ...contract, externalPipes: externalPipesOfChild(contract.externalPipes ?? [], spawned.stdio) };
   return others.concat(prefix + withPreload(options, contract.preload), `${launchVariable}=${contractFor(options, inherited)}`);
+}
+
+function isOfOtherRun(pair: string, { runId }: LaunchContract): boolean {
+  return pair.startsWith(`${launchVariable}=`) && !pair.includes(JSON.stringify(runId));
 }
 
 /** Whether Node.js accepts this environment. An invalid one is passed on unchanged, so that the program gets the original error. */
