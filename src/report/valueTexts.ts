@@ -4,8 +4,8 @@ import type { Trace } from '../model/trace/trace.ts';
 
 export const holdsValuesText = 'This trace holds the values of variables.';
 
-/** The editor offers to include the values when an export prints this. */
-export const valuesLeftOutText = 'the values of variables were left out; to include them, add --variables';
+/** The editor offers to include the values when a notice of an export ends with this. */
+export const valuesLeftOutText = 'were left out; to include them, add --variables';
 
 /** Null without `--variables`. */
 export function describeValues({ header, values }: Trace): string | null {

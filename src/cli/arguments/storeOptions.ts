@@ -14,7 +14,7 @@ export function readStoreOptions(parsed: ParsedOptions): StoreOptions | undefine
   const hasVariables = readVariables(parsed).variablesIn !== undefined;
   if (flags.has('store-variables') && (store === undefined || !hasVariables))
     throw new UsageError('--store-variables needs --store and --variables');
-  const omitsValues = hasVariables && !flags.has('store-variables');
+  const omitsValues = !flags.has('store-variables');
   return store === undefined
     ? undefined
     : { location: parseStore(store), isContinuous: flags.has('store-all'), ...(omitsValues && { omitsValues }) };

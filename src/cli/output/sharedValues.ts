@@ -1,30 +1,45 @@
-// Leaves the values of `--variables` out of output that is made to be shared, unless that option asks for them again.
+// Leaves the values of `--variables` and the arguments of calls out of output that is made to be shared, unless that option asks for them.
 
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
-import { holdsValues, withoutValues } from '../../model/stored/withoutValues.ts';
+import { findPrivateData, hasArguments, type PrivateData, withoutValues } from '../../model/stored/withoutValues.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { valuesLeftOutText } from '../../report/valueTexts.ts';
 import { printNotice } from '../terminal/warnings.ts';
 
-/** For output that embeds records. */
-export function runToShare(run: RecordedRun, { flags }: ParsedOptions): RecordedRun {
-  if (flags.has('variables') || !holdsValues(run)) return run;
-  printNotice(valuesLeftOutText);
+const descriptions: Readonly<Record<PrivateData, string>> = { values: 'the values of variables', arguments: 'the arguments of calls' };
+
+/** `shown`: what the format could show. */
+function noteLeftOut(found: PrivateData, shown: readonly PrivateData[]): void {
+  if (shown.includes(found)) printNotice(`${descriptions[found]} ${valuesLeftOutText}`);
+}
+
+/** For output that is made from records. It only says what it has left out if the format would have `shown` that. */
+export function runToShare(run: RecordedRun, { flags }: ParsedOptions, shown: readonly PrivateData[] = ['values']): RecordedRun {
+  const found = flags.has('variables') ? null : findPrivateData(run);
+  if (found === null) return run;
+  noteLeftOut(found, shown);
   return withoutValues(run);
 }
 
 /** For the page that `explore` writes without being asked. */
 export function exploredRunToShare(run: RecordedRun): RecordedRun {
-  if (!holdsValues(run)) return run;
-  printNotice('the page leaves out the values of variables; to include them, use "export --variables" on the trace');
-  return withoutValues(run);
+  const found = findPrivateData(run);
+  if (found === 'values')
+    printNotice('the page leaves out the values of variables; to include them, use "export --variables" on the trace');
+  return found === null ? run : withoutValues(run);
 }
 
-/** For output that is made from tables. It only says what it has left out if the format `canHoldValues`. */
-export function traceToShare(trace: Trace, { flags }: ParsedOptions, canHoldValues: boolean): Trace {
-  if (flags.has('variables') || trace.values === undefined) return trace;
-  if (canHoldValues) printNotice(valuesLeftOutText);
-  const { values: _, ...others } = trace;
-  return others;
+/** As {@link runToShare}, for output that is made from tables. */
+export function traceToShare(trace: Trace, { flags }: ParsedOptions, shown: readonly PrivateData[]): Trace {
+  if (flags.has('variables')) return trace;
+  const { values, ...others } = trace;
+  if (values === undefined && !trace.observations.some(isCallWithArguments)) return trace;
+  noteLeftOut(values === undefined ? 'arguments' : 'values', shown);
+  return { ...others, observations: trace.observations.map((each) => (isCallWithArguments(each) ? { ...each, words: '' } : each)) };
+}
+
+function isCallWithArguments(observation: Observation): boolean {
+  return observation.kind === 'called' && hasArguments(observation.words);
 }

@@ -13,6 +13,7 @@ import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
+import type { PrivateData } from '../../model/stored/withoutValues.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { divideRun, maxLoadedRecords, type TimeRange } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -72,7 +73,14 @@ const exporters: Readonly<Record<ExportFormatName, Exporter>> = {
     convertedParts(path, range, parsed, (trace) => notingEmpty(loadFormats(installation).exportShiviz(trace, range)), true),
 };
 
-const formatsWithValues: readonly ExportFormatName[] = ['html', 'ndjson', 'otlp', 'chrome'];
+/** What a format has with `--variables`. */
+const privateData: Readonly<Partial<Record<ExportFormatName, readonly PrivateData[]>>> = {
+  html: ['values', 'arguments'],
+  ndjson: ['values', 'arguments'],
+  otlp: ['values'],
+  chrome: ['values'],
+};
+const formatsWithValues: readonly string[] = Object.keys(privateData);
 
 /** `parts` returns whether it had any event. */
 function* notingEmpty(parts: Generator<string, boolean>): Generator<string, void> {
@@ -168,7 +176,7 @@ function loadPart(path: string, range: TimeRange, parsed: ParsedOptions, prefers
   });
   warnOfDamage(path, damage);
   if (damage === null) warnOfUnreadRecords(path, trace.header);
-  return traceToShare(trace, parsed, formatsWithValues.includes(parseFormat(parsed.values.get('format'))));
+  return traceToShare(trace, parsed, privateData[parseFormat(parsed.values.get('format'))] ?? []);
 }
 
 async function* pageParts(
@@ -178,6 +186,6 @@ async function* pageParts(
   parsed: ParsedOptions,
 ): AsyncGenerator<Uint8Array, void> {
   const run = readRecordedRun(path);
-  yield* standalonePage(installation.timelinePage, runToShare(choosePart(run, range), parsed));
+  yield* standalonePage(installation.timelinePage, runToShare(choosePart(run, range), parsed, privateData.html));
   warnOfDamage(path, run.damage);
 }

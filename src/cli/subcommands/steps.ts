@@ -46,7 +46,8 @@ read, written or locked, or else how it ends.
   --all         Also show the steps that only repeat earlier ones
   --json        Print one JSON object with all steps, also of a large run
   --svg         Print the picture as SVG
-  --variables   Keep the values of "run --variables" in the SVG
+  --variables   Keep the arguments of calls and the values of "run --variables"
+                in the SVG
 `;
 
 /** As many as a small run can have. */
@@ -64,7 +65,7 @@ export const stepsSubcommand: Subcommand = {
     const finding = readCount(parsed, 'finding');
     const trace = load(traceArgument(parsed.positionals), range);
     const subject = finding === null ? null : subjectOfFinding(trace, finding);
-    const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, true) : trace);
+    const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, ['values', 'arguments']) : trace);
     const scope = { ...wholeScope(trace), ...range };
     const ofFinding = subject && involvedRows(index, subject);
     if (!flags.has('json')) return printPicture(index, ofFinding ?? swimLaneRows(index, scope), parsed);

@@ -1,4 +1,6 @@
-// Removes what `--variables` has recorded from the records of a run, before they leave the machine.
+// Removes what `--variables` has recorded, and the words of calls with arguments, from the records of a run before they leave the machine.
+//
+// No list of names can tell which literal is a secret, as in `unlock('visa', 7391)`. So none of them is shared.
 
 import { TraceFormatError } from '../errors.ts';
 import { observationTypes } from '../facts/observations.ts';
@@ -13,25 +15,34 @@ const valueCodes: ReadonlySet<number> = new Set(
   (['variablesRecorded', 'valueFile', 'spot', 'value'] as const).map((kind) => observationTypes[kind].code),
 );
 
-/** Notes whether it has seen a record of `--variables`. */
-function createFinder(): Records & { hasFound: boolean } {
+/** `values`: a record of `--variables`. `arguments`: only those that the source spells in a call. */
+export type PrivateData = 'values' | 'arguments';
+
+/** `words`: of the observation `called`. */
+export function hasArguments(words: unknown): boolean {
+  return typeof words === 'string' && words.includes('(');
+}
+
+/** Notes what it has seen. */
+function createFinder(): Records & { found: PrivateData | null } {
   return {
     ...ignoredRecords,
-    hasFound: false,
-    observation(_time, kind) {
-      this.hasFound ||= valueCodes.has(kind);
+    found: null,
+    observation(_time, kind, _site, fields) {
+      if (valueCodes.has(kind)) this.found = 'values';
+      else if (kind === observationTypes.called.code && hasArguments(fields[0])) this.found ??= 'arguments';
     },
   };
 }
 
 /** O(bytes) up to the first frame with a record of `--variables`. */
-export function holdsValues({ threads }: RecordedRun): boolean {
+export function findPrivateData({ threads }: RecordedRun): PrivateData | null {
   const finder = createFinder();
   for (const frame of threads.flatMap(({ frames }) => frames)) {
     unlessDamaged(() => new RecordReader().read(frame.payload, finder));
-    if (finder.hasFound) return true;
+    if (finder.found === 'values') break;
   }
-  return false;
+  return finder.found;
 }
 
 /** The same run with the same number of records. Each frame is rewritten when it is read. */
@@ -60,21 +71,25 @@ function replaceValues(payload: Uint8Array): Uint8Array {
   const output = new Uint8Array(Math.ceil(payload.length * 1.2));
   let length = 0;
   for (let at = 0; at < payload.length; ) {
-    finder.hasFound = false;
+    finder.found = null;
     const end = unlessDamaged(() => reader.read(payload, finder, at, at + 1));
     // Unreadable bytes may hold values. The opcode alone lets a reader find the damage at the same record.
-    const keptEnd = end === null ? at + 1 : finder.hasFound ? endOfTime(payload, at) : end;
+    const keptEnd = end === null ? at + 1 : (endOfKept(payload, at, finder.found) ?? end);
     while (at < keptEnd) output[length++] = payload[at++]!;
     // Two zeros follow the kind: no site, and no fields.
-    if (finder.hasFound) length = putUnsigned(output, length, observationTypes.valueLeftOut.code) + 2;
+    if (finder.found === 'values') length = putUnsigned(output, length, observationTypes.valueLeftOut.code) + 2;
+    // One zero follows the site: no fields.
+    if (finder.found === 'arguments') length++;
     at = end ?? payload.length;
   }
   return output.subarray(0, length);
 }
 
-function endOfTime(payload: Uint8Array, record: number): number {
+/** After its opcode, an observation has its time, its kind and its site. A value keeps the first of these numbers, and a call all. */
+function endOfKept(payload: Uint8Array, record: number, found: PrivateData | null): number | undefined {
+  if (found === null) return undefined;
   const input = new ByteReader(payload, record + 1);
-  input.unsigned();
+  for (let rest = found === 'values' ? 1 : 3; rest > 0; rest--) input.unsigned();
   return input.at;
 }
 

@@ -19,6 +19,9 @@ const programs = {
   await new Promise(() => {});
 }
 await visit('Zor' + 'vath');`,
+  'literal.mjs': `async function unlock(card, pin) {}
+await unlock('${marker}', 73914682);
+process.exitCode = 1;`,
   'fine.mjs': `const city = 'Zor' + 'vath';`,
 };
 let cwd = '';
@@ -72,6 +75,25 @@ it('a page has values only on request, and otherwise the same trace', async () =
   writeFileSync(join(cwd, 'page.ctrace'), recordsOfPage('page.html'));
   for (const name of ['run', 'page']) await here(`export ${name}.ctrace --format ndjson -o ${name}.ndjson`);
   expect(read('page.ndjson')).toBe(read('run.ndjson').replace('"hasVariables":true,"includesValues":false,', ''));
+});
+
+it('the literal arguments of a call are in a plain trace, and in what is shared only on request', async () => {
+  await here('run --quiet --level full --store plain --out literal.ctrace literal.mjs');
+  expect((await here('steps literal.ctrace --json')).stdout).toContain(`unlock('${marker}', 73914682)`);
+  expect(uploadsHaveMarker('plain')).toBe(false);
+  const outputs = async (option: string): Promise<readonly string[]> => {
+    const page = await here(`export literal.ctrace --format html --overwrite -o literal.html${option}`);
+    const lines = await here(`export literal.ctrace --format ndjson -o literal.ndjson --overwrite${option}`);
+    const picture = await here(`steps literal.ctrace --svg${option}`);
+    for (const { stderr } of [page, lines, picture]) expect(stderr.includes('the arguments of calls were left out')).toBe(option === '');
+    return [read('literal.html') + recordsOfPage('literal.html'), read('literal.ndjson'), picture.stdout];
+  };
+  for (const text of await outputs(' --variables')) expect(text).toContain(marker);
+  for (const text of await outputs('')) expect([text.includes('unlock'), /Zorvath|73914682/.test(text)]).toEqual([true, false]);
+
+  writeFileSync(join(cwd, 'shared.ctrace'), recordsOfPage('literal.html'));
+  await here('export shared.ctrace --format ndjson -o shared.ndjson');
+  expect(read('shared.ndjson')).toBe(read('literal.ndjson'));
 });
 
 it('the bytes after an unreadable record are left out with the values', () => {
