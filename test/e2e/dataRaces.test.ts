@@ -79,7 +79,7 @@ it.each([
   '(a) => { const [{ 3: x }] = [a]; }',
   '(a) => { const [, , , x] = a; }',
 ])('does not pass over the read of %s in silence @variant %#', async (read) => {
-  await expectUnchecked('a[3] = 1', `(${read})(a)`);
+  await expectUnchecked('a[3] = 1', `const read = ${read}; read(a)`);
 });
 
 it('does not pass over the elements that an iterator reads after it has let another thread go on', async () => {

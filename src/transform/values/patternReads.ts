@@ -2,7 +2,7 @@
 //
 //   const { 0: a } = cells           patternElement(site,[cells],[0],[a])     a read of that element
 //   const { ...a } = cells           patternElement(site,[cells],,[a,[0]])    a possible read of any element
-//   ({ 0: a }) => …                  patternElement(site,,[0],[a])            if `a` is a number, a possible read of any shared memory
+//   ({ 0: a }) => …                  patternElement(site,,,[a])               if `a` is a number, a possible read of any shared memory
 //
 // An array pattern needs none, because it uses the iterator of the view: see tracer/sources/memoryMethods.ts.
 
@@ -23,7 +23,8 @@ interface ElementRead {
 export function patternProbes(pattern: Node, source: Node | undefined, at: Path, { region }: Context): readonly LateText[] {
   const isExact = !mayRunCode(pattern);
   return readsIn(pattern, isExact ? operandOf(source, at) : undefined, at).map((read) => {
-    const operands = [read.source, read.key, read.value].map((operand) => operand ?? 'void 0');
+    // Only with a source is the probe sure to be in the scope of the key.
+    const operands = [read.source, read.source && read.key, read.value].map((operand) => operand ?? 'void 0');
     const site = region.site('{ … }', read.node);
     return () => `${probe('checksMemory')}(\0)&&${probe('patternElement')}(${site},${operands})`;
   });

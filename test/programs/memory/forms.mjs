@@ -28,6 +28,8 @@ const cases = [
   [(a) => (a[3] = 1), (a) => new Int32Array(a)], // not checked
   [(a) => { for (let i = 0; i < 9000; i++) { a[0] = i; if (i === 8000) Atomics.add(a, 1, 1); } }, (a) => { while (!Atomics.load(a, 1)); return a[0]; }], // race
   [(a) => (a[3] = 1), (a) => { const { 3: x } = a; }], // race
+  [(a) => (a[3] = 1), (a) => { const { '3': x } = a; }], // race
+  [(a) => (a[3] = 1), (a, port, key = 'b') => (({ [key]: x }) => { const key = x; })({})],
   [(a) => (a[3] = 1), (a) => { const { 2: x, length } = a; }],
   [(a) => (a[3] = 1), (a, port, i = 3, data = { a }) => { let { a: { [i]: x = 0 } } = data; }], // race
   [(a) => (a[3] = 1), (a) => [{ b: 'text' }].map(({ ['b' + '']: x, ...rest }) => x)],

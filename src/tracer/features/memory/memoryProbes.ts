@@ -60,6 +60,7 @@ export function createMemoryProbes(log: MemoryLog, otherRecords: () => number): 
     const index = key && evaluate(key);
     if (typeof index === 'number') plain.element(site, isWrite, view, index + addend);
     else if (index === undefined) plain.add(site, isWrite, view, NaN, NaN);
+    else if (addend === 0) plain.element(site, isWrite, view, index);
   };
   const destructured = (site: number, source: Operand | undefined, key: Operand | undefined, value: Operand | undefined): void => {
     const view = source === undefined ? unreadable : evaluate(source, peekExactly);
