@@ -9,19 +9,23 @@ import { recordCases, serviceFolder } from './serviceCases.ts';
 
 export const sqlRaces = join(import.meta.dirname, '../programs/databases/sqlRaces.mjs');
 
+function describe({ severity, message, isUnproven, suggestion }) {
+  return isUnproven && suggestion === null ? 'overlap' : `${severity}: ${translateText(message)}`;
+}
+
 /** A comment can start with the names of the cases in which it counts. */
 export function expectAnnounced(trace, files, name = '') {
   const announced = files.flatMap((file) =>
     readFileSync(file, 'utf8')
       .split('\n')
       .flatMap((line, at) => {
-        const [, cases, text] = /\/\/ ([\w ]*?)((?:warning|information): .*)/.exec(line) ?? [];
+        const [, cases, text] = /\/\/ ([\w ]*?)((?:warning|information): .*|overlap$)/.exec(line) ?? [];
         return text !== undefined && (cases === '' || cases.includes(name)) ? `${basename(file)}:${at + 1} ${text}` : [];
       }),
   );
   const found = collectFindings(trace)
     .filter(({ rule }) => rule === 'read-await-write' || rule === 'deadlock')
-    .map(({ location, severity, message }) => `${basename(location.file)}:${location.line} ${severity}: ${translateText(message)}`);
+    .map((finding) => `${basename(finding.location.file)}:${finding.location.line} ${describe(finding)}`);
   assert.deepEqual(found.map((text) => announced.find((start) => text.startsWith(start)) ?? text).sort(), announced.sort());
 }
 

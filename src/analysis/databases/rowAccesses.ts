@@ -1,146 +1,135 @@
-// Turns the commands of a run into accesses of rows: each statement with the hashes of its values, and with the end of its transaction.
+// Turns the commands of a run into accesses of rows: each statement with the hashes of its values, and with its session.
 
-import { entryOf } from '../../model/entryOf.ts';
-import { type CommandContent, nullHash, unknownHash, type ValueHash } from '../../model/trace/commandContent.ts';
+import { type CommandContent, unknownHash, type ValueHash } from '../../model/trace/commandContent.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { commandsOf, connectionsOf, endedAt, hasFailed, sentAt } from '../attribution/commandFacts.ts';
-import { isWithinLimit } from '../cutSearches.ts';
+import { commandsOf, endedAt, sentAt } from '../attribution/commandFacts.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { readMongo } from './statements/readMongo.ts';
-import { readRedis } from './statements/readRedis.ts';
-import { readSql } from './statements/readSql.ts';
-import type { Reading, Statement } from './statements/statement.ts';
-
-/** By column. It has only the values that are known. */
-export type Row = ReadonlyMap<string, ValueHash>;
+import { type Condition, hashOf, type Row, rowsNamedBy, withInputs } from './conditions.ts';
+import { type Session, sessionsOf } from './sessions/sessions.ts';
+import { readingOf } from './statements/readings.ts';
+import type { Assignments, Statement } from './statements/statement.ts';
 
 export interface RowAccess {
   readonly command: Command;
   readonly content: CommandContent;
   readonly statement: Statement;
-  /** Identifies the table with its server and its database. */
+  readonly session: Session;
+  /** Identifies the name of the table, with its server and its database, but without its schema. */
   readonly table: string;
-  readonly keys: Row;
+  /** See `Settings`. */
+  readonly schema: string;
+  readonly condition: Condition | null;
+  /** What the condition tells about the rows that it selects. */
+  readonly named: readonly Row[];
   readonly assigned: Row;
   readonly sentNs: Nanoseconds;
   readonly endedNs: Nanoseconds;
-  /** The command that has committed it, which outside of a transaction is its own. Null if it has failed, was undone, or is still open. */
-  readonly commit: Command | null;
-}
-
-/** Of all shapes that are parsed. The parser reads about 100,000 characters a second. */
-const maxParsedLength = 500_000;
-
-const parsedOf = oncePerTrace(() => ({ readings: new Map<string, Reading>(), length: 0 }));
-
-export function readingOf(trace: Trace, { service, content }: Command): Reading {
-  if (content === undefined) return 'no data';
-  const { shape } = content;
-  const parsed = parsedOf(trace);
-  return entryOf(parsed.readings, shape, () => {
-    parsed.length += shape.length;
-    if (shape === '' || !isWithinLimit(trace, parsed.length, maxParsedLength, 'different statements')) return 'not understood';
-    if (service === 'Redis') return readRedis(shape);
-    return service === 'MongoDB' ? readMongo(shape) : readSql(shape);
-  });
-}
-
-/** In the order in which they were sent. O(commands), and each shape is parsed once. */
-export const rowAccessesOf: (trace: Trace) => readonly RowAccess[] = oncePerTrace((trace) => {
-  const commits = commitsOf(trace);
-  return commandsOf(trace).flatMap((command) => {
-    const statement = readingOf(trace, command);
-    if (typeof statement === 'string') return [];
-    const content = command.content!;
-    const accessOf = (each: Statement): RowAccess => ({
-      command,
-      content,
-      statement: each,
-      table: `${command.service} ${command.peer} ${content.database} ${each.table}`,
-      keys: withInputs(each.keys, content),
-      assigned: withInputs(each.assigned, content),
-      sentNs: sentAt(trace, command),
-      endedNs: endedAt(trace, command),
-      commit: commits.get(command) ?? null,
-    });
-    const access = accessOf(statement);
-    const hasFoundNoRow = statement.verb === 'update' && access.content.count === 0 && command.service !== 'Redis';
-    return [hasFoundNoRow ? asEmptyRead(access) : access, ...(statement.joined ?? []).map(accessOf)];
-  });
-});
-
-/** All that such an update does is to tell that the row is missing. */
-function asEmptyRead(update: RowAccess): RowAccess {
-  const { statement, content, keys } = update;
-  // It may still have waited for the row.
-  const read = { ...statement, verb: 'read', lock: 'exclusive' } as const;
-  return { ...update, statement: read, assigned: emptyRow, content: { ...content, inputs: [...keys.values()] } };
 }
 
 const emptyRow: Row = new Map();
 
-function withInputs(operands: Statement['keys'], { inputs }: CommandContent): Row {
-  if (operands.size === 0) return emptyRow;
+/** The commands are in the order in which they were sent. O(commands), and each shape is parsed once. */
+export const accessesByCommand: (trace: Trace) => ReadonlyMap<Command, readonly RowAccess[]> = oncePerTrace((trace) => {
+  const accesses = new Map<Command, readonly RowAccess[]>();
+  for (const command of commandsOf(trace)) {
+    const reading = readingOf(trace, command);
+    if (typeof reading === 'string') continue;
+    const own = reading.map((statement) => accessOf(trace, command, statement));
+    accesses.set(command, own);
+  }
+  return accesses;
+});
+
+/** In the order in which they were sent. */
+export const rowAccessesOf: (trace: Trace) => readonly RowAccess[] = oncePerTrace((trace) => [...accessesByCommand(trace).values()].flat());
+
+function accessOf(trace: Trace, command: Command, statement: Statement): RowAccess {
+  const content = command.content!;
+  const session = sessionsOf(trace).get(command)!;
+  const condition = statement.condition && withInputs(statement.condition, content.inputs);
+  return {
+    command,
+    content,
+    statement,
+    session,
+    table: `${command.service} ${command.peer} ${content.database} ${statement.table}`,
+    schema: statement.schema || session.schema,
+    condition,
+    named: condition === null ? [] : rowsNamedBy(condition),
+    assigned: rowOf(statement.assigned, content.inputs),
+    sentNs: sentAt(trace, command),
+    endedNs: endedAt(trace, command),
+  };
+}
+
+function rowOf(assignments: Assignments, inputs: readonly ValueHash[]): Row {
+  if (assignments.size === 0) return emptyRow;
   const row = new Map<string, ValueHash>();
-  for (const [column, operand] of operands) {
-    const hash = operand === 'null' ? nullHash : operand === 'server' ? unknownHash : inputs[operand - 1];
-    if (hash) row.set(column, hash);
+  for (const [column, operand] of assignments) {
+    const hash = hashOf(operand, inputs);
+    if (hash !== unknownHash) row.set(column, hash);
   }
   return row;
 }
 
-/** After an error or a rollback, also to a savepoint, nothing before it in that transaction counts as committed. */
-function commitsOf(trace: Trace): ReadonlyMap<Command, Command> {
-  const commits = new Map<Command, Command>();
-  for (const commands of connectionsOf(trace)) {
-    let open: Command[] = [];
-    for (const command of commands) {
-      const isUndone = !command.isAnswered || hasFailed(trace, command) || command.role === 'rollback';
-      if (isUndone) open = [];
-      else open.push(command);
-      if (command.isInTransaction) continue;
-      for (const each of open.splice(0)) commits.set(each, command);
-    }
-  }
-  return commits;
+/** Remembers a fact of each access. Most accesses are never compared with another one, and need none. */
+function oncePerAccess<Fact extends object>(compute: (access: RowAccess) => Fact): (access: RowAccess) => Fact {
+  return oncePerTrace<Fact, RowAccess>(compute);
 }
 
-/** The first rows that a read has returned, with its keys. Only these if it has found none. */
-export function resultOf({ content, statement, keys }: RowAccess): readonly Row[] {
-  if (content.cells.length === 0 || statement.isAggregate) return [keys];
+/** The first rows that it has returned, with the values that its condition gives them. An aggregate returns no rows of its table. */
+export const resultOf: (access: RowAccess) => readonly Row[] = oncePerAccess(({ content, statement, named }) => {
+  if (statement.isAggregate) return [];
+  const keys = named.length === 1 ? named[0] : emptyRow;
+  const columns = content.columns.map((name) => columnOf(statement, name));
   return content.cells.map((cells) => {
-    const known = cells.flatMap((hash, at) =>
-      hash === unknownHash ? [] : [[columnOf(statement, content.columns[at] ?? ''), hash] as const],
-    );
+    const row = new Map(keys);
     // Of two columns with one name, the first is that of the first table.
-    return new Map([...keys, ...known.reverse()]);
+    for (let at = cells.length - 1; at >= 0; at--) if (cells[at] !== unknownHash && columns[at]) row.set(columns[at], cells[at]);
+    return row;
   });
+});
+
+/** The rows as an insert or an update has left them. */
+export const writtenRowsOf: (access: RowAccess) => readonly Row[] = oncePerAccess((access) => {
+  const { statement, content, named, assigned, command } = access;
+  if (statement.verb !== 'insert' && statement.verb !== 'update') return [];
+  const rows = statement.condition === null ? statement.inserted.map((row) => rowOf(row, content.inputs)) : named;
+  // The reply of Redis is no row, and MongoDB can return the old one.
+  const isSql = command.service !== 'Redis' && command.service !== 'MongoDB';
+  const returned = isSql && rows.length === content.cells.length ? resultOf(access) : [];
+  return rows.map((row, at) => {
+    const kept = [...row].filter(([column]) => !statement.assigned.has(column));
+    return new Map([...(returned[at] ?? []), ...kept, ...assigned]);
+  });
+});
+
+/** The column of the table for one of the result; empty if it is none of this table. */
+export function columnOf({ aliases, isJoined }: Statement, name: string): string {
+  return aliases.get(name.toLowerCase()) ?? (isJoined ? '' : name.toLowerCase());
 }
 
-/** The column of the table for one of the result. */
-export function columnOf({ aliases }: Statement, name: string): string {
-  return aliases.get(name.toLowerCase()) ?? name.toLowerCase();
+export function isWrite({ statement }: RowAccess): boolean {
+  return statement.verb !== 'read' && statement.verb !== 'lock';
 }
 
-/** Whether no column has different values in the two. */
-export function agree(a: Row, b: Row): boolean {
-  for (const [column, hash] of a) if ((b.get(column) ?? hash) !== hash) return false;
-  return true;
+/** Whether it adds its row if that is missing: an insert, or an upsert. */
+export function canInsert({ statement }: RowAccess): boolean {
+  return statement.inserted.length > 0;
 }
 
-/** Whether `row` has all values of `part`. */
-export function contains(row: Row, part: Row): boolean {
-  for (const [column, hash] of part) if (row.get(column) !== hash) return false;
-  return true;
-}
-
-/** Whether a write was committed, and has found a row. */
-export function hasChanged({ statement, commit, content, command }: RowAccess): boolean {
-  if (commit === null || statement.verb === 'read' || statement.verb === 'lock') return false;
+/** Whether a write has found or added a row, be it committed or not. */
+export function hasWritten(access: RowAccess): boolean {
+  const { statement, content, command } = access;
   // The reply to such a command is a new value, or the number of new fields.
   const isAlwaysApplied =
     command.service === 'Redis' && statement.verb === 'update' && !statement.isConditional && !content.shape.includes(' XX');
-  return isAlwaysApplied || content.count > 0;
+  return isWrite(access) && (isAlwaysApplied || content.count > 0);
+}
+
+/** Whether a write was committed, and has found a row. */
+export function hasChanged(access: RowAccess): boolean {
+  return access.session.commit !== null && hasWritten(access);
 }

@@ -7,6 +7,8 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
 import { endedAt, nameOf, sentAt, tableOf } from '../attribution/commandFacts.ts';
 import { traceHas } from '../coverage.ts';
+import { conflictOfCommands } from '../databases/conflicts.ts';
+import { transactionsByCommand } from '../databases/describeCommands.ts';
 import { commandsByTable } from '../services/tables.ts';
 import type { Difference, Place, RunName } from './difference.ts';
 
@@ -38,7 +40,7 @@ interface NumberedCommand {
 /** A command that came late is compared with so many of those that followed it. */
 const maxDistance = 32;
 
-/** One swap for each pair of names, the reversed ones first. Two reads never conflict. O(commands × maxDistance). */
+/** One swap for each pair of names, the reversed ones first. Only commands that conflict count. O(commands × maxDistance). */
 export function findCommandSwaps(ordered: NamedTrace, other: NamedTrace): readonly CommandSwap[] {
   if (![ordered, other].every(({ trace }) => trace.commands !== undefined && traceHas(trace, 'all records'))) return [];
   const found = new Map<string, CommandSwap>();
@@ -48,11 +50,11 @@ export function findCommandSwaps(ordered: NamedTrace, other: NamedTrace): readon
     for (const [at, first] of own.entries())
       for (const second of own.slice(at + 1, at + 1 + maxDistance)) {
         const [firstTwin, secondTwin] = [twins.get(first.key), twins.get(second.key)];
-        const areReads = first.command.role === 'read' && second.command.role === 'read';
-        if (!firstTwin || !secondTwin || areReads || endedAt(ordered.trace, first.command) > sentAt(ordered.trace, second.command))
-          continue;
+        if (!firstTwin || !secondTwin || endedAt(ordered.trace, first.command) > sentAt(ordered.trace, second.command)) continue;
         const names = [first, second].map(({ command }) => nameOf(ordered.trace, command));
         if (names[0] === names[1] || endedAt(other.trace, firstTwin) <= sentAt(other.trace, secondTwin)) continue;
+        const canDiffer = mayConflict(ordered.trace, first.command, second.command) || mayConflict(other.trace, firstTwin, secondTwin);
+        if (!canDiffer) continue;
         const isReversed = endedAt(other.trace, secondTwin) <= sentAt(other.trace, firstTwin);
         const key = `${table} ${names.toSorted()}`;
         // The last command that has overtaken the first one is nearest to the place at which the runs agree again.
@@ -69,6 +71,13 @@ export function findCommandSwaps(ordered: NamedTrace, other: NamedTrace): readon
       }
   }
   return [...found.values()].sort((a, b) => Number(b.isReversed) - Number(a.isReversed));
+}
+
+/** The start and the end of a transaction stand for its commands. */
+function mayConflict(trace: Trace, a: Command, b: Command): boolean {
+  const commandsBehind = (command: Command): readonly Command[] =>
+    tableOf(trace, command) === '' ? (transactionsByCommand(trace).get(command)?.commands ?? []) : [command];
+  return commandsBehind(a).some((each) => commandsBehind(b).some((other) => conflictOfCommands(trace, each, other) !== 'none'));
 }
 
 function numberCommands(trace: Trace, table: string): readonly NumberedCommand[] {

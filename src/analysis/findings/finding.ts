@@ -39,6 +39,8 @@ export interface Finding {
   readonly cycle?: readonly Party[];
   /** What the calls have done to the state that they share. The picture of the finding marks these. */
   readonly accesses?: readonly Access[];
+  /** Set for calls that have overlapped in a database, if nothing shows harm. A summary gives all of these one line. */
+  readonly isUnproven?: true;
   /** Set if the program has declared that it causes this on purpose. */
   readonly isIntended?: true;
 }

@@ -8,12 +8,14 @@ import { type Access, type Finding, findingId } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 
 /** A call has relied on `read` for `write`, although `otherWrite` had made it stale. */
-export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' | 'location' | 'name'> {
+export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' | 'location' | 'name' | 'isUnproven'> {
   /** The name of what is shared. */
   readonly subject: string;
   readonly read: Access;
   readonly write: Access;
   readonly otherWrite: Access;
+  /** For the related locations, if these two are not a read and a write. */
+  readonly labels?: Readonly<Record<'read' | 'otherWrite', TranslatableText>>;
   /** The calls that race, if helpers have made their writes. */
   readonly calls?: readonly TaskIndex[];
   /** What else the picture needs, such as the read of the other call. */
@@ -30,7 +32,10 @@ export function raceFindings(races: Iterable<Race>): readonly Found[] {
   return [...byId.values()];
 }
 
-function describe(id: string, { subject: _, read, write, otherWrite, context, calls, ...finding }: Race): Found & { count: number } {
+const defaultLabels = { read: translatableText('It is read here.'), otherWrite: translatableText('The other write is here.') };
+
+function describe(id: string, race: Race): Found & { count: number } {
+  const { subject: _, read, write, otherWrite, context, calls, labels = defaultLabels, ...finding } = race;
   const accesses = [write, otherWrite, read, ...context];
   const tasks = new Set(calls ?? [write.task, otherWrite.task]);
   const relate = ({ location }: Access, message: TranslatableText): Finding['related'] =>
@@ -41,7 +46,7 @@ function describe(id: string, { subject: _, read, write, otherWrite, context, ca
     count: 0,
     evidence: Array.from(tasks, (index) => ({ kind: 'task', index })),
     accesses,
-    related: [...relate(read, translatableText('It is read here.')), ...relate(otherWrite, translatableText('The other write is here.'))],
+    related: [...relate(read, labels.read), ...relate(otherWrite, labels.otherWrite)],
   };
 }
 

@@ -15,6 +15,7 @@ import { type Pausable, withoutPauses } from '../pausable.ts';
 import { rules } from './allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
 import { withPresumedCall } from './presumedCalls.ts';
+import { withLikelyCauses } from './read-await-write/likelyCauses.ts';
 import { atUserLine, judgeInPackage } from './userLine.ts';
 import { withInputs } from './withInputs.ts';
 
@@ -57,10 +58,8 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
     }
     yield;
   }
-  known.set(
-    trace,
-    withDeclaredReasons(trace, withAdviceOfCause(trace, withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank))))),
-  );
+  const kept = withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)));
+  known.set(trace, withDeclaredReasons(trace, withLikelyCauses(trace, withAdviceOfCause(trace, kept))));
   return known.get(trace)!;
 }
 

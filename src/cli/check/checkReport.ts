@@ -93,6 +93,8 @@ export interface ReportedFinding {
   readonly related: readonly { readonly message: string; readonly place: SourceLocation }[];
   /** Only of a deadlock: each party waits for the next one, and the last for the first. */
   readonly cycle?: readonly ReportedParty[];
+  /** Set for calls that have overlapped in a database, if nothing shows harm. */
+  readonly isUnproven?: true;
   readonly count: number;
   /** Only in a trace of several machines: those of the evidence. */
   readonly machines?: readonly string[];
@@ -259,7 +261,7 @@ export function reportFindings(trace: Trace): ReadonlyMap<string, ReportedFindin
 
 function reportFinding(
   trace: Trace,
-  { rule, severity, message, location, related, cycle, count, evidence, suggestion }: Finding,
+  { rule, severity, message, location, related, cycle, count, evidence, suggestion, isUnproven }: Finding,
 ): ReportedFinding {
   const { excerpt } = trace.header;
   const [startNs, endNs] = timeOfEvidence(trace, evidence[0]!);
@@ -271,6 +273,7 @@ function reportFinding(
     place: location,
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     ...(cycle && { cycle: cycle.map(reportParty) }),
+    ...(isUnproven && { isUnproven }),
     count,
     ...(machines.length > 0 && { machines }),
     startNs: Math.round(startNs),

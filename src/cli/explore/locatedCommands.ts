@@ -4,9 +4,9 @@ import { sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { ownerAt } from '../../analysis/attribution/owners.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { lineOfCommand, statementName, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
-import { findRowRaces } from '../../analysis/databases/races/findRowRaces.ts';
+import { findRowRaces, isWarning } from '../../analysis/databases/races/findRowRaces.ts';
 import type { RowRace } from '../../analysis/databases/races/rowRace.ts';
-import type { RowAccess } from '../../analysis/databases/rowAccesses.ts';
+import { runsBefore } from '../../analysis/databases/races/visibility.ts';
 import { explainCommands, explainStatements, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
@@ -33,7 +33,7 @@ export function withRacingStatements({ order, delays }: FailureExplanation, fail
   const usual = racesByLine(passing);
   const added = [...racesByLine(failing)].filter(([line]) => !usual.has(line));
   if (added.length !== 1) return null;
-  const race = added[0]![1].find(({ isProven, read, other }) => isProven && runsBefore(failing, read, other));
+  const race = added[0]![1].find((each) => isWarning(each) && runsBefore(failing, each.read.command, each.other.command));
   if (race === undefined) return null;
   const describe = (event: DecidingEvent, command: Command, other: Command): DecidingEvent =>
     locate({ ...event, text: translatableText('{0}', statementName(failing, command)) }, failing, command, other);
@@ -42,14 +42,9 @@ export function withRacingStatements({ order, delays }: FailureExplanation, fail
   return { ...explainStatements(first, second), delays };
 }
 
-/** A server runs the commands of one connection in their order. */
-function runsBefore(trace: Trace, first: RowAccess, second: RowAccess): boolean {
-  const connectionOf = ({ command }: RowAccess): string => `${threadOf(trace, command)} ${command.connection}`;
-  return first.endedNs <= second.sentNs || (connectionOf(first) === connectionOf(second) && first.sentNs < second.sentNs);
-}
-
 function racesByLine(trace: Trace): ReadonlyMap<string, readonly RowRace[]> {
-  return Map.groupBy(findRowRaces(trace), ({ read }) => {
+  const races = findRowRaces(trace).filter(({ kind }) => kind !== 'overlap');
+  return Map.groupBy(races, ({ read }) => {
     const place = lineOfCommand(trace, read.command);
     return place === null ? '' : shortLocation(place);
   });

@@ -18,7 +18,7 @@ import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
 import { describeEmptyRun, describeUnknownSenders, missingTexts } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
-import { formatBytes, formatDuration } from '../../text/format.ts';
+import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
 import { failedRequestLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
@@ -152,7 +152,8 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
   const minShown = wrappedLines > 0 ? minFindings - 1 : minFindings;
   const lines: string[] = [];
   let shown = 0;
-  const first = report.findings
+  const findings = report.findings.filter(({ isUnproven }) => !isUnproven);
+  const first = findings
     .slice(0, maxFindings)
     .map((finding, index) => ({ ...finding, related: finding.related.slice(0, index === 0 ? 4 : 1) }));
   for (const entry of findingLines(first, style)) {
@@ -160,7 +161,18 @@ function findingSection(report: CheckReport, trace: string, style: TextStyle, ma
     lines.push(...entry);
     shown++;
   }
-  return [...lines, ...moreLines(report.findings.length - shown, style, `: trace-concurrency check ${trace}`)];
+  return [
+    ...lines,
+    ...moreLines(findings.length - shown, style, `: trace-concurrency check ${trace}`),
+    ...overlapLines(report, trace, style),
+  ];
+}
+
+function overlapLines({ findings }: CheckReport, trace: string, style: TextStyle): readonly string[] {
+  const count = findings.filter(({ isUnproven }) => isUnproven).length;
+  if (count === 0) return [];
+  const text = `Calls overlapped in a database at ${formatQuantity(count, 'line')}, with no sign of harm: trace-concurrency check ${trace}`;
+  return [style.colors.dim(`${indent}${text}`)];
 }
 
 function missingSection(texts: readonly string[], trace: string, style: TextStyle): readonly string[] {

@@ -1,10 +1,12 @@
 // Two calls of each job overlap in a SQL database. A comment has the start of the finding that its line must get; no other line gets one.
+// `overlap` stands for a cycle without any sign that a write has relied on a read.
 
 const tables = [
   'accounts (id int PRIMARY KEY, email varchar(20), balance int, note varchar(20), guest varchar(20), seen varchar(30), done int)',
   'tags (name varchar(20), post int)',
   'names (name varchar(20) PRIMARY KEY)',
   'bills (number int)',
+  'stays (room int, begins int, ends int)',
 ];
 
 /** `query` takes `?` for a parameter, and returns rows. */
@@ -14,7 +16,7 @@ export async function runRaces(query) {
   const balanceOf = async (id) => (await find(id)).balance;
   const store = (id, balance) => query('UPDATE accounts SET balance = ? WHERE id = ?', [balance, id]);
   const save = ({ id, note, guest }) => query('UPDATE accounts SET note = ?, guest = ? WHERE id = ?', [note, guest, id]);
-  const stored = Promise.withResolvers();
+  const [stored, moved, paid] = [1, 2, 3].map(() => Promise.withResolvers());
   const jobs = {
     async lostUpdate(n, both) {
       const [{ id, balance }] = await query("SELECT id, balance FROM accounts WHERE email = 'a'");
@@ -109,6 +111,52 @@ export async function runRaces(query) {
       await both();
       if (!answer.changes) await query("INSERT INTO tags (name, post) VALUES ('blue', ?)", [n]); // warning: Two calls passed the check
     },
+    async limitOfTwoRows(n, both) {
+      const [{ funds }] = await query('SELECT sum(balance) AS funds FROM accounts WHERE id IN (1, 2)');
+      await both();
+      if (funds >= 150) await query('UPDATE accounts SET balance = balance - 150 WHERE id = ?', [n]); // warning: Write skew
+    },
+    async sumOfTwoStates(n, both) {
+      if (n === 2) {
+        await both();
+        for (const id of [1, 2]) await store(id, 100 + 7 * (2 * id - 3));
+        return moved.resolve();
+      }
+      const first = await balanceOf(1);
+      await both().then(() => moved.promise);
+      const second = await balanceOf(2);
+      await query('INSERT INTO bills (number) VALUES (?)', [first + second]); // warning: Read skew
+    },
+    async sameNights(_, both) {
+      const clashes = await query('SELECT room FROM stays WHERE room = 1 AND begins < ? AND ends > ?', [12, 10]);
+      await both();
+      if (clashes.length === 0) await query('INSERT INTO stays (room, begins, ends) VALUES (1, 10, 12)'); // warning: Two calls passed the check
+    },
+    async unknownNights(n, both) {
+      const clashes = await query('SELECT room FROM stays WHERE room = 2 AND begins < ? AND ends > ?', [12 + n, 10 + n]);
+      await both();
+      if (clashes.length === 0) await query('INSERT INTO stays (room, begins, ends) VALUES (2, ?, ?)', [10 + n, 12 + n]); // information: Two calls each read
+    },
+    async checkOfOtherRows(_, both) {
+      const late = await query('SELECT room FROM stays WHERE room = 3 AND ends > 90');
+      await both();
+      if (late.length === 0) await query('INSERT INTO stays (room, begins, ends) VALUES (3, 1, 2)'); // information: Two calls each read
+    },
+    async partlyComputedKey(n, both) {
+      const email = n === 1 ? 'a' : 'b';
+      const [{ balance }] = await query('SELECT balance FROM accounts WHERE done = 0 AND lower(email) = ?', [email]);
+      await both();
+      await query('UPDATE accounts SET balance = ? WHERE done = 0 AND lower(email) = ?', [balance + 1, email]);
+    },
+    async blindDeposit(n, both) {
+      if (n === 2) {
+        await both();
+        return paid.resolve(await query('UPDATE accounts SET balance = balance + 5 WHERE id = 1'));
+      }
+      if ((await balanceOf(1)) < 80) return;
+      await both().then(() => paid.promise);
+      await query('UPDATE accounts SET balance = balance - 80 WHERE id = 1');
+    },
     async otherRows(n, both) {
       const old = await balanceOf(n);
       await both();
@@ -118,40 +166,40 @@ export async function runRaces(query) {
       const account = await find(1);
       if (!account) return;
       await both();
-      await store(account.id, 50 + n);
+      await store(account.id, 50 + n); // overlap
     },
     async counter(n, both) {
       if (!(await find(1))) return;
       await both();
-      await query('UPDATE accounts SET balance = balance + 1 WHERE id = 1');
+      await query('UPDATE accounts SET balance = balance + 1 WHERE id = 1'); // overlap
       await query('INSERT INTO bills (number) VALUES (?)', [n]);
     },
     async guarded(_, both) {
       if ((await balanceOf(1)) < 10) return;
       await both();
-      await query('UPDATE accounts SET balance = balance - 10 WHERE id = 1 AND balance >= 10');
+      await query('UPDATE accounts SET balance = balance - 10 WHERE id = 1 AND balance >= 10'); // overlap
     },
     async optimistic(n, both) {
       const old = await balanceOf(1);
       await both();
-      await query('UPDATE accounts SET balance = ? WHERE id = 1 AND balance = ?', [old + n, old]);
+      await query('UPDATE accounts SET balance = ? WHERE id = 1 AND balance = ?', [old + n, old]); // overlap
     },
     async sparedWrite(n, both) {
       const note = `note ${n}`;
       const account = await find(1);
       await both();
-      if (account.note !== note) await save({ ...account, note });
+      if (account.note !== note) await save({ ...account, note }); // overlap
     },
     async listThenAppend(n, both) {
       const rows = await query('SELECT name FROM tags WHERE post = 3');
       await both();
-      await query('INSERT INTO tags (name, post) VALUES (?, 3)', [`tag ${n}`]);
+      await query('INSERT INTO tags (name, post) VALUES (?, 3)', [`tag ${n}`]); // overlap
       return rows;
     },
     async uniqueIndex(_, both) {
       if ((await query("SELECT name FROM names WHERE name = 'red'")).length > 0) return;
       await both();
-      await query("INSERT INTO names (name) VALUES ('red')").catch(() => {});
+      await query("INSERT INTO names (name) VALUES ('red')").catch(() => {}); // overlap
     },
   };
   for (const job of Object.values(jobs)) {

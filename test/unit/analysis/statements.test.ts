@@ -5,26 +5,43 @@ import { readMongo } from '../../../src/analysis/databases/statements/readMongo.
 import { readRedis } from '../../../src/analysis/databases/statements/readRedis.ts';
 import { readSql } from '../../../src/analysis/databases/statements/readSql.ts';
 
-function summary(reading) {
-  if (typeof reading === 'string') return reading;
-  const { verb, table, keys, assigned, relative, lock, isAggregate, isConditional } = reading;
-  const conditions = [...keys].map(([name, value]) => `${name}==${value}`);
-  const changes = [...assigned].map(([name, value]) => (relative.has(name) ? `${name}+=` : `${name}=${value}`));
-  const traits = [lock !== 'none' && lock, isAggregate && 'aggregate', isConditional && 'conditional'];
-  return [verb, table, ...conditions, ...changes, ...traits].filter(Boolean).join(' ');
+function describeTerm(term) {
+  if (term.kind === 'either') return `(${term.branches.map((branch) => branch.map(describeTerm).join(' ')).join(' | ')})`;
+  if (term.column === undefined) return `${term.kind}(${term.columns})`;
+  const column = term.column.startsWith('{') ? 'expression' : term.column;
+  return `${column}${term.kind === 'one of' ? '==' : '!='}${term.values}`;
 }
 
+function describeStatement({ verb, schema, table, condition, inserted, assigned, relative, lock, isAggregate, isConditional }) {
+  const describeRow = (row) => [...row].map(([name, value]) => (relative.has(name) ? `${name}+=` : `${name}=${value}`));
+  const changes = verb === 'insert' ? inserted.flatMap(describeRow) : describeRow(assigned);
+  const terms = verb === 'update' && condition === null ? ['by an unknown key'] : (condition ?? []).map(describeTerm);
+  const traits = [lock !== 'none' && lock, isAggregate && 'aggregate', isConditional && 'conditional'];
+  return [verb, schema ? `${schema}.${table}` : table, ...terms, ...changes, ...traits].filter(Boolean).join(' ');
+}
+
+const summary = (reading) => (typeof reading === 'string' ? reading : reading.map(describeStatement).join('; '));
+
 it.each([
-  ['SELECT "public"."Item"."n" FROM "public"."Item" WHERE ("public"."Item"."id" = $1 AND $2=$3) LIMIT $4', 'read item id==1'],
-  ['select `n` from `items` where `id` in ($1, $2) and `gone` is null limit $3, $4', 'read items id==1 gone==null'],
-  ['SELECT a.n FROM items a JOIN shops b ON b.id = a.shop WHERE b.id = $1 FOR UPDATE OF a', 'read items exclusive'],
+  ['SELECT "public"."Item"."n" FROM "public"."Item" WHERE ("public"."Item"."id" = $1 AND $2=$3) LIMIT $4', 'read public.item id==1'],
+  ['select `n` from `items` where `id` in ($1, $2) and `gone` is null limit $3, $4', 'read items id==1,2 gone==null'],
+  [
+    'SELECT a.n FROM items a JOIN shops b ON b.id = a.shop WHERE b.id = $1 FOR UPDATE OF a',
+    'read items exclusive; read shops join(id) id==1 exclusive',
+  ],
+  [
+    'SELECT * FROM users u JOIN likes l ON l.fan = u.id WHERE u.id = $1 AND l.at > $2',
+    'read users id==1; read likes fan==1 lower bound(at)',
+  ],
+  ['SELECT n FROM users WHERE (name = $1 OR lower(mail) = $2) AND state <> $3', 'read users (name==1 | expression==2) state!=3'],
+  ['SELECT n FROM users WHERE org = $1 AND id = ANY($2)', 'read users org==1 other(id)'],
   ['SELECT EXISTS (SELECT $1 FROM items WHERE id = $2)', 'read items id==2 aggregate'],
   ['UPDATE items SET n = n - $1, at = now() - interval $2 WHERE id = $3::int', 'update items id==3 n+= at=server'],
-  ['UPDATE items SET n = $1 WHERE id = (SELECT id FROM items LIMIT $2)', 'update items id==server n=1 conditional'],
+  ['UPDATE items SET n = $1 WHERE id = (SELECT id FROM items LIMIT $2)', 'update items subquery(id,id) n=1 conditional'],
   ['INSERT INTO items (n, id) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET n = EXCLUDED.n', 'update items id==2 n=1'],
-  ['INSERT INTO items (id, n) VALUES ($1, $2) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'update items id==1 n=2'],
-  ['INSERT OR REPLACE INTO items (id, n) VALUES ($1, $2)', 'update items id==1 id=1 n=2'],
-  ['INSERT OR IGNORE INTO items (id) VALUES ($1)', 'insert items id=1'],
+  ['INSERT INTO items (id, n) VALUES ($1, $2) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'update items by an unknown key n=2'],
+  ['INSERT OR REPLACE INTO items (id, n) VALUES ($1, $2)', 'update items by an unknown key id=1 n=2'],
+  ['INSERT OR IGNORE INTO items (id) VALUES ($1), ($2)', 'insert items id=1 id=2'],
   ['UPDATE items SET n = greatest(n, $1)', 'update items n+= conditional'],
   ['lock table items in exclusive mode', 'lock items'],
   ['SELECT pg_sleep($1)', 'no data'],
@@ -36,12 +53,18 @@ it.each([
 it.each([
   ['SET $1 $2 PX $3 NX', 'update key==1 value=2 conditional'],
   ['HINCRBY $1 $2 $3', 'update key==1 field==2 value+='],
+  ['HSET $1 $2 $3 $4 $5', 'update key==1 field==2 value=3; update key==1 field==4 value=5'],
+  ['DEL $1 $2', 'delete key==1; delete key==2'],
   ['EVALSHA $1 $2 $3', 'not understood'],
 ])('reads the command %s of Redis', (shape, expected) => expect(summary(readRedis(shape))).toBe(expected));
 
 it.each([
-  [{ find: 'items', filter: { _id: '$1', n: { $gt: '$2' } } }, 'read items _id==1'],
-  [{ update: 'items', updates: [{ q: { _id: '$1' }, u: { $inc: { n: '$2' }, $addToSet: { tags: '$3' } } }] }, 'update items _id==1 n+='],
+  [{ find: 'items', filter: { _id: '$1', n: { $gt: '$2' } } }, 'read items _id==1 lower bound(n)'],
+  [{ find: 'items', filter: { $and: [{ _id: { $in: ['$1', '$2'] } }] } }, 'read items _id==1,2'],
+  [
+    { update: 'items', updates: [{ q: { _id: '$1' }, u: { $inc: { n: '$2' }, $addToSet: { tags: '$3' } } }] },
+    'update items _id==1 n+= tags+=',
+  ],
   [{ find: 'items', filter: {}, autocommit: '$1' }, 'not understood'],
   [{ find: 'items', filter: { '?1': '$2' } }, 'not understood'],
   [{ findAndModify: 'items', query: { _id: '$1' }, remove: '$2' }, 'delete items _id==1'],

@@ -24,6 +24,8 @@ it.each<[Dialect, string, string, unknown[]]>([
     ['x'],
   ],
   ['Postgres', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', []],
+  ['Postgres', "SET LOCAL search_path TO 'a', b; SET LOCAL hush = c", 'SET LOCAL search_path TO $1, b; SET', ['a']],
+  ['MySQL', 'SET SESSION TRANSACTION READ ONLY; SAVEPOINT s', 'SET SESSION TRANSACTION READ ONLY; SAVEPOINT s', []],
   ['MySQL', 'select `a`, "b""\\"", ?, _utf8\'c\', true, ? # x', 'select `a`, $1, $2, $3, $4, $5', ['b""', 'first', 'c', 1, 'second']],
   [
     'SQLite',

@@ -7,8 +7,10 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
-import { endedAt, hasFailed, sentAt } from '../../attribution/commandFacts.ts';
+import { endedAt, hasFailed, sentAt, serverOf, tableOf } from '../../attribution/commandFacts.ts';
 import type { Found } from '../../findings/rule.ts';
+import { runningCommand, type Transaction, transactionsAt } from '../../services/transactions.ts';
+import { type Conflict, conflictOf, conflictOfCommands } from '../conflicts.ts';
 import {
   accessOfCommand,
   activityOfCommand,
@@ -18,7 +20,7 @@ import {
   transactionLimitsOf,
   transactionsByCommand,
 } from '../describeCommands.ts';
-import { contains, type RowAccess, resultOf, rowAccessesOf } from '../rowAccesses.ts';
+import { accessesByCommand, type RowAccess, rowAccessesOf } from '../rowAccesses.ts';
 
 export interface Blocker {
   /** The statement that has taken the lock. */
@@ -31,27 +33,52 @@ export interface Blocker {
 export function blockersOf(trace: Trace, command: Command): readonly Blocker[] {
   if (command.service !== 'Postgres' && command.service !== 'MySQL') return [];
   const transactions = transactionsByCommand(trace);
-  const wanted = rowAccessesOf(trace).find((each) => each.command === command);
+  const wanted = accessesByCommand(trace).get(command)?.[0];
   if (wanted === undefined) return [];
   const blockers = rowAccessesOf(trace).flatMap((held) => {
     const transaction = transactions.get(held.command);
     if (transaction === undefined || transaction === transactions.get(command) || held.table !== wanted.table) return [];
     const ns = Math.min(transaction.endNs, wanted.endedNs, trace.header.durationNs) - Math.max(held.endedNs, wanted.sentNs);
-    return ns > 0 && !hasFailed(trace, held.command) && excludes(held, wanted) ? { held, ns } : [];
+    return ns > 0 && !hasFailed(trace, held.command) && exclusionOf(held, wanted) === 'same row' ? { held, ns } : [];
   });
   return blockers.sort((a, b) => b.ns - a.ns);
 }
 
-function excludes(held: RowAccess, wanted: RowAccess): boolean {
-  const modes = [held, wanted].map(({ statement }) => (statement.verb === 'read' ? statement.lock : 'exclusive'));
-  if (modes.includes('none') || !modes.includes('exclusive')) return false;
-  if (held.statement.verb === 'lock' || wanted.statement.verb === 'lock') return true;
-  if (held.content.count === 0 || held.statement.verb === 'insert' || wanted.statement.verb === 'insert') return false;
-  const hasAllRows = [held, wanted].some(({ statement }) => statement.tested.size === 0 && statement.verb !== 'read');
-  const isSameRow = resultOf(held).some(
-    (row) => row.size > 0 && wanted.keys.size > 0 && (contains(row, wanted.keys) || contains(wanted.keys, row)),
+/** The idle transactions that have a lock which a command wants. Without any that has its row, those that perhaps have it. */
+export function lockHolders(trace: Trace, command: Command, atNs: Nanoseconds): readonly Transaction[] {
+  const idle = transactionsAt(trace, atNs).filter(
+    (each) => serverOf(trace, each.begin) === serverOf(trace, command) && !runningCommand(trace, each, atNs),
   );
-  return hasAllRows || isSameRow;
+  const holdersWith = (conflict: Conflict): readonly Transaction[] =>
+    idle.filter(({ commands }) =>
+      commands.some((held) => sentAt(trace, held) < sentAt(trace, command) && exclusionOfCommands(trace, held, command) === conflict),
+    );
+  const certain = holdersWith('same row');
+  return certain.length > 0 ? certain : holdersWith('perhaps');
+}
+
+function exclusionOfCommands(trace: Trace, held: Command, wanted: Command): Conflict {
+  const [ofHeld, ofWanted] = [held, wanted].map((each) => accessesByCommand(trace).get(each)?.[0]);
+  if (ofHeld !== undefined && ofWanted !== undefined) return exclusionOf(ofHeld, ofWanted);
+  // A change of the schema, such as `ALTER TABLE`, waits for any use of its table.
+  const table = tableOf(trace, wanted);
+  if (table === '') return 'none';
+  const changesSchema = held.role === 'other' || wanted.role === 'other';
+  return changesSchema && tableOf(trace, held) === table ? 'perhaps' : conflictOfCommands(trace, held, wanted);
+}
+
+/** A conflict makes a statement wait only if both take locks, and the first has found a row. */
+function exclusionOf(held: RowAccess, wanted: RowAccess): Conflict {
+  const isPlainRead = ({ statement }: RowAccess): boolean => statement.verb === 'read' && statement.lock === 'none';
+  const conflict = conflictOf(held, wanted);
+  const locksTable = held.statement.verb === 'lock' || wanted.statement.verb === 'lock';
+  // Whether a lock of the table keeps readers out depends on its mode.
+  if (isPlainRead(held) || isPlainRead(wanted)) return locksTable && conflict !== 'none' ? 'perhaps' : 'none';
+  if (locksTable) return conflict;
+  // Only MySQL locks the gaps between rows, and waits for a row that is not committed yet.
+  const isAboutGap = held.content.count === 0 || (held.statement.verb === 'insert') !== (wanted.statement.verb === 'insert');
+  if (isAboutGap && conflict === 'same row') return 'perhaps';
+  return conflict;
 }
 
 /** Adds the holder to the finding about a slow command, if that has held its lock for most of the time. */

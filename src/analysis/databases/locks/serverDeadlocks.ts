@@ -7,7 +7,7 @@ import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
-import { commandsOf, endedAt, hasFailed, sentAt, threadOf } from '../../attribution/commandFacts.ts';
+import { commandsOf, endedAt, sentAt, threadOf } from '../../attribution/commandFacts.ts';
 import { limited } from '../../cutSearches.ts';
 import { type Evidence, findingId, type LockCall, type Party } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
@@ -23,6 +23,7 @@ import {
   transactionsByCommand,
 } from '../describeCommands.ts';
 import { callersOf } from '../races/callers.ts';
+import { wasRetried } from './retriedCommands.ts';
 import { blockersOf } from './rowLocks.ts';
 
 interface Member {
@@ -88,7 +89,7 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
   return {
     id: findingId('serverDeadlock', location, victim.service),
     // The server has ended the deadlock, so it need not fail the run.
-    severity: victims.length <= maxLines && victims.every((each) => wasRepeated(trace, each)) ? 'information' : 'warning',
+    severity: victims.length <= maxLines && victims.every((each) => wasRetried(trace, each)) ? 'information' : 'warning',
     name: task < 0 ? '' : nameOfTask(trace, task),
     location,
     count: victims.length,
@@ -106,15 +107,6 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
 function earlierOf(trace: Trace, command: Command): readonly Command[] {
   const all = transactionsByCommand(trace).get(command)?.commands ?? [];
   return all.slice(0, Math.max(0, all.indexOf(command))).slice(-maxMembers);
-}
-
-/** Whether the same statement with the same values has later succeeded in the thread, as it does after a retry. */
-function wasRepeated(trace: Trace, victim: Command): boolean {
-  const { content } = victim;
-  const isSame = (each: Command): boolean => each.content?.shape === content?.shape && `${each.content?.inputs}` === `${content?.inputs}`;
-  const isLater = (each: Command): boolean =>
-    sentAt(trace, each) > endedAt(trace, victim) && threadOf(trace, each) === threadOf(trace, victim);
-  return content !== undefined && commandsOf(trace).some((each) => isLater(each) && isSame(each) && !hasFailed(trace, each));
 }
 
 function messageOf(trace: Trace, members: readonly Member[], isProven: boolean): Found['message'] {

@@ -1,12 +1,12 @@
 // Finds the calls of the user for which a command was sent, and what their source does with the result of a read.
 
-import { functionCodes } from '../../../model/codes.ts';
+import { functionCodes, spanCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import { decodeUses, endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller } from '../../../model/facts/resultUses.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import type { UserCall } from '../../../model/trace/commands.ts';
-import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -26,8 +26,10 @@ export interface Caller extends UserCall {
 
 /** An access as one call has made it. A library can merge the reads of several calls into one command. */
 export interface CalledAccess extends RowAccess {
-  /** The innermost first. Empty if unknown. */
+  /** The innermost first, and at least one. */
   readonly callers: readonly Caller[];
+  /** The request for which they work; −1 if there is none. */
+  readonly request: SpanIndex;
 }
 
 export interface Use extends ResultUse {
@@ -38,12 +40,23 @@ export interface Use extends ResultUse {
 
 const maxCallers = 8;
 const maxUses = 64;
+const knownUses = new WeakMap<CalledAccess, readonly Use[]>();
 const decodedOf = oncePerTrace(() => new Map<SourceIndex, readonly ResultUse[]>());
 
+/** Empty if its call is unknown. */
 export function withCallers(trace: Trace, access: RowAccess): readonly CalledAccess[] {
-  const calls = allCallsOf(trace, access.command);
-  if (calls.length === 0) return [{ ...access, callers: [] }];
-  return calls.map((call) => ({ ...access, callers: callersOf(trace, call, access.sentNs) }));
+  const { command, sentNs } = access;
+  return allCallsOf(trace, command).map((call) => ({
+    ...access,
+    callers: callersOf(trace, call, sentNs),
+    request: requestAt(trace, call.task, sentNs),
+  }));
+}
+
+/** −1 if the task works for no request. */
+function requestAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
+  const owner = ownerAt(trace, task, atNs);
+  return owner !== null && trace.spans.kind[owner.span] === spanCode.request ? owner.span : -1;
 }
 
 export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {
@@ -52,11 +65,13 @@ export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly 
     { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: call.wait >= 0 },
   ];
   const owner = ownerAt(trace, call.task, atNs)?.span;
+  const isInRequest = requestAt(trace, call.task, atNs) >= 0;
   findAncestor(trace, tasks.parent[call.task], (task) => {
     if (!isUserTask(trace, task)) return false;
     // A pool runs a callback in the context of the call that has released its connection.
     const hasEnded = functionCodes.has(tasks.kind[task]) && tasks.settledNs.at(task) < atNs && callers.length > 1;
-    if (hasEnded || ownerAt(trace, task, atNs)?.span !== owner) return true;
+    // Within a request, that is a middleware that has called the next one.
+    if ((hasEnded && !isInRequest) || ownerAt(trace, task, atNs)?.span !== owner) return true;
     const wait = waitFrom(trace, task, atNs);
     return callers.push({ task, wait, isWaiting: wait >= 0 }) === maxCallers;
   });
@@ -71,6 +86,10 @@ function waitFrom(trace: Trace, task: TaskIndex, atNs: number): WaitIndex {
 
 /** Follows the result of a read from each function that returns it into its caller. */
 export function usesOf(trace: Trace, read: CalledAccess): readonly Use[] {
+  return entryOf(knownUses, read, () => findUses(trace, read));
+}
+
+function findUses(trace: Trace, read: CalledAccess): readonly Use[] {
   const found: Use[] = [];
   let returned: readonly Pick<ResultUse, 'kind' | 'fields'>[] = [{ kind: 'copied', fields: [] }];
   for (const caller of read.callers) {
@@ -105,10 +124,13 @@ function combine(inner: Pick<ResultUse, 'kind' | 'fields'>, outer: ResultUse): R
 }
 
 /** A mapper calls the column `font_size` by the name `fontSize`. */
+export function plainName(name: string): string {
+  return name.toLowerCase().replaceAll('_', '');
+}
+
 function columnAmong({ content, statement }: RowAccess, fields: readonly string[]): string | undefined {
-  const plain = (name: string): string => name.toLowerCase().replaceAll('_', '');
-  for (const field of fields.map(plain)) {
-    const name = content.columns.find((each) => plain(each) === field || plain(columnOf(statement, each)) === field);
+  for (const field of fields.map(plainName)) {
+    const name = content.columns.find((each) => plainName(each) === field || plainName(columnOf(statement, each)) === field);
     if (name !== undefined) return columnOf(statement, name);
   }
   return undefined;

@@ -1,55 +1,96 @@
-// Finds the races in databases. Each needs two proofs: that a read was stale, and that a write has relied on it.
-//
-//     request 1                             request 2
-//     SELECT balance WHERE id = #a → #b
-//                                           SELECT balance WHERE id = #a → #b      the same result, so it lacks the other write
-//     UPDATE balance = #c WHERE id = #a
-//                                           UPDATE balance = #d WHERE id = #a      the source computes #d from the field `balance`
-//
-// The hashes give the first proof. They can't give the second, because two users who each type a new number send the same commands.
-// That comes from the facts of the source: see model/facts/resultUses.ts.
+// Finds the races in databases: the cycles between two units, each with the evidence of its harm, if there is any.
 
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { hasChanged } from '../rowAccesses.ts';
+import { isWrite } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
-import { History } from './reliances.ts';
+import { contestOf } from './contest.ts';
+import { type Cycle, CycleFinder } from './findCycles.ts';
+import { judgeHarm } from './harm.ts';
+import { findSkewedWrite } from './readSkew.ts';
 import type { RowRace } from './rowRace.ts';
-import { raceOnResult } from './sameResult.ts';
-import { raceOnRow } from './sameRow.ts';
-import { clearingsOf, staleCache } from './staleCache.ts';
+import { type Units, unitKeyOf, unitsOf } from './units.ts';
 
-export interface ToldRace extends RowRace {
-  /** What else the other call has done in the race: the same read, or the clearing of the cache. */
-  readonly otherAccesses: readonly CalledAccess[];
+/** Of the cycles that one access closes, only so many are judged. */
+const maxCycles = 16;
+const topRank = 4;
+
+/** At most one for each access, and those with the most evidence first. O(commands × log commands). */
+export const findRowRaces: (trace: Trace) => readonly RowRace[] = oncePerTrace((trace) => {
+  const units = unitsOf(trace);
+  const finder = new CycleFinder(units);
+  const races = units.accesses.flatMap((last) => chooseRace(units, finder.cyclesClosedBy(last)) ?? []);
+  return withoutFurtherCycles(races.sort((a, b) => rankOf(b) - rankOf(a)));
+});
+
+function chooseRace(units: Units, cycles: Iterable<Cycle>): RowRace | undefined {
+  let best: RowRace | undefined;
+  let count = 0;
+  for (const cycle of cycles) {
+    const race = judge(units, cycle);
+    if (race !== undefined && (best === undefined || rankOf(race) > rankOf(best))) best = race;
+    if ((best !== undefined && rankOf(best) === topRank) || ++count === maxCycles) break;
+  }
+  return best;
 }
 
-const historyOf = oncePerTrace((trace) => new History(trace));
+/** Undefined if nothing shows harm, and the cycle itself is not certain either. */
+function judge(units: Units, cycle: Cycle): RowRace | undefined {
+  const { first, last, call, outward, returns } = cycle;
+  const certain = returns.filter(({ isCertain }) => isCertain);
+  const closing = certain.length > 0 ? certain : returns;
+  const overlap: RowRace = {
+    kind: 'overlap',
+    read: first,
+    write: last,
+    call,
+    other: outward.later,
+    before: closing.map(({ earlier }) => earlier),
+    context: [],
+    column: '',
+    isHarmful: false,
+    rows: 'same',
+    presumedLevel: outward.presumedLevel ?? (closing.every((each) => each.presumedLevel) ? closing[0].presumedLevel : undefined),
+  };
 
-/** At most one for each write, the proven ones first. O(commands × log commands). */
-export function findRowRaces(trace: Trace): readonly ToldRace[] {
-  const history = historyOf(trace);
-  const races = history.writes.flatMap((write) => {
-    if (write.statement.isConditional) return [];
-    const hasUpdated = write.statement.verb === 'update' && hasChanged(write);
-    const ofUpdate = hasUpdated ? (staleCache(history, write) ?? raceOnRow(history, write)) : undefined;
-    return ofUpdate ?? raceOnResult(history, write) ?? [];
+  const skewed = findSkewedWrite(units, cycle);
+  if (skewed !== undefined) return { ...overlap, kind: 'readSkew', write: skewed, context: [last], isHarmful: true };
+  const contest = contestOf(units, cycle);
+  const verdict = contest && judgeHarm(units, contest);
+  if (verdict !== undefined && (verdict.isHarmful || contest!.rows !== 'perhaps')) return { ...overlap, ...verdict, rows: contest!.rows };
+  const isCertain = contest?.rows === 'same' || (outward.isCertain && certain.length > 0);
+  return isCertain ? overlap : undefined;
+}
+
+/** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level. */
+export function isWarning({ isHarmful, rows, presumedLevel, kind }: RowRace): boolean {
+  return isHarmful && rows !== 'perhaps' && (presumedLevel === undefined || kind === 'readSkew');
+}
+
+/** A warning about one column says more than one about whole rows. */
+function rankOf(race: RowRace): number {
+  if (isWarning(race)) return race.column === '' ? 3 : topRank;
+  if (race.isHarmful) return 2;
+  return race.kind === 'overlap' ? 0 : 1;
+}
+
+/** Two units that race have many cycles. Beside the warnings, only the first one of each pair is kept. `races`: by rank. */
+function withoutFurtherCycles(races: readonly RowRace[]): readonly RowRace[] {
+  const pairs = new Set<string>();
+  return races.filter((race) => {
+    const pair = [unitKeyOf(race.write, race.other), unitKeyOf(race.other, race.write)].sort().join();
+    const isFirst = !pairs.has(pair);
+    pairs.add(pair);
+    return isFirst || isWarning(race);
   });
-  races.sort((a, b) => Number(b.isProven) - Number(a.isProven));
-  return races.map((race) => ({ ...race, otherAccesses: otherAccessesOf(history, race) }));
-}
-
-function otherAccessesOf(history: History, { kind, read, write, other }: RowRace): readonly CalledAccess[] {
-  if (kind === 'staleCache') return clearingsOf(history, other, write);
-  const reliance = history.twinOf(read, other) ?? history.reliancesOf(other).find((each) => each.read.table === read.table);
-  return reliance === undefined ? [] : [reliance.read];
 }
 
 const judgedLinesOf = oncePerTrace((trace): ReadonlySet<string> => {
-  const history = historyOf(trace);
-  const afterRead = history.writes.filter((write) => history.reliancesOf(write).some(({ read }) => read.table === write.table));
-  const callers = afterRead.flatMap((write) => write.callers);
+  const units = unitsOf(trace);
+  const followsRead = (write: CalledAccess): boolean =>
+    units.stretchesTo(write).some(({ first, call }) => call >= 0 && !isWrite(first) && first.table === write.table);
+  const callers = units.accesses.filter((each) => isWrite(each) && followsRead(each)).flatMap((write) => write.callers);
   return new Set(callers.map(({ task, wait }) => `${task} ${trace.sources.line[trace.waits.source[wait]]}`));
 });
 

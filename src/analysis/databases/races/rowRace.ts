@@ -1,7 +1,8 @@
-// The kinds of races in a database.
+// A race in a database, and the names of its kinds. They only choose the wording and the advice.
 
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
+import type { IsolationLevel } from '../sessions/settings.ts';
 import type { CalledAccess } from './callers.ts';
-import type { Reliance } from './reliances.ts';
 
 /**
  * - `lostUpdate`: the write is computed from a value that `other` has changed, or puts that value back.
@@ -9,11 +10,12 @@ import type { Reliance } from './reliances.ts';
  * - `filledTwice`: the same for a missing key of Redis, as in a cache stampede.
  * - `insertedTwice`: the call has checked which rows exist, and has inserted one, as `other` has.
  * - `nextNumber`: the same, where the new row is computed from those rows.
- * - `refusedInsert`: the same check, where a unique index has refused the insert and the request has failed.
- * - `writeSkew`: both have checked the same rows, and each has changed another one of them.
+ * - `refusedInsert`: the same check, where a constraint has refused the write and the request has failed.
+ * - `writeSkew`: each call has relied on rows that the other one has changed, and they have written different rows.
+ * - `readSkew`: the write is computed from one read before the changes of another call, and from one after them.
  * - `usedTwice`: both have acted on the same result, although only `other` could delete its row, or insert the missing one.
- * - `takenTwice`: both have returned or accepted a row that only `other` has deleted. What they did with it is unknown.
  * - `staleCache`: the write stores elsewhere what `other` has changed, after that call has cleared or renewed it there.
+ * - `overlap`: any other cycle. `read` and `write` are then its first and its last access, whatever they do.
  */
 export type RowRaceKind =
   | 'lostUpdate'
@@ -23,15 +25,28 @@ export type RowRaceKind =
   | 'nextNumber'
   | 'refusedInsert'
   | 'writeSkew'
+  | 'readSkew'
   | 'usedTwice'
-  | 'takenTwice'
-  | 'staleCache';
+  | 'staleCache'
+  | 'overlap';
 
-export interface RowRace extends Reliance {
+export interface RowRace {
   readonly kind: RowRaceKind;
+  readonly read: CalledAccess;
+  readonly write: CalledAccess;
+  /** The innermost call that has made both; −1 if they share only their request. */
+  readonly call: TaskIndex;
+  /** The access of the other unit that must come after `read`. */
   readonly other: CalledAccess;
+  /** Those that must come before `write`. `other` can be one of them. */
+  readonly before: readonly CalledAccess[];
+  /** Further accesses of the own unit that the picture needs. */
+  readonly context: readonly CalledAccess[];
   /** Empty if the race is about whole rows. */
   readonly column: string;
-  /** False if the read was stale, but nothing shows that this has done harm. */
-  readonly isProven: boolean;
+  /** Whether there is evidence of harm. */
+  readonly isHarmful: boolean;
+  /** Whether the accesses are about the same rows. `presumed`: see `presumedRows.ts`. */
+  readonly rows: 'same' | 'presumed' | 'perhaps';
+  readonly presumedLevel: IsolationLevel | undefined;
 }

@@ -1,12 +1,14 @@
-// Reads the shape of a command of MongoDB. A document is a row, and its top-level fields are the columns.
+// Reads the shape of a command of MongoDB. A document is a row, and its fields are the columns.
 
 import { attempt } from '../../../model/attempt.ts';
-import { createStatement, type Operand, operandOf, type Reading, type Statement } from './statement.ts';
+import { createOpaqueTerm, createStatement, type Operand, operandOf, type Reading, type Statement, type Term } from './statement.ts';
 
 type Document = Readonly<Record<string, unknown>>;
 
+/** These set a field without regard to its old value. All other operators are relative. */
+const absolute: ReadonlySet<string> = new Set(['$set', '$unset', '$currentDate']);
 /** Repeating these changes nothing. */
-const idempotent: ReadonlySet<string> = new Set(['$setOnInsert', '$addToSet', '$pull', '$pullAll', '$min', '$max', '$currentDate']);
+const idempotent: ReadonlySet<string> = new Set(['$addToSet', '$pull', '$pullAll', '$min', '$max']);
 
 export function readMongo(shape: string): Reading {
   const command = documentOf(attempt(() => JSON.parse(shape)));
@@ -14,66 +16,87 @@ export function readMongo(shape: string): Reading {
   // The end of a transaction is not followed, and a field whose name may be data has no name in the shape.
   if (name === undefined || 'autocommit' in command || /"\?\d+":/.test(shape)) return 'not understood';
   const table = String(command[name]);
+  const readDelete = (filter: unknown): Statement => createStatement({ verb: 'delete', table, ...readFilter(filter) });
   switch (name) {
     case 'find':
-      return createStatement({ verb: 'read', table, ...readFilter(command.filter) });
+      return [createStatement({ verb: 'read', table, ...readFilter(command.filter), returnsAll: !hasProjection(command) })];
     case 'count':
-      return createStatement({ verb: 'read', table, ...readFilter(command.query), isAggregate: true });
+      return [createStatement({ verb: 'read', table, ...readFilter(command.query), isAggregate: true })];
     case 'aggregate':
-      return createStatement({ verb: 'read', table, ...readFilter(documentOf(command.pipeline).$match), isAggregate: true });
+      return [createStatement({ verb: 'read', table, ...readFilter(documentsOf(command.pipeline)[0]?.$match), isAggregate: true })];
     case 'insert':
-      return createStatement({ verb: 'insert', table, ...readChanges(documentOf(command.documents)) });
+      return [createStatement({ verb: 'insert', table, condition: null, inserted: documentsOf(command.documents).map(readFields) })];
     case 'update':
-      return readUpdate(table, documentOf(command.updates).q, documentOf(command.updates).u);
+      return readUpdates(table, documentsOf(command.updates));
     case 'delete':
-      return createStatement({ verb: 'delete', table, ...readFilter(documentOf(command.deletes).q) });
+      return documentsOf(command.deletes).map(({ q }) => readDelete(q));
     case 'findAndModify':
-      if (command.update !== undefined) return readUpdate(table, command.query, command.update);
-      return createStatement({ verb: 'delete', table, ...readFilter(command.query) });
+      if (command.update === undefined) return [readDelete(command.query)];
+      return readUpdates(table, [{ q: command.query, u: command.update }]);
     default:
       return 'no data';
   }
 }
 
-function readUpdate(table: string, filter: unknown, changes: unknown): Reading {
-  const isPipeline = Array.isArray(changes);
-  return isPipeline
-    ? 'not understood'
-    : createStatement({ verb: 'update', table, ...readFilter(filter), ...readChanges(documentOf(changes)) });
+function hasProjection({ projection }: Document): boolean {
+  return Object.keys(documentOf(projection)).length > 0;
 }
 
-function readFilter(filter: unknown): Pick<Statement, 'keys' | 'tested' | 'isConditional'> {
-  const keys = new Map<string, Operand>();
-  const fields = Object.entries(documentOf(filter));
-  for (const [name, condition] of fields) {
-    const value = readValue(documentOf(condition).$eq ?? condition);
-    if (value !== 'server') keys.set(name.toLowerCase(), value);
-  }
-  const tested = new Set(fields.map(([name]) => name.toLowerCase().split('.')[0]));
-  return { keys, tested, isConditional: fields.some(([name]) => name.startsWith('$')) };
+function readUpdates(table: string, updates: readonly Document[]): Reading {
+  const hasPipeline = updates.some(({ u }) => Array.isArray(u));
+  if (hasPipeline) return 'not understood';
+  return updates.map(({ q, u }) => createStatement({ verb: 'update', table, ...readFilter(q), ...readChanges(documentOf(u)) }));
 }
 
-function readChanges(changes: Document): Pick<Statement, 'assigned' | 'relative'> {
-  const assigned = new Map<string, Operand>();
-  const relative = new Set<string>();
+function readFilter(filter: unknown): Pick<Statement, 'condition' | 'isConditional'> {
+  const document = documentOf(filter);
+  return { condition: termsOf(document), isConditional: Object.keys(document).some((name) => name.startsWith('$') && name !== '$and') };
+}
+
+function termsOf(filter: Document): readonly Term[] {
+  return Object.entries(filter).flatMap(([name, test]): readonly Term[] => {
+    if (name === '$and') return documentsOf(test).flatMap(termsOf);
+    if (name === '$or') return [{ kind: 'either', branches: documentsOf(test).map(termsOf) }];
+    if (name.startsWith('$')) return [createOpaqueTerm('other', JSON.stringify([name, test]), [])];
+    const operators = typeof test === 'object' && test !== null ? Object.entries(test) : [['$eq', test] as const];
+    return operators.map(([operator, operand]) => readOperator(name.toLowerCase(), operator, operand));
+  });
+}
+
+function readOperator(column: string, operator: string, operand: unknown): Term {
+  const values = [operand].flat().map(readValue);
+  if (operator === '$eq' || operator === '$in') return { kind: 'one of', column, values };
+  if (operator === '$ne' || operator === '$nin') return { kind: 'none of', column, values };
+  const kind = operator === '$gt' || operator === '$gte' ? 'lower bound' : 'other';
+  return createOpaqueTerm(kind, JSON.stringify([column, operator, operand]), [column]);
+}
+
+function readChanges(changes: Document): Pick<Statement, 'assigned' | 'relative' | 'idempotent'> {
+  const read = { assigned: new Map<string, Operand>(), relative: new Set<string>(), idempotent: new Set<string>() };
   const isWholeDocument = !Object.keys(changes)[0]?.startsWith('$');
   for (const [operator, fields] of Object.entries(isWholeDocument ? { $set: changes } : changes)) {
-    if (idempotent.has(operator)) continue;
-    for (const [field, value] of Object.entries(documentOf(fields))) {
-      const name = field.toLowerCase();
-      assigned.set(name, operator === '$set' ? readValue(value) : operator === '$unset' ? 'null' : 'server');
-      if (operator !== '$set' && operator !== '$unset') relative.add(name);
+    if (operator === '$setOnInsert') continue;
+    for (const [name, value] of readFields(documentOf(fields))) {
+      read.assigned.set(name, operator === '$set' ? value : operator === '$unset' ? 'null' : 'server');
+      if (!absolute.has(operator)) read.relative.add(name);
+      if (idempotent.has(operator)) read.idempotent.add(name);
     }
   }
-  return { assigned, relative };
+  return read;
+}
+
+function readFields(document: Document): ReadonlyMap<string, Operand> {
+  return new Map(Object.entries(document).map(([name, value]) => [name.toLowerCase(), readValue(value)]));
 }
 
 function readValue(value: unknown): Operand {
   return value === null ? 'null' : operandOf(value);
 }
 
-/** Of a list, its first document. */
+function documentsOf(value: unknown): readonly Document[] {
+  return Array.isArray(value) ? value.map(documentOf) : [];
+}
+
 function documentOf(value: unknown): Document {
-  const first: unknown = Array.isArray(value) ? value[0] : value;
-  return typeof first === 'object' && first !== null ? (first as Document) : {};
+  return typeof value === 'object' && value !== null ? (value as Document) : {};
 }

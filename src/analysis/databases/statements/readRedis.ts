@@ -1,28 +1,34 @@
 // Reads the shape of a command of Redis. Each key is a row, and a field or a member narrows it.
 
-import { createStatement, type Operand, type Reading, type Statement } from './statement.ts';
+import { createStatement, type Reading, type Statement, type Term } from './statement.ts';
 
+/** The numbers of the inputs, for the first key or field of a command. */
 interface Form {
   readonly verb: Statement['verb'];
-  /** The numbers of the inputs. An update without a `value` is relative. */
   readonly field?: number;
+  /** An update without one is relative. */
   readonly value?: number;
+  /** Set if further fields can follow, or further keys if it has no field: how many inputs each of them takes. */
+  readonly stride?: number;
 }
 
 const groups: readonly (readonly [commands: string, Form])[] = [
-  ['GET GETEX MGET EXISTS STRLEN HGETALL HMGET HLEN HVALS HKEYS LLEN LRANGE LINDEX', { verb: 'read' }],
+  ['GET GETEX STRLEN HGETALL HLEN HVALS HKEYS LLEN LRANGE LINDEX', { verb: 'read' }],
   ['SCARD SMEMBERS ZCARD ZCOUNT ZRANGE ZREVRANGE ZRANGEBYSCORE', { verb: 'read' }],
+  ['MGET EXISTS', { verb: 'read', stride: 1 }],
   ['HGET HEXISTS SISMEMBER ZSCORE', { verb: 'read', field: 2 }],
-  ['SET SETNX GETSET MSET', { verb: 'update', value: 2 }],
+  ['HMGET', { verb: 'read', field: 2, stride: 1 }],
+  ['SET SETNX GETSET', { verb: 'update', value: 2 }],
+  ['MSET', { verb: 'update', value: 2, stride: 2 }],
   ['SETEX PSETEX', { verb: 'update', value: 3 }],
-  ['HSET HMSET HSETNX', { verb: 'update', field: 2, value: 3 }],
-  ['SADD', { verb: 'update', field: 2, value: 2 }],
-  ['ZADD', { verb: 'update', field: 3, value: 2 }],
+  ['HSET HMSET HSETNX', { verb: 'update', field: 2, value: 3, stride: 2 }],
+  ['SADD', { verb: 'update', field: 2, value: 2, stride: 1 }],
+  ['ZADD', { verb: 'update', field: 3, value: 2, stride: 2 }],
   ['INCR INCRBY INCRBYFLOAT DECR DECRBY APPEND LPUSH RPUSH', { verb: 'update' }],
   ['HINCRBY HINCRBYFLOAT', { verb: 'update', field: 2 }],
   ['ZINCRBY', { verb: 'update', field: 3 }],
-  ['DEL UNLINK GETDEL', { verb: 'delete' }],
-  ['HDEL SREM ZREM', { verb: 'delete', field: 2 }],
+  ['DEL UNLINK GETDEL', { verb: 'delete', stride: 1 }],
+  ['HDEL SREM ZREM', { verb: 'delete', field: 2, stride: 1 }],
 ];
 const forms: ReadonlyMap<string, Form> = new Map(groups.flatMap(([commands, form]) => commands.split(' ').map((name) => [name, form])));
 
@@ -30,15 +36,26 @@ export function readRedis(shape: string): Reading {
   const [name, ...words] = shape.split(' ');
   const form = forms.get(name);
   if (form === undefined) return /^(?:EVAL|FCALL|JSON\.)/.test(name) ? 'not understood' : 'no data';
-  const keys = new Map<string, Operand>([['key', 1]]);
-  if (form.field !== undefined) keys.set('field', form.field);
-  if (form.verb !== 'update') return createStatement({ verb: form.verb, table: '', keys });
-  return createStatement({
-    verb: 'update',
-    table: '',
-    keys,
-    assigned: new Map([['value', form.value ?? 'server']]),
-    relative: new Set(form.value === undefined ? ['value'] : []),
-    isConditional: name.endsWith('NX') || words.some((word) => word === 'NX' || word === 'GT' || word === 'LT'),
-  });
+
+  const inputs = words.filter((word) => word.startsWith('$')).length;
+  const isConditional = name.endsWith('NX') || words.some((word) => word === 'NX' || word === 'GT' || word === 'LT');
+  return offsetsOf(form, inputs).map((offset) => readItem(form, offset, isConditional));
+}
+
+/** For each key or field: how many inputs it comes after the first one. */
+function offsetsOf({ field = 1, value = 1, stride }: Form, inputs: number): readonly number[] {
+  if (stride === undefined) return [0];
+  const further = Math.floor((inputs - Math.max(field, value)) / stride);
+  return Array.from({ length: 1 + Math.max(0, further) }, (_, at) => at * stride);
+}
+
+function readItem({ verb, field, value }: Form, offset: number, isConditional: boolean): Statement {
+  const is = (column: string, input: number): Term => ({ kind: 'one of', column, values: [input] });
+  const condition = field === undefined ? [is('key', 1 + offset)] : [is('key', 1), is('field', field + offset)];
+  if (verb !== 'update') return createStatement({ verb, table: '', condition, returnsAll: verb === 'read' });
+
+  const assigned: Statement['assigned'] = new Map([['value', value === undefined ? 'server' : value + offset]]);
+  const relative = new Set(value === undefined ? ['value'] : []);
+  // Each update of Redis is an upsert.
+  return createStatement({ verb, table: '', condition, inserted: [assigned], assigned, relative, isConditional });
 }

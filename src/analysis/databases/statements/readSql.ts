@@ -1,21 +1,23 @@
 // Reads the shape of a SQL statement.
 
-import type { Expr, FromTable, InsertStatement, SelectFromStatement, SetStatement, Statement as Tree } from 'pgsql-ast-parser';
+import type { FromTable, InsertStatement, QName, SelectFromStatement, SetStatement, Statement as Tree } from 'pgsql-ast-parser';
 import { attempt } from '../../../model/attempt.ts';
+import { readCondition } from './readSqlCondition.ts';
 import { toParsedDialect } from './sqlDialects.ts';
 import { parseSql } from './sqlParser.cjs';
-import { createStatement, type Operand, operandOf, type Reading, type Statement } from './statement.ts';
+import { columnsIn, nameOf, nodesIn, readValue } from './sqlTree.ts';
+import { type Assignments, createStatement, type Operand, type Reading, type Statement, type Term } from './statement.ts';
 
 const usesData = /(?:^|;)[\s(]*(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL|DO|EXECUTE)\b/i;
-const tableLock = /^LOCK (?:TABLES? )?(?:ONLY )?(?:[\w"]+\.)?"?(\w+)/i;
+const tableLock = /^LOCK (?:TABLES? )?(?:ONLY )?(?:"?(\w+)"?\.)?"?(\w+)/i;
 const ofCatalog = /\bFROM "?(?:pg_|information_schema|sqlite_)/i;
 const replaces = /^\s*(?:INSERT OR )?REPLACE\b/i;
 const aggregates: ReadonlySet<string> = new Set(['count', 'sum', 'min', 'max', 'avg', 'total']);
 
 export function readSql(shape: string): Reading {
   const sql = toParsedDialect(shape);
-  const locked = tableLock.exec(sql)?.[1];
-  if (locked !== undefined) return createStatement({ verb: 'lock', table: locked.toLowerCase() });
+  const [, schema = '', locked] = tableLock.exec(sql) ?? [];
+  if (locked !== undefined) return [createStatement({ verb: 'lock', ...tableOf({ schema, name: locked }) })];
   const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(sql);
   if (isMigration || ofCatalog.test(sql) || !usesData.test(sql)) return 'no data';
   const trees = attempt(() => parseSql(sql));
@@ -29,31 +31,33 @@ function readTree(tree: Tree, isReplacing: boolean): Reading {
     case 'insert':
       return readInsert(tree, isReplacing);
     case 'update': {
-      const condition = readCondition(tree.where);
+      const condition = readCondition(tree.where, tree.from ? (tree.table.alias ?? tree.table.name) : undefined);
       const isConditional = condition.isConditional || tree.sets.some(isChosenByServer);
-      return createStatement({ verb: 'update', table: nameOf(tree.table), ...condition, ...readSets(tree.sets), isConditional });
+      return [createStatement({ verb: 'update', ...tableOf(tree.table), ...condition, ...readSets(tree.sets), isConditional })];
     }
     case 'delete':
-      return createStatement({ verb: 'delete', table: nameOf(tree.from), ...readCondition(tree.where) });
+      return [createStatement({ verb: 'delete', ...tableOf(tree.from), ...readCondition(tree.where) })];
     default:
       return 'not understood';
   }
 }
 
+function tableOf(name: QName): Pick<Statement, 'schema' | 'table'> {
+  return { schema: name.schema?.toLowerCase() ?? '', table: nameOf(name) };
+}
+
 function readSelect(select: SelectFromStatement): Reading {
   const { from, columns } = select;
   const isAggregate = nodesIn(columns).some((node) => node.type === 'call' && aggregates.has(nameOf(node.function)));
-  if (from?.[0]?.type === 'table') {
-    const [first, ...joined] = from.flatMap((source) => (source.type === 'table' ? readTable(select, source, isAggregate) : []));
-    return { ...first, joined };
-  }
+  if (from?.[0]?.type === 'table')
+    return from.flatMap((source, at) => (source.type === 'table' ? { ...readTable(select, source), isAggregate, isJoined: at > 0 } : []));
   // As in `SELECT EXISTS (SELECT …)` and `SELECT count(*) FROM (SELECT …)`.
   const inner = nodesIn([from, columns]).find((node) => node.type === 'select');
   const read = inner === undefined ? 'no data' : readSelect(inner);
-  return typeof read === 'string' ? read : { ...read, isAggregate: isAggregate || !from?.length };
+  return typeof read === 'string' ? read : read.map((each) => ({ ...each, isAggregate: isAggregate || !from?.length }));
 }
 
-function readTable({ columns, where: filter, for: locking }: SelectFromStatement, source: FromTable, isAggregate: boolean): Statement {
+function readTable({ columns, where: filter, for: locking }: SelectFromStatement, source: FromTable): Statement {
   const on = source.join?.on;
   const where: typeof filter = on && filter ? { type: 'binary', op: 'AND', left: on, right: filter } : (on ?? filter);
   const table = source.name.alias ?? source.name.name;
@@ -65,26 +69,26 @@ function readTable({ columns, where: filter, for: locking }: SelectFromStatement
     if (name !== undefined) aliases.set(nameOf(name), isOwn ? nameOf(references[0]) : '');
   }
   const lock = !locking ? 'none' : locking.type.includes('share') ? 'shared' : 'exclusive';
-  return createStatement({ verb: 'read', table: nameOf(source.name), ...readCondition(where, table), aliases, isAggregate, lock });
+  return createStatement({ verb: 'read', ...tableOf(source.name), ...readCondition(where, table), aliases, lock });
 }
 
-function readInsert({ into, columns, insert, onConflict }: InsertStatement, isReplacing: boolean): Reading {
-  const values = insert.type === 'values' ? insert.values[0] : insert.type === 'select' ? insert.columns?.map(({ expr }) => expr) : [];
-  const assigned = new Map(columns?.map((column, at) => [nameOf(column), readValue(values?.[at])]));
-  const table = nameOf(into);
+function readInsert({ into, columns = [], insert, onConflict }: InsertStatement, isReplacing: boolean): Reading {
+  const selected = insert.type === 'select' ? insert.columns?.map(({ expr }) => expr) : undefined;
+  const lists = insert.type === 'values' ? insert.values : [selected ?? []];
+  const inserted = lists.map((values): Assignments => new Map(columns?.map((column, at) => [nameOf(column), readValue(values[at])])));
   const sets = typeof onConflict?.do === 'object' ? onConflict.do.sets : undefined;
-  const isConditional = insert.type === 'select' && Boolean(insert.where);
-  if (sets === undefined && !isReplacing) return createStatement({ verb: 'insert', table, assigned, isConditional });
-  // MySQL and SQLite need not name the unique column, which is then presumed to be the first.
-  const unique = onConflict?.on?.type === 'on expr' ? columnsIn(onConflict.on) : [...assigned.keys()].slice(0, 1);
-  const keys = new Map(unique.map((name) => [name, assigned.get(name) ?? 'server']));
-  const changes = sets === undefined ? { assigned } : readSets(sets, assigned);
-  return createStatement({
-    verb: 'update',
-    table,
-    keys,
-    ...changes,
-    isConditional: Boolean(onConflict?.where || sets?.some(isChosenByServer)),
+  if (sets === undefined && !isReplacing) {
+    const isConditional = insert.type === 'select' && Boolean(insert.where);
+    return [createStatement({ verb: 'insert', ...tableOf(into), condition: null, inserted, isConditional })];
+  }
+
+  // MySQL and SQLite need not name the unique columns.
+  const unique = onConflict?.on?.type === 'on expr' ? columnsIn(onConflict.on) : undefined;
+  const isConditional = Boolean(onConflict?.where || sets?.some(isChosenByServer));
+  return inserted.map((row) => {
+    const condition = unique?.map((column): Term => ({ kind: 'one of', column, values: [row.get(column) ?? 'server'] })) ?? null;
+    const changes = sets === undefined ? { assigned: row } : readSets(sets, row);
+    return createStatement({ verb: 'update', ...tableOf(into), condition, inserted: [row], ...changes, isConditional });
   });
 }
 
@@ -94,7 +98,7 @@ function isChosenByServer({ column, value }: SetStatement): boolean {
 }
 
 /** `excluded`: the row that an upsert would have inserted. */
-function readSets(sets: readonly SetStatement[], excluded?: Statement['assigned']): Pick<Statement, 'assigned' | 'relative'> {
+function readSets(sets: readonly SetStatement[], excluded?: Assignments): Pick<Statement, 'assigned' | 'relative'> {
   const assigned = new Map<string, Operand>();
   const relative = new Set<string>();
   for (const { column, value } of sets) {
@@ -103,41 +107,4 @@ function readSets(sets: readonly SetStatement[], excluded?: Statement['assigned'
     if (!isExcluded && columnsIn(value).includes(nameOf(column))) relative.add(nameOf(column));
   }
   return { assigned, relative };
-}
-
-/** `table`: its name within a statement that can join others. */
-function readCondition(where: Expr | null | undefined, table?: string): Pick<Statement, 'keys' | 'tested' | 'isConditional'> {
-  const keys = new Map<string, Operand>();
-  const addKey = (column: Expr, value: Operand): void => {
-    if (column.type === 'ref' && (table === undefined || (column.table?.name ?? table) === table)) keys.set(nameOf(column), value);
-  };
-  for (const term of where ? termsOf(where) : []) {
-    if (term.type === 'binary' && (term.op === '=' || term.op === 'IN')) addKey(term.left, readValue(term.right));
-    else if (term.type !== 'unary') addKey(term, 'server');
-    else if (term.op !== 'IS NOT NULL') addKey(term.operand, term.op === 'IS NULL' ? 'null' : 'server');
-  }
-  return { keys, tested: new Set(columnsIn(where)), isConditional: nodesIn(where).some(({ type }) => type === 'select') };
-}
-
-function termsOf(condition: Expr): readonly Expr[] {
-  return condition.type === 'binary' && condition.op === 'AND' ? [...termsOf(condition.left), ...termsOf(condition.right)] : [condition];
-}
-
-function readValue(value: Expr | undefined): Operand {
-  if (value?.type === 'cast') return readValue(value.operand);
-  if (value?.type === 'list') return readValue(value.expressions[0]);
-  if (value?.type === 'null') return 'null';
-  return value?.type === 'parameter' ? operandOf(value.name) : 'server';
-}
-
-function columnsIn(tree: unknown): readonly string[] {
-  return nodesIn(tree).flatMap((node) => (node.type === 'ref' ? nameOf(node) : []));
-}
-
-function nodesIn(tree: unknown): readonly Expr[] {
-  return typeof tree === 'object' && tree !== null ? [tree as Expr, ...Object.values(tree).flatMap(nodesIn)] : [];
-}
-
-function nameOf({ name }: { readonly name: string }): string {
-  return name.toLowerCase();
 }

@@ -1,9 +1,10 @@
-// Follows the answer of a service to its command, and to the commands that have changed its table.
+// Follows the answer of a service to its command, and to the commands that have changed its rows.
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { commandsOf, nameOf, sentAt, tableOf, threadOf } from '../../attribution/commandFacts.ts';
+import { conflictOfCommands } from '../../databases/conflicts.ts';
 import { rowOfTaskAt } from '../../values/flows.ts';
 import type { Change } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -18,8 +19,13 @@ export function followCommand(log: ValueLog, { row }: Criterion, command: Comman
   const { trace } = log;
   const [all, own, table] = [commandsOf(trace), rowOfCommand(log, command), tableOf(trace, command)];
   const position = countBefore(all.length, (each) => sentAt(trace, all[each]) < sentAt(trace, command));
+  // Another read of the table shows what a call has known.
+  const isRelevant = (each: Command): boolean =>
+    (each.role === 'read' && command.role === 'read') || conflictOfCommands(trace, each, command) !== 'none';
   const onTable = (from: number, to: number): readonly Command[] =>
-    all.slice(Math.max(0, from), to).filter((each) => each !== command && each.peer === command.peer && tableOf(trace, each) === table);
+    all
+      .slice(Math.max(0, from), to)
+      .filter((each) => each !== command && each.peer === command.peer && tableOf(trace, each) === table && isRelevant(each));
   // The key of these changes is the name of their command.
   const asChanges = (commands: readonly Command[]): readonly Change[] =>
     commands.flatMap((each) => {

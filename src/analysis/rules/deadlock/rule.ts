@@ -5,10 +5,10 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { nameOfSource } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { findNestedAcquisitions } from '../../databases/locks/nestedAcquisitions.ts';
 import { findServerDeadlocks } from '../../databases/locks/serverDeadlocks.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
-import { findNestedAcquisitions } from '../../services/nestedAcquisitions.ts';
 import { threadName } from '../../threadNames.ts';
 import { isAsleep } from '../../waitGraph/addThreads.ts';
 import { isStreamWrite } from '../../waitGraph/addUnreadPipes.ts';

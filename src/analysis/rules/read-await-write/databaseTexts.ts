@@ -1,10 +1,36 @@
 // The sentences for a race in a database: what has happened, and what fits its kind and its server.
 
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { statementName } from '../../databases/describeCommands.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
+import { isWrite } from '../../databases/rowAccesses.ts';
 
-/** `read` and `write`: the names of the statements. */
-export function messageOf(race: RowRace, read: string, write: string): TranslatableText {
+/** What has happened, and then what is not certain about it. */
+export function messageOf(trace: Trace, race: RowRace): TranslatableText {
+  let message = describeKind(trace, race);
+  if (race.rows === 'perhaps')
+    return translatableText(
+      '{0} It was not checked whether that did harm, because hashes can’t show if the condition covers those rows.',
+      describeOverlap(trace, race),
+    );
+  if (race.rows === 'presumed') message = translatableText('{0} The check is presumed to cover those rows.', message);
+  if (race.presumedLevel !== undefined)
+    message = translatableText('{0} The isolation level is presumed to be {1}.', message, race.presumedLevel.toUpperCase());
+  return race.isHarmful ? message : translatableText('{0} That order can be intended.', message);
+}
+
+function describeOverlap(trace: Trace, { read, write, other, before }: RowRace): TranslatableText {
+  const names = [read, write, other, before[0]].map(({ command }) => statementName(trace, command));
+  if (before.includes(other)) return translatableText('{2} of another call came between this call’s {0} and {1}.', ...names.slice(0, 3));
+  if (!isWrite(read) && !isWrite(before[0]))
+    return translatableText('Two calls each read too early to see the other’s write: {0} missed {2}, and {3} missed this {1}.', ...names);
+  return translatableText('This call’s {0} came before {2} of another call, but its {1} came after that call’s {3}.', ...names);
+}
+
+export function describeKind(trace: Trace, race: RowRace): TranslatableText {
+  const read = statementName(trace, race.read.command);
+  const write = statementName(trace, race.write.command);
   const { table } = race.read.statement;
   const subject = table === '' ? translatableText('a value in Redis') : `${table}.${race.column}`;
   switch (race.kind) {
@@ -19,7 +45,6 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
       );
     case 'filledTwice':
       return translatableText('Several calls found the same key missing with {0}, and each then did the work and set it.', read);
-    case 'takenTwice':
     case 'usedTwice':
       return translatableText('Two calls acted on the same result of {0}, although only one {1} had an effect.', read, write);
     case 'insertedTwice':
@@ -36,6 +61,14 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
         'Write skew: two calls passed the check of {0} at once, and then each changed another row that it covers.',
         read,
       );
+    case 'readSkew':
+      return translatableText(
+        'Read skew: {1} stored what was computed from {0} before the changes of another call, and from a read after them.',
+        read,
+        write,
+      );
+    case 'overlap':
+      return describeOverlap(trace, race);
     case 'staleCache':
       if (race.write.command.service !== 'Redis')
         return translatableText(
@@ -50,16 +83,17 @@ export function messageOf(race: RowRace, read: string, write: string): Translata
   }
 }
 
-export function adviceFor({ kind, read, write }: RowRace): TranslatableText {
+export function adviceFor({ kind, read, write }: RowRace): TranslatableText | null {
   const { service } = write.command;
   const hasRowLocks = service === 'Postgres' || service === 'MySQL';
+  if (kind === 'overlap') return null;
+  if (kind === 'readSkew') return translatableText('Read both in one statement, or in a transaction with a snapshot.');
   if (kind === 'staleCache' && service === 'Redis')
     return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
   if (kind === 'filledTwice') return translatableText('If only one call should do that work, let it claim a key with SET NX first.');
   if (kind === 'lostUpdate' && service === 'Redis')
     return translatableText('Change it with one atomic command, such as INCR, HSET or RPUSH. Otherwise use WATCH or a script.');
-  if (kind === 'usedTwice' || kind === 'takenTwice')
-    return translatableText('Make this change first, and go on only if it has had an effect.');
+  if (kind === 'usedTwice') return translatableText('Make this change first, and go on only if it has had an effect.');
   if (service === 'Redis')
     return translatableText('Use one atomic command, such as INCR or SET NX, and check its reply. Otherwise use WATCH or a script.');
   if (kind === 'nextNumber')

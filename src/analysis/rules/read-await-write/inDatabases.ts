@@ -1,33 +1,35 @@
-// Words the races in databases, and says which statements were not checked.
+// Words the races in databases.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import { shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { sourceOfCommand } from '../../attribution/commandCalls.ts';
-import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { detailOf, recordedGaps } from '../../coverage.ts';
-import { noteCutSearch, noteUnchecked } from '../../cutSearches.ts';
-import { accessOfCommand, lineOfCommand, statementName, taskOfCommand, transactionLimitsOf } from '../../databases/describeCommands.ts';
+import { noteCutSearch } from '../../cutSearches.ts';
+import { accessOfCommand, transactionLimitsOf } from '../../databases/describeCommands.ts';
 import { type ExpiredLock, findExpiredLocks } from '../../databases/locks/expiredLocks.ts';
+import { accessIn, mostSpecificCall } from '../../databases/races/accessIn.ts';
 import type { CalledAccess } from '../../databases/races/callers.ts';
-import { findRowRaces, type ToldRace } from '../../databases/races/findRowRaces.ts';
-import { hasChanged, readingOf, rowAccessesOf } from '../../databases/rowAccesses.ts';
-import type { Access } from '../../findings/finding.ts';
+import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
+import { findRowRaces, isWarning } from '../../databases/races/findRowRaces.ts';
+import type { RowRace } from '../../databases/races/rowRace.ts';
 import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
+import { isOnlyNoted, noteUncheckedCommands } from './uncheckedCommands.ts';
 
-const maxNamed = 3;
+const overlapLabels = {
+  read: translatableText('The earlier statement is here.'),
+  otherWrite: translatableText('That of the other call is here.'),
+};
 
 export function racesInDatabases(trace: Trace): readonly Race[] {
   if (trace.commands === undefined) return [];
-  noteUnreadStatements(trace);
-  const hasUnknownCall = rowAccessesOf(trace).some((access) => hasChanged(access) && taskOfCommand(trace, access.command) < 0);
-  if (hasUnknownCall)
-    noteUnchecked(trace, 'Some writes to a database belong to no known call of your code, and were not checked for races.');
+  noteUncheckedCommands(trace);
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
-  const races = [...expired, ...withLinesOfAlike(trace, findRowRaces(trace))];
+  const inRows = findRowRaces(trace).filter((race) => !isOnlyNoted(race));
+  const races = [...expired, ...withLinesOfAlike(trace, inRows)];
   const omittedFromNs = observationsOf(trace, 'commandsOmitted').reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
   if (omittedFromNs < Infinity) noteCutSearch(trace, 'commands of databases');
   return races.filter((race) => race.write.atNs < omittedFromNs && hasAllRecords(trace, race));
@@ -37,12 +39,12 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
  * Once the budget of stacks is spent, a command without an `await` has only the line of its function. Its race then counts for an earlier
  * race of the same function and statement, instead of becoming a second finding.
  */
-function withLinesOfAlike(trace: Trace, races: readonly ToldRace[]): readonly Race[] {
+function withLinesOfAlike(trace: Trace, races: readonly RowRace[]): readonly Race[] {
   const lines = new Map<string, Race['location']>();
   return races.map((told) => {
-    const race = describe(trace, told);
+    const race = describeRowRace(trace, told);
     const { command } = told.write;
-    const definition = trace.tasks.source[told.call];
+    const definition = trace.tasks.source[told.call < 0 ? told.write.callers[0].task : told.call];
     const key = `${definition} ${command.content?.shape}`;
     if (sourceOfCommand(trace, command) !== definition) lines.set(key, race.location);
     return { ...race, location: lines.get(key) ?? race.location };
@@ -56,47 +58,37 @@ function hasAllRecords(trace: Trace, { read, write }: Race): boolean {
   return !hasGap && detailOf(trace, thread, read.atNs, write.atNs) === 'full';
 }
 
-function noteUnreadStatements(trace: Trace): void {
-  const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
-  if (unread.length === 0) return;
-  const names = unread.map((command) => {
-    const location = lineOfCommand(trace, command);
-    return nameOf(trace, command) + (location === null ? '' : ` at ${shortLocation(location)}`);
-  });
-  const distinct = [...new Set(names)];
-  const rest = distinct.length > maxNamed ? `, and ${distinct.length - maxNamed} more` : '';
-  noteUnchecked(
-    trace,
-    `These statements were not understood, and so not checked for races: ${distinct.slice(0, maxNamed).join(', ')}${rest}.`,
-  );
-}
-
-function describe(trace: Trace, race: ToldRace): Race {
-  const { read, write, other, otherAccesses, call } = race;
-  const accessOf = ({ command, callers: [caller] }: CalledAccess): Access =>
-    accessOfCommand(trace, command, { task: caller.task, wait: caller.isWaiting ? caller.wait : -1 });
-  // The fault is in the call that joins the read and the write, and not in a helper that only sends a statement.
-  const inCall = (access: CalledAccess, task: number): Access => {
-    const caller = access.callers.find((each) => each.task === task && each.isWaiting);
-    const own = accessOf(access);
-    return { ...own, location: (caller && sourceLocation(trace, trace.waits.source[caller.wait])) ?? own.location };
-  };
-  const rival = (other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]) ?? other.callers[0]).task;
-  const message = messageOf(race, statementName(trace, read.command), statementName(trace, write.command));
+export function describeRowRace(trace: Trace, race: RowRace): Race {
+  const { read, write, other, before, context } = race;
+  const callOf = (access: CalledAccess): TaskIndex => (hasLineInCall(race, access) ? race.call : mostSpecificCall(trace, access));
+  const call = callOf(write);
+  const sameFunction = other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]);
+  const rival = sameFunction?.task ?? mostSpecificCall(trace, other);
   const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
+  const ofRival = before.filter((each) => each !== other).map((each) => accessIn(trace, each, rival));
+  const ofWrite = accessIn(trace, write, call);
+  const message = messageOf(trace, race);
+  const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   return {
-    severity: race.isProven ? 'warning' : 'information',
-    message: race.isProven ? message : translatableText('{0} That order can be intended.', message),
+    severity: isWarning(race) ? 'warning' : 'information',
+    message: isCauseOfFailure ? translatableText('{0} It is the likely cause of a request that has failed.', message) : message,
     suggestion: adviceFor(race),
+    ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
     subject: read.statement.table,
-    location: inCall(write, call).location,
+    location: ofWrite.location,
     name: nameOfTask(trace, call),
     calls: [call, rival],
-    read: inCall(read, call),
-    write: inCall(write, call),
-    otherWrite: inCall(other, rival),
-    context: [...otherAccesses.map((each) => inCall(each, rival)), ...limits.map((command) => accessOfCommand(trace, command))],
+    read: accessIn(trace, read, callOf(read)),
+    write: ofWrite,
+    otherWrite: accessIn(trace, other, rival),
+    ...(race.kind === 'overlap' && { labels: overlapLabels }),
+    context: [...ofRival, ...context.map((each) => accessIn(trace, each, call)), ...limits.map((each) => accessOfCommand(trace, each))],
   };
+}
+
+/** A middleware that has only called the next one has no line for its statements. Nor is a call guilty that has relied on nothing. */
+function hasLineInCall({ kind, call }: RowRace, { callers }: CalledAccess): boolean {
+  return kind !== 'overlap' && callers.some(({ task, isWaiting }, depth) => task === call && (isWaiting || depth === 0));
 }
 
 function describeExpiredLock(trace: Trace, { grant, nextGrant, release }: ExpiredLock): Race {

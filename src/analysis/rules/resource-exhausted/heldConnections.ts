@@ -3,10 +3,10 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { nameOf, serverOf } from '../../attribution/commandFacts.ts';
+import { nestingsOf } from '../../databases/locks/nestedAcquisitions.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
 import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
-import { nestingsOf } from '../../services/nestedAcquisitions.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
 import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction, waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';

@@ -1,4 +1,5 @@
 // Races and locks in real servers. A comment has the start of the finding that its line must get; no other line gets one.
+// `overlap` stands for a cycle without any sign that a write has relied on a read.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { overlap, runRaces } from '../../../../test/programs/databases/sqlRaces.mjs';
@@ -91,7 +92,7 @@ await runCases({
     await overlap(async (n, both) => {
       while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis has expired
       await both();
-      await redis.del('lease');
+      await redis.del('lease'); // redis overlap
     });
     await overlap(async (n) => {
       while (!(await redis.set('longLease', n, 'EX', 600, 'NX'))) await sleep(10);
@@ -100,7 +101,7 @@ await runCases({
     await overlap(async (_, both) => {
       if (Number(await redis.get('hits')) >= 1) return;
       await both();
-      const [[, hits]] = await redis.multi().incr('hits').exec();
+      const [[, hits]] = await redis.multi().incr('hits').exec(); // redis overlap
       return hits <= 1;
     });
     await overlap(async (n, both) => {
@@ -111,7 +112,7 @@ await runCases({
     await overlap(async (_, both) => {
       const page = await redis.get('page');
       await both();
-      await redis.del('page'); // redis information: Two calls acted
+      await redis.del('page'); // redis overlap
       return page;
     });
     const store = { get: (key) => redis.hgetall(key), set: (key, fields) => redis.hset(key, fields) };
@@ -119,14 +120,14 @@ await runCases({
       const all = await store.get('options');
       await both();
       if (all[n] === String(n)) return;
-      await store.set('options', { [n]: n });
+      await store.set('options', { [n]: n }); // redis overlap
     });
     const cached = async (key) => await redis.get(key);
     await overlap(async (n, both) => {
       if (!(await cached('list'))) return;
       await both();
       await pool.query('INSERT INTO prices (id) VALUES ($1)', [10 + n]);
-      await redis.del('list');
+      await redis.del('list'); // redis overlap
     });
     const removed = Promise.withResolvers();
     await overlap(async (n, both) => {
@@ -172,7 +173,23 @@ await runCases({
     await overlap(async (_, both) => {
       if ((await posts.findOne({ slug: 'a' })).tags.includes('red')) return;
       await both();
-      await posts.updateOne({ slug: 'a' }, { $addToSet: { tags: 'red' } });
+      await posts.updateOne({ slug: 'a' }, { $addToSet: { tags: 'red' } }); // mongodb overlap
+    });
+    await posts.insertOne({ slug: 'c', fans: [], turnout: 0, wallet: { coins: 0 } });
+    await overlap(async (n, both) => {
+      const post = await posts.findOne({ slug: 'c' });
+      await both();
+      await posts.updateOne({ _id: post._id }, { $set: { 'wallet.coins': post.wallet.coins + n } }); // mongodb warning: An update of posts.wallet.coins
+    });
+    await overlap(async (_, both) => {
+      if ((await posts.findOne({ slug: 'c' })).fans.includes('ann')) return;
+      await both();
+      await posts.updateOne({ slug: 'c' }, { $push: { fans: 'ann' } }); // mongodb warning: A check of posts.fans
+    });
+    await overlap(async (n, both) => {
+      const { fans } = await posts.findOne({ slug: 'c' });
+      await both();
+      await posts.updateOne({ slug: 'c' }, { $push: { fans: n }, $set: { turnout: fans.length + 1 } }); // mongodb warning: An update of posts.turnout
     });
     await client.close();
   },

@@ -16,7 +16,12 @@ export const unreadable: SqlShape = { text: '', hasData: false, slots: [] };
 
 const maxCached = 500;
 const shapedVerbs: ReadonlySet<string> = new Set(
-  'SELECT INSERT UPDATE DELETE REPLACE MERGE WITH TRUNCATE LOCK UNLOCK BEGIN COMMIT END ROLLBACK ABORT'.split(' '),
+  'SELECT INSERT UPDATE DELETE REPLACE MERGE WITH TRUNCATE LOCK UNLOCK BEGIN COMMIT END ROLLBACK ABORT SAVEPOINT'.split(' '),
+);
+/** Of the other statements, those with these starts keep their shapes, because they decide which rows a later one sees. */
+const shapedStarts: ReadonlySet<string> = new Set(
+  `START TRANSACTION,SET TRANSACTION,SET SESSION TRANSACTION,SET SESSION CHARACTERISTICS,SET SCHEMA,SET SEARCH_PATH,\
+SET SESSION SEARCH_PATH,SET LOCAL SEARCH_PATH,RESET SEARCH_PATH,RESET ALL,DISCARD ALL`.split(','),
 );
 // Captured at startup, because the program may replace it.
 const { utf8Slice } = Buffer.prototype as unknown as { utf8Slice(start: number, end: number): string };
@@ -68,6 +73,9 @@ class ShapeBuilder {
   #parameters = 0;
   /** Of the current statement. */
   #part: 'before verb' | 'after verb' | 'shaped' | 'omitted' = 'before verb';
+  /** Its verb in upper case, and the words after it that are not in the shape yet. */
+  #verb = '';
+  #words = '';
   /** The last two tokens of the shape. */
   #last = '';
   #beforeLast = '';
@@ -86,7 +94,7 @@ class ShapeBuilder {
         this.#append(';');
         this.#part = 'before verb';
       } else if (this.#part === 'shaped') this.#add(token, tokens.text);
-      else if (this.#part === 'after verb') this.#addSecondToken(token, tokens.text);
+      else if (this.#part === 'after verb') this.#addToStart(token, tokens.text);
       else if (this.#part === 'before verb' && !this.#start(token, tokens.text)) return unreadable;
     }
     return { text: this.#text, hasData: this.#hasData, slots: this.#slots };
@@ -99,13 +107,18 @@ class ShapeBuilder {
     const verb = text.toUpperCase();
     this.#part = shapedVerbs.has(verb) ? 'shaped' : 'after verb';
     this.#hasData ||= this.#part === 'shaped';
+    this.#verb = verb;
+    this.#words = '';
     return token === 'word' && isVerb(verb);
   }
 
-  /** `START TRANSACTION` and `SET TRANSACTION` keep their shapes. */
-  #addSecondToken(token: Token, text: string): void {
-    this.#part = token === 'word' && text.toUpperCase() === 'TRANSACTION' ? 'shaped' : 'omitted';
-    if (this.#part === 'shaped') this.#append(text);
+  #addToStart(token: Token, text: string): void {
+    const isSecond = this.#words === '';
+    this.#words += isSecond ? text : ` ${text}`;
+    if (token === 'word' && shapedStarts.has(`${this.#verb} ${this.#words.toUpperCase()}`)) {
+      this.#part = 'shaped';
+      this.#append(this.#words);
+    } else if (!isSecond || token !== 'word') this.#part = 'omitted';
   }
 
   #add(token: Token, text: string): void {

@@ -1,19 +1,18 @@
 // Finds transactions that wait for a second connection, or for a command on one that their own locks block.
 
-import { taskCode } from '../../model/codes.ts';
-import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { factsAt } from '../../model/trace/sourceLocation.ts';
-import type { Trace } from '../../model/trace/trace.ts';
-import type { Nanoseconds } from '../../model/units.ts';
-import { callsOf } from '../attribution/commandCalls.ts';
-import { nameOf, sentAt, serverOf } from '../attribution/commandFacts.ts';
-import { type Evidence, relatedAt } from '../findings/finding.ts';
-import { capitalizedFunctionName, type Found, functionName } from '../findings/rule.ts';
-import { foundAt, nameOfTask, placeOf } from '../waitGraph/describeWaits.ts';
-import { blockedCommands, lockHolders } from './blockedCommands.ts';
-import { describeVictims, explainedBy } from './describeVictims.ts';
-import { findStarvations, hasStarted, isAtServiceSite, type Starvation } from './starvedCalls.ts';
+import { taskCode } from '../../../model/codes.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { factsAt } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../../model/units.ts';
+import { callsOf } from '../../attribution/commandCalls.ts';
+import { nameOf, sentAt, serverOf } from '../../attribution/commandFacts.ts';
+import { type Evidence, relatedAt } from '../../findings/finding.ts';
+import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
+import { blockedCommands } from '../../services/blockedCommands.ts';
+import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
+import { findStarvations, hasStarted, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
 import {
   callbackIn,
   callerOf,
@@ -24,7 +23,9 @@ import {
   type Transaction,
   transactionsOf,
   waitAt,
-} from './transactions.ts';
+} from '../../services/transactions.ts';
+import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
+import { lockHolders } from './rowLocks.ts';
 
 /** A transaction, and the wait that keeps it from going on. */
 interface Nesting {
@@ -143,7 +144,7 @@ function describeStarved(trace: Trace, { waits }: Starvation, nestings: readonly
   };
 }
 
-/** The wire does not show locks. But the transaction has written to the same table, and can't end before the command does. */
+/** The wire does not show locks. But the transaction has written to the same row, or perhaps has, and can't end before the command does. */
 function findSelfBlocked(trace: Trace): readonly Found[] {
   if (transactionsOf(trace).length === 0) return [];
   return blockedCommands(trace).flatMap(({ command, atNs }) => {

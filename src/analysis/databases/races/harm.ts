@@ -1,0 +1,182 @@
+// Looks for evidence that a cycle has done harm. Many correct programs have cycles, so only this makes one a warning.
+//
+//     the write stores a stale value      SELECT n → 5        the other unit sets n to 6       UPDATE n = 5 + 1
+//     it acts on a stale check            SELECT → no row     the other unit inserts it        INSERT
+//     an effect is repeated               SELECT → a row      the other unit deletes it        DELETE → no row, INSERT credit
+//     a request fails                     SELECT → no row     the other unit inserts it        INSERT → refused, status 500
+//
+// There is none if the unit has read the rows again, or if the server decides again when it writes.
+
+import { isCondition } from '../../../model/facts/resultUses.ts';
+import { isDateHash } from '../../../model/trace/commandContent.ts';
+import { activityOutcomes } from '../../../model/vocabulary.ts';
+import { hasFailed } from '../../attribution/commandFacts.ts';
+import { ownerAt } from '../../attribution/owners.ts';
+import { conflictOf } from '../conflicts.ts';
+import { canInsert, columnOf, hasChanged, type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
+import { hasColumn } from '../statements/statement.ts';
+import { type CalledAccess, reaches, type Use, usesOf } from './callers.ts';
+import type { Contest } from './contest.ts';
+import { assignSame, isRefused } from './dependencies.ts';
+import { hasWriteBeside, isClaim, isOf, staleValuesOf, turnedChecksOf } from './reliance.ts';
+import type { RowRaceKind } from './rowRace.ts';
+import { storesStaleCopy } from './staleCopy.ts';
+import type { Units } from './units.ts';
+
+/** `isHarmful` is false if the write has relied on the read, but that can be intended. */
+export interface Verdict {
+  readonly kind: RowRaceKind;
+  readonly column: string;
+  readonly isHarmful: boolean;
+}
+
+/** Undefined if nothing shows that the write has relied on the stale read. */
+export function judgeHarm(units: Units, contest: Contest): Verdict | undefined {
+  const { write } = contest;
+  if (write.statement.isConditional) return undefined;
+  if (!hasChanged(write)) return judgeLostWrite(units, contest);
+  if (contest.overwritten.length > 0) return judgeOverwrite(units, contest);
+  if (storesStaleCopy(units, contest)) return harmful('staleCache');
+  return contest.isMutual ? judgeSkew(units, contest) : undefined;
+}
+
+function harmful(kind: RowRaceKind, column: string = ''): Verdict {
+  return { kind, column, isHarmful: true };
+}
+
+/** For a write that has had no effect, because the other one was first. */
+function judgeLostWrite(units: Units, contest: Contest): Verdict | undefined {
+  const { read, write, other } = contest;
+  if (!isRefused(units, write)) {
+    const hasLostRow = write.statement.verb === 'delete' && other.statement.verb === 'delete' && write.session.commit !== null;
+    // Two calls that read through a cache and then clear it send the same commands as two that redeem one token.
+    const mayBeCache = write.command.service === 'Redis';
+    if (!hasLostRow || !contest.isSameRow || mayBeCache) return undefined;
+    return repeatedEffectsOf(units, contest).length > 0 ? harmful('usedTwice') : undefined;
+  }
+
+  const checks = turnedChecksOf(contest);
+  const isBecauseOfCheck = (effect: CalledAccess): boolean => checks.some((use) => reaches(units.trace, use, effect));
+  if (repeatedEffectsOf(units, contest).some(isBecauseOfCheck)) return harmful('usedTwice');
+  const isChecked = contest.change.addsRow && (checks.length > 0 || write.request >= 0) && conflictOf(read, write) !== 'none';
+  return isChecked && hasFailedItsOwner(units, write) ? harmful('refusedInsert') : undefined;
+}
+
+/** What adds up, and both calls have done after their reads. Empty if the source tests the answer to the write, which is the remedy. */
+function repeatedEffectsOf(units: Units, { read, write, other, call }: Contest): readonly CalledAccess[] {
+  if (usesOf(units.trace, write).some(isCondition)) return [];
+  const shapes = new Set(units.unitAround(other, write).flatMap((each) => (hasChanged(each) ? each.content.shape : [])));
+  return units
+    .changesAfter(call, read)
+    .filter((each) => addsUp(each) && shapes.has(each.content.shape) && each.content.shape !== write.content.shape);
+}
+
+function hasFailedItsOwner({ trace }: Units, { command, callers, sentNs }: CalledAccess): boolean {
+  const owner = ownerAt(trace, callers[0].task, sentNs);
+  return hasFailed(trace, command) && owner !== null && activityOutcomes[trace.spans.outcome[owner.span]] === 'failed';
+}
+
+/** For two writes of the same columns of one row. */
+function judgeOverwrite(units: Units, contest: Contest): Verdict | undefined {
+  const { write, other } = contest;
+  const isGuarded = [...other.statement.assigned.keys()].some(
+    (column) => contest.change.columns.includes(column) && write.named[0]?.has(column),
+  );
+  if (isGuarded) return undefined;
+  const lost = contest.overwritten.find((column) => isLost(contest, column));
+  if (lost !== undefined) return harmful('lostUpdate', lost);
+  return judgeStaleCheck(units, contest) ?? judgeWholeRow(contest);
+}
+
+function isLost(contest: Contest, column: string): boolean {
+  const { read, write, other, change } = contest;
+  if (write.statement.relative.has(column)) return false;
+  const passed = contest.uses.filter((use) => !isCondition(use));
+  const isPutBack = change.row?.has(column) === true && write.assigned.get(column) === change.row.get(column);
+  if (isPutBack) return passed.some((use) => use.column === undefined || isOf(read, use, column));
+
+  // Two calls that merge the same change into an object lose nothing.
+  const isSame = assignSame(write, other, column);
+  const isChangedCopy = (use: Use): boolean => use.kind === 'computed' || (use.kind === 'merged' && !isSame);
+  if (passed.some((use) => isOf(read, use, column) && isChangedCopy(use))) return true;
+  // As in `turnout = voters.length`: both have derived the same number from a list that each makes longer.
+  const isDerived = (use: Use): boolean => use.kind !== 'merged' && [...write.statement.relative].some((each) => isOf(read, use, each));
+  return isSame && !isDateHash(write.assigned.get(column)!) && staleValuesOf(contest).some(isDerived);
+}
+
+/** As in `account.withdraw(sum)`: a function has got the whole row, and which columns it computes with is unknown. */
+function judgeWholeRow({ write, change, overwritten, uses, call }: Contest): Verdict | undefined {
+  const isInCallee = write.callers[0].task !== call;
+  const handsOverRow = ({ kind, column }: Use): boolean =>
+    column === undefined && (kind === 'computed' || (kind === 'copied' && isInCallee));
+  if (!uses.some(handsOverRow)) return undefined;
+  const column = overwritten.find((each) => change.row?.has(each) && write.assigned.has(each) && !isDateHash(write.assigned.get(each)!));
+  return column === undefined ? undefined : { kind: 'lostUpdate', column, isHarmful: false };
+}
+
+function judgeStaleCheck(units: Units, contest: Contest): Verdict | undefined {
+  const { read, write, other, overwritten } = contest;
+  if (overwritten.some((column) => hasColumn(write.statement.tested, column))) return undefined;
+  // The answer to a write can be the real check, as that of `INCR` is.
+  const hasAnswer =
+    write.command.service === 'Redis' || write.content.columns.some((name) => hasColumn(overwritten, columnOf(write.statement, name)));
+  if ((hasAnswer && usesOf(units.trace, write).some(isCondition)) || units.refusedShapes.has(write.content.shape)) return undefined;
+
+  for (const column of overwritten) {
+    const checks = turnedChecksOf({ ...contest, change: { ...contest.change, columns: [column] } });
+    if (checks.length === 0) continue;
+    if (hasFurtherEffect(units, contest, checks)) return harmful('staleCheck', column);
+    if (read.command.service === 'Redis')
+      return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
+    // Setting a flag twice does no harm.
+    const isExact = read.named[0].has(column) || checks.some((use) => use.kind !== 'compared' && isOf(read, use, column));
+    const differs = [...write.assigned].some(([name, hash]) => !isDateHash(hash) && (other.assigned.get(name) ?? hash) !== hash);
+    return { kind: 'staleCheck', column, isHarmful: isExact && differs };
+  }
+  return undefined;
+}
+
+/** Whether the check has led to something that adds up, such as a new row, or to the release of the key as a lock. */
+function hasFurtherEffect(units: Units, contest: Contest, checks: readonly Use[]): boolean {
+  const { read, write, call } = contest;
+  if (hasIncrement(write)) return true;
+  const isRedis = write.command.service === 'Redis';
+  const isRelease = (change: CalledAccess): boolean =>
+    isRedis && change.statement.verb === 'delete' && conflictOf(change, write) === 'same row';
+  // A function that claims a row returns it, and its caller acts on it.
+  const decisive = !isRedis && isClaim(contest) ? usesOf(units.trace, read) : checks;
+  const changes = [...new Set([call, ...decisive.map(({ task }) => task)])].flatMap((task) => units.changesAfter(task, read));
+  return changes.some((change) => (addsUp(change) || isRelease(change)) && decisive.some((use) => reaches(units.trace, use, change)));
+}
+
+/** For two units that have each missed the write of the other, and have written different rows or columns. */
+function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
+  const { read, write, other, change } = contest;
+  const areInserts = canInsert(write) && canInsert(other) && change.addsRow;
+  // Which row of a longer result the source has used is unknown.
+  const isOfChangedRow = read.statement.isAggregate || read.content.count <= 1;
+  const checks = turnedChecksOf(contest).filter((use) => isOfChangedRow || use.column === undefined);
+  if (checks.length > 0) return harmful(areInserts ? 'insertedTwice' : 'writeSkew');
+
+  const computed = staleValuesOf(contest).filter(({ kind }) => kind === 'computed');
+  if (areInserts) return computed.some((use) => isSameNumber(contest, use)) ? harmful('nextNumber') : undefined;
+  const isStored = computed.length > 0 && !canInsert(write) && !hasWriteBeside(units, write);
+  return isOfChangedRow && isStored ? harmful('writeSkew') : undefined;
+}
+
+/** Whether both rows have got the value that the use computes. A count has no column, so it can be any that is no key of the read. */
+function isSameNumber({ read, write, other }: Contest, { column }: Use): boolean {
+  const [row] = writtenRowsOf(write);
+  const [otherRow] = writtenRowsOf(other);
+  const columns = column ? [column] : read.statement.isAggregate ? [...write.statement.inserted[0].keys()] : [];
+  return columns.some((name) => !read.named[0].has(name) && row.has(name) && row.get(name) === otherRow.get(name));
+}
+
+/** Whether a write has another effect if it is made twice. Redis is left out, because a cache counts its misses there. */
+function addsUp(write: RowAccess): boolean {
+  return write.command.service !== 'Redis' && (write.statement.verb === 'insert' || hasIncrement(write));
+}
+
+function hasIncrement({ statement }: RowAccess): boolean {
+  return statement.relative.size > statement.idempotent.size;
+}

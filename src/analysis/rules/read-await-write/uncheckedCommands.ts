@@ -1,0 +1,48 @@
+// Says which commands of databases were not checked for races, and why.
+
+import type { Command } from '../../../model/trace/commands.ts';
+import { shortLocation } from '../../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
+import { noteUnchecked } from '../../cutSearches.ts';
+import { lineOfCommand, taskOfCommand } from '../../databases/describeCommands.ts';
+import { findRowRaces } from '../../databases/races/findRowRaces.ts';
+import type { RowRace } from '../../databases/races/rowRace.ts';
+import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
+import { readingOf } from '../../databases/statements/readings.ts';
+
+const maxNamed = 3;
+
+/**
+ * Whether two updates are only perhaps about one row. A finding would then point at code that is most likely correct. It is otherwise if
+ * two calls have each checked for rows such as those of the other, so that stays information.
+ */
+export function isOnlyNoted({ rows, column }: RowRace): boolean {
+  return rows === 'perhaps' && column !== '';
+}
+
+export function noteUncheckedCommands(trace: Trace): void {
+  const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
+  note(trace, 'These statements were not understood, and so not checked for races', unread);
+
+  const withUnknownKey = findRowRaces(trace).flatMap((race) => (isOnlyNoted(race) ? race.write.command : []));
+  note(trace, 'These writes were not checked for races, because a part of their key is unknown', withUnknownKey);
+
+  // A read of a table that nothing changes is in no race.
+  const accesses = rowAccessesOf(trace);
+  const changedTables = new Set(accesses.filter(hasChanged).map(({ table }) => table));
+  const relevant = accesses.filter((each) => (isWrite(each) ? hasChanged(each) : changedTables.has(each.table)));
+  const withoutCall = relevant.map(({ command }) => command).filter((command) => taskOfCommand(trace, command) < 0);
+  note(trace, 'These statements belong to no known call of your code, and were not checked for races', withoutCall);
+}
+
+function note(trace: Trace, reason: string, commands: readonly Command[]): void {
+  if (commands.length === 0) return;
+  const names = commands.map((command) => {
+    const location = lineOfCommand(trace, command);
+    return nameOf(trace, command) + (location === null ? '' : ` at ${shortLocation(location)}`);
+  });
+  const distinct = [...new Set(names)];
+  const rest = distinct.length > maxNamed ? `, and ${distinct.length - maxNamed} more` : '';
+  noteUnchecked(trace, `${reason}: ${distinct.slice(0, maxNamed).join(', ')}${rest}.`);
+}
