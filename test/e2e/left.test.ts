@@ -164,7 +164,7 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   reportRun({ trace, stillRunning: [], failure: null }, null, false, report as never);
   const lines = report.read().split('\n');
   expect(lines.filter((line) => line.startsWith('left: '))).toHaveLength(4);
-  expect(lines).toContainEqual(expect.stringMatching(/^Killed by SIGINT/));
+  expect(lines).toContainEqual(expect.stringMatching(/^Stopped by SIGINT/));
   expect(snapshotsOf(trace)).toEqual(['taken', 'taken']);
   const stopped = loadTrace(trace).trace;
   expect(observationsOf(stopped, 'stopSignalled')).toHaveLength(1);
@@ -220,5 +220,5 @@ void (async () => await new Promise(() => {}))();
 setTimeout(() => { fs.writeSync(1, String(process.pid)); fs.readSync(0, Buffer.alloc(1)); }, 100);`;
   const { pid, report } = await start(makeProject({ 'spins.cjs': source }), 'spins.cjs');
   process.kill(pid, 'SIGTERM');
-  expect(await report).toContain('Killed by SIGTERM');
+  expect(await report).toContain('Stopped by SIGTERM');
 });

@@ -75,6 +75,8 @@ const inOtherFacts = [
 /** By test file: the kinds that need more than a program, and whose results it asserts. */
 const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
+  'e2e/exploreDeadlocks.test.ts': ['ranOutOfWork'],
+  'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure'],
   'e2e/databaseRaces.test.ts': ['commandsOmitted'],
   'e2e/inProgressAtError.test.ts': ['moduleRead'],
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],

@@ -27,7 +27,7 @@ it('going to a time of a long run that is not loaded loads it', async () => {
 it('a program that the user has stopped has neither failed nor succeeded', async () => {
   const run = runOfWorkers(1);
   const page = await openRunPage(fixture, { ...run, manifest: { ...run.manifest, ended: { atNs: 100, code: null, signal: 'SIGINT' } } });
-  expect(await page.locator('.status .icon-stop + .outcome:not(.failed)').textContent()).toBe('killed by SIGINT');
+  expect(await page.locator('.status .icon-stop + .outcome:not(.failed)').textContent()).toBe('stopped by SIGINT');
 });
 
 it('a run with code that was not instrumented has no tick, and says which code and why', async () => {
