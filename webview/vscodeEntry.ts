@@ -4,6 +4,7 @@ import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import type { EditorMessage, ViewMessage } from '../src/protocol/editorMessages.ts';
 import { unpackNumbers } from '../src/protocol/jsonNumbers.ts';
 import type { LiveSource } from '../src/protocol/liveSource.ts';
+import { editorWording } from '../src/text/editorWording.ts';
 import { setLocale, type Translations, t } from '../src/text/translate.ts';
 import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { addRecordingCursor, type ShowCursor } from './debug/recordingCursor.ts';
@@ -12,6 +13,7 @@ import type { ViewHost } from './host/host.ts';
 import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
+import { createSinceLastRun } from './panels/run/sinceLastRun.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
 import { errorState, progressState } from './panels/states.ts';
 import { startView } from './start/startView.ts';
@@ -31,6 +33,7 @@ const editor = acquireVsCodeApi();
 const root = document.getElementById('root')!;
 const post = (message: ViewMessage): void => editor.postMessage(message);
 const simulation = createSimulationHost(post);
+const sinceLastRun = createSinceLastRun(() => post({ kind: 'compareWithLast' }));
 /** The message listener of each open channel. */
 const channels = new Map<number, (message: unknown) => void>();
 let lastChannel = 0;
@@ -136,10 +139,9 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       run: (kind) => post({ kind }),
       runWithVariables: (further) => post({ kind: 'runWithVariables', further }),
       showValues: (values) => post({ kind: 'showValues', values }),
-      lookDeeper: () => post({ kind: 'lookDeeper' }),
-      runWithProfile: () => post({ kind: 'runWithProfile' }),
+      recordMore: (suggestion) => post({ kind: 'recordMore', suggestion }),
+      sinceLastRun: sinceLastRun.element,
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
-      findNodes: () => post({ kind: 'findNodes' }),
       markLine: (location) => post({ kind: 'markLine', location }),
       debugRecording: (start) => post({ kind: 'debugRecording', ...start }),
     },
@@ -207,6 +209,9 @@ function handleMessage(message: EditorMessage): void {
     case 'show':
       void show(message);
       return;
+    case 'sinceLastRun':
+      sinceLastRun.show(message.text);
+      return;
     case 'switchView':
       void view?.then(({ parts }) => parts.views.toggle());
       return;
@@ -233,7 +238,7 @@ function handleMessage(message: EditorMessage): void {
   }
 }
 
-setLocale(JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Translations, document.documentElement.lang);
+setLocale(JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as Translations, document.documentElement.lang, editorWording);
 followAppearance(document.documentElement, () => undefined);
 showProgress();
 window.addEventListener('message', ({ data }: MessageEvent<EditorMessage>) => handleMessage(data));

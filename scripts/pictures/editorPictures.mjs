@@ -61,7 +61,7 @@ async function makeTestFail(workbench, folder) {
   await workbench.page.setViewportSize(largeWindow);
   cpSync('test/programs/flakyBank', join(folder, 'bank'), { recursive: true });
   await workbench.open('bank.test.js');
-  await workbench.command('Trace Concurrency: Make This File Fail');
+  await workbench.command('Trace Concurrency: Find a Failure');
   await workbench.timeline('.passing-order');
 }
 

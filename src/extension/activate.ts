@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import { cleanText } from '../model/texts/cleanText.ts';
+import { editorWording } from '../text/editorWording.ts';
 import { setLocale } from '../text/translate.ts';
 import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { commandHandlers } from './commands.ts';
@@ -32,6 +33,7 @@ import { registerOutputLinks } from './runs/outputLinks.ts';
 import { OutputWatcher } from './runs/outputWatcher.ts';
 import { newestTrace } from './runs/runCommands.ts';
 import { RunFindings } from './runs/runFindings.ts';
+import { createRunHistory } from './runs/runHistory.ts';
 import { RunsView } from './runs/runsView.ts';
 import { registerStatusItem } from './runs/statusItem.ts';
 import { registerTerminalRecording } from './terminalRecording/terminalRecording.ts';
@@ -46,7 +48,7 @@ import { includeFolder } from './workspaceFile.ts';
  */
 export function activate(context: vscode.ExtensionContext): void {
   const { texts, language } = displayLanguage();
-  setLocale(texts, language);
+  setLocale(texts, language, editorWording);
   includeFolder(sampleFolder(context));
   let channel: vscode.LogOutputChannel | undefined;
   const log = (): vscode.LogOutputChannel => {
@@ -60,13 +62,14 @@ export function activate(context: vscode.ExtensionContext): void {
   const traces = new OpenedTraces(context.extensionUri, log, (trace) => activeRuns.findStarted(pathOf(trace)));
   const runFindings = new RunFindings(context.workspaceState, traces);
   const view = new RunsView(activeRuns, runFindings, context);
+  const history = createRunHistory(runFindings);
   const timelines = new Timelines();
   const values = new SourceValues();
   const current = new CurrentRun();
   const problems = new Problems(current);
   const output = new OutputWatcher(current);
   const connect: ConnectPage = (trace, place) =>
-    connectPage({ context, timelines, debug: debugRuns, values, titles: runFindings, log }, trace, place);
+    connectPage({ context, timelines, debug: debugRuns, values, titles: runFindings, history, log }, trace, place);
   const connectTab: ConnectPage = (trace, place) => {
     connect(trace, place);
     void panel.makeRoom();

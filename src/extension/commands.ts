@@ -11,10 +11,11 @@ import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
+import { findFailure, type Searches } from './failures/findFailure.ts';
 import { faultCommands } from './faults/faultCommands.ts';
 import { showInMessages, showInstancesAsNodes } from './fields/showInMessages.ts';
 import { pathOf } from './pathOf.ts';
-import { currentFile, type Program, programOfApp, programOfFile } from './program.ts';
+import { currentFile, type Program, programOfApp } from './program.ts';
 import { chooseNodeInEditor } from './programs/chooseNode.ts';
 import { newFromTemplate } from './programs/newFromTemplate.ts';
 import { pickNpmScript } from './programs/npmScripts.ts';
@@ -28,7 +29,7 @@ import { newestTrace, runCommands, traceOfTarget } from './runs/runCommands.ts';
 import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
 import { appOf } from './subproject.ts';
-import { testOfTarget } from './tests/testAtCursor.ts';
+import { needsRunner, programOfSource, testOfTarget } from './tests/testAtCursor.ts';
 import { smallSample } from './walkthrough.ts';
 
 /** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
@@ -41,13 +42,22 @@ export function commandHandlers(
   const { activeRuns, context } = dependencies;
   const dist = join(context.extensionPath, 'dist');
   const startChosen = async (program: Program | undefined): Promise<void> => program && startRun(program, dependencies);
+  const { exploreProgram, ...ofSchedules } = exploreCommands(dependencies, timelines, debugRuns);
+  const ofFaults = faultCommands(dependencies, timelines, debugRuns);
+  const searches: Searches = {
+    schedulesOfTest: ofSchedules.makeTestFail,
+    schedulesOfFile: ofSchedules.makeFileFail,
+    schedulesOfProgram: exploreProgram,
+    faults: ofFaults['breakCluster']!,
+  };
 
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
     mergeTraces: (clicked, selected) => mergeTraces(view, dist, clicked, selected),
     pullFromStore: () => pullFromStore(context, dist),
     ...compareCommands(context, timelines, view),
-    ...exploreCommands(dependencies, timelines, debugRuns),
+    ...ofSchedules,
+    findFailure: (target, detail) => findFailure(searches, dependencies, target, detail),
     ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runApp: (uri) => runApp(dependencies, uri instanceof vscode.Uri ? uri : undefined),
@@ -55,7 +65,7 @@ export function commandHandlers(
     runSmallSample: async () => startRun(await openSample(context, true, smallSample), dependencies),
     runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
     runCluster: async () => startChosen(await pickCluster()),
-    ...faultCommands(dependencies, timelines, debugRuns),
+    ...ofFaults,
     showInstancesAsNodes: () => showInstancesAsNodes(newestTrace(activeRuns, view)),
     showInMessages: () => showInMessages(newestTrace(activeRuns, view)),
     async switchView() {
@@ -65,7 +75,7 @@ export function commandHandlers(
     },
     attachToProcess: async () => startChosen(await pickProcess()),
     runTestAtCursor: async () => startChosen((await testOfTarget(dist))?.program),
-    runTest: async (item) => startChosen((await testOfTarget(dist, item))?.program),
+    runTest: async (item, line) => startChosen((await testOfTarget(dist, item, line))?.program),
     newFromTemplate: async (id) => startChosen(await newFromTemplate(dist, id)),
     openTrace: () => openTrace(context),
     async exportTrace(target) {
@@ -99,12 +109,15 @@ function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
 
 async function runCurrentFile(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
   const file = await currentFile(uri);
-  if (file !== null) await startRun(programOfFile(file), dependencies);
+  const program = file && (await programOfSource(dependencies.context.asAbsolutePath('dist'), file));
+  if (program) await startRun(program, dependencies);
 }
 
 async function runApp(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
-  const app = appOf(uri ?? vscode.window.activeTextEditor?.document.uri);
-  await (app === undefined ? runCurrentFile(dependencies, uri) : startRun(programOfApp(app), dependencies));
+  const file = uri ?? vscode.window.activeTextEditor?.document.uri;
+  const app = appOf(file);
+  const runsFile = app === undefined || needsRunner(await vscode.workspace.openTextDocument(file!));
+  await (runsFile ? runCurrentFile(dependencies, uri) : startRun(programOfApp(app), dependencies));
 }
 
 async function openTrace(context: vscode.ExtensionContext): Promise<void> {

@@ -4,7 +4,10 @@ import { basename, dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { clusterOf } from '../model/contract/cluster.ts';
 import type { RunManifest } from '../model/contract/launch.ts';
-import { titleOfSeveral } from '../text/runTitle.ts';
+import { isNodeCommand } from '../model/contract/nodeCommand.ts';
+import { outlineCommand } from '../model/texts/commandOutline.ts';
+import { maskCommand } from '../model/texts/secrets.ts';
+import { titleOfProgram, titleOfSeveral } from '../text/runTitle.ts';
 import { pathOf } from './pathOf.ts';
 import { type ListedRun, readRunAt } from './readRun.ts';
 import { saveBeforeRun } from './saveBeforeRun.ts';
@@ -26,15 +29,23 @@ export interface Program {
 
 /** The program of a run that has a command. Secrets in its arguments are masked. */
 export function programOf(manifest: RunManifest): Program {
-  const [first, ...rest] = manifest.command as [string, ...string[]];
+  const first = manifest.command[0]!;
   const cwd = resolve(manifest.cwd);
   return {
-    name: titleOfSeveral(manifest.command, undefined) ?? [basename(first), ...rest].join(' '),
+    name: titleOfSeveral(manifest.command, undefined) ?? titleOfProgram(manifest.command),
     kind: clusterOf(manifest.command) !== null ? 'cluster' : /^[^-].*\.[cm]?[jt]sx?$/s.test(first) ? 'program' : 'command',
     args: manifest.command,
     cwd,
     folder: vscode.workspace.getWorkspaceFolder(vscode.Uri.file(cwd)),
   };
+}
+
+/** Equal for the runs of one program. A file is the same program with or without `node`, and from any folder. */
+export function identityOf({ args, cwd }: Pick<Program, 'args' | 'cwd'>): string {
+  const command = outlineCommand(maskCommand(args));
+  const [first = '', ...rest] = isNodeCommand(command[0] ?? '') ? command.slice(1) : command;
+  const isFile = sourceName.test(first) && !first.startsWith('-') && !first.includes('node_modules');
+  return JSON.stringify(isFile ? [resolve(cwd, first), ...rest] : [cwd, first, ...rest]);
 }
 
 /** Undefined if the run or its command is unknown. */
@@ -82,7 +93,7 @@ export async function currentFile(uri: vscode.Uri | undefined): Promise<vscode.U
   return (await saveBeforeRun()) ? chosen : null;
 }
 
-function isSource({ scheme, path }: vscode.Uri): boolean {
+export function isSource({ scheme, path }: vscode.Uri): boolean {
   return scheme === 'file' && sourceName.test(path);
 }
 

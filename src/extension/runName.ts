@@ -19,7 +19,11 @@ export function nameOfRun(run: ListedRun, title?: string): string {
   if (program === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
   const project = nameOfProject(program);
   // The two runs of an exploration have the same command.
-  if (/-(failing|passing)$/.test(name)) return withProject(project, name.replace(timePrefix, ''));
+  if (isOfSearch(run)) return withProject(project, name.replace(timePrefix, ''));
   const merged = run.manifest?.merged?.runs.map(({ manifest }) => manifest.command);
   return withProject(project, title ?? titleOfSeveral(program.args, merged) ?? program.name);
+}
+
+export function isOfSearch({ file }: ListedRun): boolean {
+  return /-(failing|passing)\.ctrace$/.test(file);
 }

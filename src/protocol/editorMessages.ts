@@ -15,6 +15,11 @@ import type { RecordingCursor } from './steppingSource.ts';
 import type { SourceRange } from './timelineSource.ts';
 import { type CallValues, type FurtherValues, isCallValues, isFurtherValues, type WhyQuestion } from './values.ts';
 
+const suggestions = ['variables', 'instances', 'profile'] as const;
+/** What the menu of Record More… selects when it opens. */
+export type Suggestion = (typeof suggestions)[number];
+export const isSuggestion: Check<Suggestion> = oneOf(suggestions);
+
 /** From the webview. */
 export type ViewMessage =
   /** The script is ready to receive messages. Always the first message, also after the webview reloads. */
@@ -37,24 +42,24 @@ export type ViewMessage =
   | { readonly kind: 'savePng'; readonly base64: string }
   /** Opens the text of a `.cpuprofile` file. */
   | { readonly kind: 'openCpuProfile'; readonly text: string }
-  | { readonly kind: 'runWithProfile' }
-  | { readonly kind: 'lookDeeper' }
   /** `start`: the position of a command in the cluster that the trace records. */
   | { readonly kind: 'actOnNode'; readonly action: NodeAction; readonly start: number }
   /** Repeats a simulated run with one more fault. */
   | { readonly kind: 'vary'; readonly variation: Variation }
   | { readonly kind: 'takeStep'; readonly request: StepRequest }
-  | { readonly kind: 'findNodes' }
   | { readonly kind: 'compare' }
+  /** Compares the run with the one before it. */
+  | { readonly kind: 'compareWithLast' }
   | { readonly kind: 'lookCloser' }
   | ({ readonly kind: 'debugRecording' } & RecordingStart)
   /** Asks these processes of the run for a heap snapshot. */
   | { readonly kind: 'findHolders'; readonly pids: readonly number[] }
   | { readonly kind: 'stop' }
   | { readonly kind: 'runAgain' }
-  | { readonly kind: 'runAgainWith' }
-  | { readonly kind: 'breakCluster' }
-  | { readonly kind: 'runWithVariables'; readonly further?: FurtherValues | undefined }
+  | { readonly kind: 'restart' }
+  | { readonly kind: 'recordMore'; readonly suggestion?: Suggestion | undefined }
+  | { readonly kind: 'findFailure' }
+  | { readonly kind: 'runWithVariables'; readonly further: FurtherValues }
   /** Shows these values beside their source lines; null removes them. */
   | { readonly kind: 'showValues'; readonly values: CallValues | null }
   /** Lets the user export the trace in the format of another tool. */
@@ -98,6 +103,8 @@ export type EditorMessage =
   | { readonly kind: 'error'; readonly title: string; readonly message: string; readonly advice: string; readonly retryLabel: string }
   /** Selects the target in the timeline. If it is shown again, moves to the next or previous match, depending on `step`. */
   | { readonly kind: 'show'; readonly id: number; readonly target: ShowTarget; readonly step: 1 | -1 }
+  /** Which findings are gone and which are new since the last run of the program; null if there is nothing to say. */
+  | { readonly kind: 'sinceLastRun'; readonly text: string | null }
   /** Switches between the timeline and the Messages view. */
   | { readonly kind: 'switchView' }
   /** Opens the dialog that exports the view. */
@@ -137,21 +144,20 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   saveSvg: shape({ text: text(10_000_000) }),
   savePng: shape({ base64: text(100_000_000) }),
   openCpuProfile: shape({ text: text(200_000_000) }),
-  runWithProfile: isRecord,
-  lookDeeper: isRecord,
   actOnNode: shape({ action: oneOf(nodeActions), start: isIndex }),
   vary: shape({ variation: isVariation }),
   takeStep: shape({ request: isStepRequest }),
-  runAgainWith: isRecord,
-  breakCluster: isRecord,
-  findNodes: isRecord,
+  restart: isRecord,
+  recordMore: shape({ suggestion: optional(isSuggestion) }),
+  findFailure: isRecord,
+  compareWithLast: isRecord,
   compare: isRecord,
   lookCloser: isRecord,
   debugRecording: isRecordingStart,
   findHolders: shape({ pids: listOf(isIndex) }),
   stop: isRecord,
   runAgain: isRecord,
-  runWithVariables: shape({ further: optional(isFurtherValues) }),
+  runWithVariables: shape({ further: isFurtherValues }),
   showValues: shape({ values: nullOr(isCallValues) }),
   exportFormats: isRecord,
   maximize: isRecord,

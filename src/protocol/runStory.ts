@@ -19,8 +19,12 @@ export interface RangeStory {
   readonly traffic: Traffic;
 }
 
+export type FindingList = Pick<RangeStory, 'findings' | 'findingCount'>;
+
 export interface RunStory extends RangeStory {
   readonly headline: string;
+  /** The findings of the starts that a watcher has replaced. Absent if there are none. */
+  readonly earlierStarts?: FindingList;
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;
   /** The sentence to show if there are no findings. */
   readonly noFindings: string;

@@ -14,6 +14,10 @@ export interface SiteTiming {
   /** Self time of a call; null for an await. */
   readonly running: Percentiles | null;
   readonly waiting: Percentiles | null;
+  /** The sum of the waits that have ended. */
+  readonly waitedNs: Nanoseconds;
+  /** Set for the awaits at which the run has waited longest, apart from those that only wait for another recorded function. */
+  readonly isSlowest?: true;
 }
 
 export interface Percentiles {

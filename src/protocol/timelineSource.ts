@@ -254,6 +254,8 @@ export interface Overview {
   readonly opensInMessages?: true;
   /** Set if the program has declared `title`. `range`: the first call of the function on which it wants the timeline to open. */
   readonly declared?: { readonly command: string; readonly range: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null };
+  /** Set if `title` names the tests of this command. */
+  readonly command?: string;
   /** Set if the trace is from another tool. It has no `ended`. */
   readonly isImported?: true;
   readonly isSimulated?: true;

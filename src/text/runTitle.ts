@@ -4,6 +4,7 @@ import { clusterOf } from '../model/contract/cluster.ts';
 import { subjectOf, wordsOf } from '../model/texts/copyNames.ts';
 import { baseName } from '../model/trace/sourceLocation.ts';
 import type { TraceHeader } from '../model/trace/trace.ts';
+import { titleOfTests } from './testTitle.ts';
 
 const maxSubjects = 4;
 
@@ -13,8 +14,13 @@ export function titleOfRun({ command, merged, runId }: TraceHeader): string {
       command,
       merged?.runs.map(({ header }) => header.command),
     ) ??
-    (command.map(baseName).join(' ') || runId)
+    (titleOfProgram(command) || runId)
   );
+}
+
+/** The command without its folders, unless it runs test files. */
+export function titleOfProgram(command: readonly string[]): string {
+  return titleOfTests(command) ?? command.map(baseName).join(' ');
 }
 
 /** `raft: main.ts`. `project` is empty if there is no need to name it. */

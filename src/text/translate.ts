@@ -7,16 +7,25 @@ import { setNumberFormat } from './numberFormat.ts';
 /** Translations by English text. */
 export type Translations = Readonly<Record<string, string>>;
 
+/** What the editor says instead of advice for the command line. */
+export interface EditorWording {
+  readonly texts: Readonly<Record<string, string>>;
+  readonly phrases: readonly (readonly [commandLine: string, editor: string])[];
+}
+
 let translations: Translations = {};
+let wording: EditorWording = { texts: {}, phrases: [] };
 
 /**
  * Sets the display language for texts and numbers. Texts without a translation stay English. Call it before the first text is
  * translated, because the language must not change afterwards.
  *
  * @param language - a BCP 47 tag
+ * @param inEditor - set if the texts are shown in the editor
  */
-export function setLocale(texts: Translations, language: string): void {
+export function setLocale(texts: Translations, language: string, inEditor: EditorWording = { texts: {}, phrases: [] }): void {
   translations = texts;
+  wording = inEditor;
   setNumberFormat(language);
 }
 
@@ -27,7 +36,13 @@ export function translatable<Text extends string>(english: Text): Text {
 
 /** Translates a text and replaces the placeholders `{0}`, `{1}` … */
 export function t(english: string, ...parts: readonly string[]): string {
-  return (translations[english] ?? english).replaceAll(/\{(\d)\}/g, (placeholder, index) => parts[Number(index)] ?? placeholder);
+  const text = Object.hasOwn(wording.texts, english) ? wording.texts[english]! : english;
+  return (translations[text] ?? text).replaceAll(/\{(\d)\}/g, (placeholder, index) => parts[Number(index)] ?? placeholder);
+}
+
+/** For a message of ours that has no translation, such as a note on missing records. Not for the output of a program. */
+export function reword(message: string): string {
+  return wording.phrases.reduce((text, [commandLine, editor]) => text.replaceAll(commandLine, editor), message);
 }
 
 /** Translates a text and formats its values. */

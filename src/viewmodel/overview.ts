@@ -7,13 +7,15 @@ import type { RowLayout } from '../layout/rows.ts';
 import { isRoleName } from '../model/source/factProbes.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
+import { baseName } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
 import type { Overview, RowList } from '../protocol/timelineSource.ts';
 import { endingOf } from '../report/ending.ts';
 import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
-import { t } from '../text/translate.ts';
+import { titleOfTests } from '../text/testTitle.ts';
+import { reword, t } from '../text/translate.ts';
 import { countActivities } from './table/tableSpans.ts';
 
 export interface TraceOrigin extends Pick<Overview, 'numbering' | 'isPartial'> {
@@ -44,6 +46,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(opening && {
       declared: { command: titleOfRun(header), range: opening.view === 'messages' ? null : firstCallOf(trace, opening.at) },
     }),
+    ...(titleOfTests(header.command) !== null && { command: header.command.map(baseName).join(' ') }),
     startedAt: header.startedAt,
     level: header.level,
     durationNs: header.durationNs,
@@ -74,7 +77,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.hasVariables && { hasVariables: true }),
     failed: ending === 'failed',
     stopped: ending === 'stopped' || ending === 'detached',
-    gaps: damage === null ? header.gaps : [t('The file is damaged: {0}.', damage), ...header.gaps],
+    gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps.map(reword)],
     ...(header.unmatchedOptions !== undefined && { unmatchedOptions: header.unmatchedOptions }),
   };
 }

@@ -13,7 +13,7 @@ export class TraceAnalysis {
   /** The trace must not change afterwards. */
   constructor(input: StoryInput) {
     this.#findings = new Computation(() => createFindings(input.trace));
-    this.#story = new Computation(() => createStory(input, this.findings.list()));
+    this.#story = new Computation(() => createStory(input, this.findings.list(), this.findings.ofEarlierStarts()));
   }
 
   get findings(): Findings {

@@ -28,16 +28,16 @@ it('Run Current File runs only its file, and is the run button outside of app/',
   expect(w.contexts.fileIsInApp).toBe(false);
 });
 
-it('Break This Cluster offers the app of the current file before a saved cluster', async () => {
+it('Find a Failure offers the app of the current file before a saved cluster', async () => {
   const w = open();
   await w.edit('raft/app/machine.ts');
-  void w.execute('breakCluster');
+  void w.execute('findFailure');
   expect((await w.answer('Select the cluster')).labels).toEqual(['raft: main.ts', 'the key-value example', 'New Cluster…']);
 });
 
-it('Break… takes the run of an app without a question, and offers no invariant whose fields it lacks', async () => {
+it('Find a Failure takes the run of an app without a question, and offers no invariant whose fields it lacks', async () => {
   const w = open();
-  void w.execute('breakCluster', w.uri(addStoredRun(w.folder, 'words', { cwd: w.path('raft'), command: ['app/main.ts'] })));
+  void w.execute('findFailure', w.uri(addStoredRun(w.folder, 'words', { cwd: w.path('raft'), command: ['app/main.ts'] })));
   await w.answer('another machine', 'Run');
   expect((await w.answer('Invariants of raft: main.ts')).labels).toEqual(['Write another invariant…', '', 'Choose the faults…']);
 });

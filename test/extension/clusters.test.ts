@@ -75,9 +75,9 @@ describe('values, states and instances', () => {
 
   it('are chosen from what the run has recorded and seen, and the program runs again with them', async () => {
     const w = await afterOwnRun({ stateFields: ['Runner.phase'] }, 'peer.js', 'instances');
-    w.page.send({ kind: 'runAgainWith' });
-    const { items } = await w.answer('Run Again: peer.js', ['Runner', 'handovers']);
-    expect(items.slice(3, 6).map(({ label, description, picked }) => [label, description, picked])).toEqual([
+    w.page.send({ kind: 'recordMore' });
+    const { items } = await w.answer('Record More: peer.js', ['Runner', 'handovers']);
+    expect(items.slice(5, 8).map(({ label, description, picked }) => [label, description, picked])).toEqual([
       ['Runner', 'instances are nodes', false],
       ['Runner.phase', 'state of a node', true],
       ['handovers', 'state of a node, changed in this run', false],
@@ -87,7 +87,9 @@ describe('values, states and instances', () => {
 
   it('are found by the button of an empty Messages view, which changes no setting, and the next run has what was found', async () => {
     const w = await afterOwnRun({ instances: ['OfAnotherProgram'] });
-    w.page.send({ kind: 'findNodes' });
+    w.page.send({ kind: 'recordMore', suggestion: 'instances' });
+    const list = await w.prompt('Record More: peer.js');
+    list.answer(list.items.filter(({ picked }) => picked).map(({ label }) => label));
     const run = await w.nextRun();
     expect(run.args).toEqual(['--instances', 'auto', 'peer.js']);
     await run.end('instances');
@@ -95,9 +97,9 @@ describe('values, states and instances', () => {
     expect(w.settings[w.folder]).toEqual({});
   });
 
-  it('of a run are those that Break… searches', async () => {
+  it('of a run are those that Find a Failure searches', async () => {
     const w = await afterOwnRun({}, 'peer.js', 'instances');
-    w.page.send({ kind: 'breakCluster' });
+    w.page.send({ kind: 'findFailure' });
     const list = await w.prompt('Invariants of peer.js');
     list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Choose the faults…']);
     await w.answer('Faults', ['pause']);
@@ -110,7 +112,7 @@ describe('values, states and instances', () => {
   it.each([
     [['Peer.role'], 'at most one role=leader'],
     [['Peer.role', 'term'], 'at most one role=leader per term'],
-  ])('%j make the invariants that fit them ready to use, also for the shown run in Break This Cluster', async (stateFields, first) => {
+  ])('%j make the invariants that fit them ready to use, also for the shown run in Find a Failure', async (stateFields, first) => {
     const w = await afterOwnRun({ stateFields });
     void w.execute('breakCluster');
     await w.answer('Select the cluster', 'peer.js');
@@ -119,8 +121,8 @@ describe('values, states and instances', () => {
   });
 
   it('of an invariant that is ready can be replaced by other ones', async () => {
-    const w = await afterOwnRun({ stateFields: ['Peer.role'] });
-    w.page.send({ kind: 'breakCluster' });
+    const w = await afterOwnRun({ stateFields: ['Peer.role'], instances: ['Peer'] });
+    w.page.send({ kind: 'findFailure' });
     await w.answer('Invariants of', ['Write another invariant…']);
     await w.answer('Select an example', 'at most one role=leader');
     await w.answer('Replace the variables', 'one role=primary in the end');
@@ -130,10 +132,10 @@ describe('values, states and instances', () => {
     await w.prompt('explore ended with 2');
   });
 
-  it('of a single program give way to a saved cluster, which Break… offers first, as in the template Raft', async () => {
+  it('of a single program give way to a saved cluster, which Find a Failure offers first, as in the template Raft', async () => {
     const settings = JSON.parse(readFileSync(join(raftTemplate, '.vscode/settings.json'), 'utf8'));
-    const w = await afterOwnRun({ clusters: settings['traceConcurrency.clusters'] });
-    w.page.send({ kind: 'breakCluster' });
+    const w = await afterOwnRun({ clusters: settings['traceConcurrency.clusters'] }, 'peer.js', 'instances');
+    w.page.send({ kind: 'findFailure' });
     expect((await w.answer('Select the cluster', 'the key-value example')).labels).toEqual([
       'the key-value example',
       'peer.js',
@@ -159,7 +161,7 @@ describe('values, states and instances', () => {
     }
     await w.configure('recordNames', false);
     await w.execute('showInMessages');
-    await w.prompt('--node-state cannot be used while traceConcurrency.recordNames is false.');
+    await w.prompt('This cannot be recorded while traceConcurrency.recordNames is false.');
   });
 
   it.each([
@@ -300,7 +302,7 @@ describe('a simulated cluster', () => {
     expect(w.vscode.debug.breakpoints.map(({ location }) => location.range.start.line + 1)).toEqual([10, 9]);
   });
 
-  it('runs again with one more fault, and Run Again with Variables replays it instead of starting the real cluster', async () => {
+  it('runs again with one more fault, and recording its variables replays it instead of starting the real cluster', async () => {
     const w = await afterSearch();
     (await w.timeline()).send({ kind: 'vary', variation: { kind: 'delay', node: 'start0', nth: 2, atNs: 0, to: '' } });
     await w.answer('may come from another machine', 'Run');

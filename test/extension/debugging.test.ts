@@ -159,7 +159,8 @@ it('the timeline of a debugged program is in the panel, follows its stops, steps
   }
   expect(debug.breakpoints.map(({ condition }) => condition)).toEqual(['log && void console.log("step #2 reached slow.ts:10")', 'overlap']);
 
-  page.send({ kind: 'runWithVariables' });
+  page.send({ kind: 'recordMore', suggestion: 'variables' });
+  await w.answer('Select what to record', ['Variables']);
   await w.prompt('under a debugger');
   expect((await w.nextRun()).args).toContain('--variables');
   await expect.poll(() => debug.breakpoints.map(({ condition }) => condition)).toEqual(['overlap', undefined]);

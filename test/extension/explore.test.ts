@@ -1,4 +1,4 @@
-// Make This Test Fail, from its lens to the proof of a fix, with the stored results of searches.
+// Find a Failure, from its lens to the proof of a fix, with the stored results of searches.
 
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -171,7 +171,7 @@ it('takes the test that another extension lists, and says if it always fails', a
   );
 });
 
-it('Make This File Fail searches a program with the settings, and shows the error of the command line', async () => {
+it('Find a Failure searches a program with the settings, and shows the error of the command line', async () => {
   const w = openBank({ 'explore.inPlace': true, environment: { A: '1' } });
   void w.execute('makeFileFail', w.uri('slow.ts'));
   const search = await w.nextProcess();

@@ -64,22 +64,22 @@ describe('the problems of a run', () => {
     expect([w.problems('wrong.ts'), w.contexts.findings]).toEqual([[], false]);
   });
 
-  it('stay while it runs beside a second one, and each is listed once, for the newer run', async () => {
+  it('stay while it runs beside a second program', async () => {
     const w = openWindow({ settings: { openTimeline: 'never', findings: 'afterwards' } });
-    const [first, second] = [await w.startRun('wrong.ts'), await w.startRun('wrong.ts')];
+    const [first, second] = [await w.startRun('wrong.ts'), await w.startRun('slow.ts')];
     await first.end('wrong');
     expect(w.problems('wrong.ts')).toEqual(all);
-    await second.end('wrong');
+    await second.end('words');
     expect(w.problems('wrong.ts')).toEqual(all);
-    expect((await w.statusItem('Unhandled')).command.arguments[0]).toBe(String(w.uri(second.file)));
   });
 
   it('of a stopped run do not appear after its program was started again', async () => {
     const w = openWindow({ settings: { openTimeline: 'never', findings: 'afterwards' } });
     const first = await w.startRun('wrong.ts');
-    await w.execute('stop');
-    await w.startRun('wrong.ts');
+    const restarting = w.startRun('wrong.ts');
+    await expect.poll(first.isStopped).toBe(true);
     expect(await first.end('wrong')).toContain('boom');
+    await restarting;
     expect(w.problems('wrong.ts')).toEqual([]);
   });
 
@@ -112,7 +112,7 @@ describe('the problems of a run', () => {
   });
 
   it.each([
-    ['words', 'Run Again with Variables', 'traceConcurrency.runWithVariables'],
+    ['words', 'Record More…', 'traceConcurrency.runAgainWith'],
     ['values', 'Open Timeline', 'vscode.openWith'],
   ])('are none in the trace %s, which offers %s', async (name, button, command) => {
     const w = openWindow();
@@ -155,16 +155,16 @@ describe('the source', () => {
   const titlesOf = async (w, name: string) =>
     (await lensesOf(w, name)).map(({ range, command }) => `${range.start.line + 1} ${command.title}`);
   const files = {
-    'a.test.js': "test('sync', () => {});\ntest('waits', async () => {});\n",
+    'a.test.js': "test('sync', () => {});\ntest('waits', async () => {});\nrequire('node:test');\n",
     'server.js': 'app.listen(80);',
     'node_modules/x/main.js': 'main();',
   };
 
-  it('has lenses that run a program, and that make it or an asynchronous test fail', async () => {
+  it('has lenses that run a program or a test, and that search for its failure', async () => {
     const w = openWindow({ files });
     expect(await Promise.all(['wrong.ts', ...Object.keys(files)].map((name) => titlesOf(w, name)))).toEqual([
-      ['25 $(graph-scatter) Run with Timeline', '25 $(arrow-swap) Make This File Fail'],
-      ['2 $(arrow-swap) Make This Test Fail'],
+      ['25 $(graph-scatter) Run with Timeline', '25 $(arrow-swap) Find a Failure'],
+      ['1 $(graph-scatter) Run with Timeline', '2 $(graph-scatter) Run with Timeline', '2 $(arrow-swap) Find a Failure'],
       ['1 $(graph-scatter) Run with Timeline'],
       [],
     ]);
@@ -199,11 +199,14 @@ describe('the source', () => {
       expect.stringMatching(/^waited [\d.]+ ms$/),
       [],
     ]);
+    await w.edit('wrong.ts');
+    const highlighted = () => [...w.decorations].flatMap((type) => type[w.path('wrong.ts')].map(({ start }) => start.line + 1));
+    expect(highlighted()).not.toEqual([]);
     await w.click(hint.label[0]);
     expect((await (await w.timeline()).last('show')).target.range).toMatchObject({ files: [w.path('wrong.ts')], line: 15 });
     utimesSync(w.path('wrong.ts'), new Date('2101'), new Date('2101'));
     expect([await titlesOf(w, 'wrong.ts'), await hints()]).toEqual([[expect.stringContaining('this file has changed')], []]);
     await w.configure('timingsInSource', false);
-    expect(await titlesOf(w, 'wrong.ts')).toEqual([]);
+    expect([await titlesOf(w, 'wrong.ts'), highlighted()]).toEqual([[], []]);
   });
 });

@@ -29,11 +29,11 @@ it.each([
   expect([w.unseen, w.played, w.vscode.window.terminals]).toMatchObject([[{ text: expect.stringContaining(text) }], [], []]);
 });
 
-it('Run Again saves and runs nothing if there are too many nodes', async () => {
+it('Record More… saves and runs nothing if there are too many nodes', async () => {
   const w = await openStored('instances', { settings: { instances: Array.from({ length: 16 }, (_, at) => `Node${at}`) } });
-  w.page.send({ kind: 'runAgainWith' });
+  w.page.send({ kind: 'recordMore' });
   await w.answer('may come from another machine', 'Run');
-  const list = await w.prompt('Select what the runs');
+  const list = await w.prompt('Select what to record');
   list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Runner']);
   await w.prompt('Choose at most 16 values');
   expect([[...w.state.workspace.keys()].filter((key) => key.startsWith('choices')), w.vscode.window.terminals]).toEqual([[], []]);

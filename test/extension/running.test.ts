@@ -195,7 +195,7 @@ describe('a running program', () => {
   it('is in the status bar, where a click shows its timeline and another one stops it', async () => {
     const w = openWindow({ settings: quiet });
     const run = await w.startRun('slow.ts');
-    expect([w.status(), w.contexts.recording]).toEqual([['$(record) slow.ts', '$(debug-stop) Stop'], true]);
+    expect([w.status(), w.contexts.recording]).toEqual([['$(record) slow.ts', '$(debug-stop) Stop', '$(debug-restart) Restart'], true]);
     await w.click(await w.statusItem('slow.ts'));
     await w.timeline();
     await w.click(await w.statusItem('Stop'));
@@ -208,7 +208,7 @@ describe('a running program', () => {
   it('is chosen from a list if there are two, and ends with the window', async () => {
     const w = openWindow({ settings: quiet });
     const runs = [await w.startRun('slow.ts'), await w.startRun('wrong.ts')];
-    expect(w.status()).toEqual(['$(record) wrong.ts +1', '$(debug-stop) Stop…']);
+    expect(w.status()).toEqual(['$(record) wrong.ts +1', '$(debug-stop) Stop…', '$(debug-restart) Restart…']);
     await Promise.all([w.execute('stop'), w.answer('Select the program to stop', 'slow.ts')]);
     expect(runs.map((run) => run.isStopped())).toEqual([true, false]);
     w.deactivate();
@@ -241,10 +241,10 @@ describe('a running program', () => {
     await expect.poll(() => w.contexts.canLookCloser).toBe(looks);
   });
 
-  it('runs again with --deep after Look Deeper, and shows which package is being prepared', async () => {
+  it('runs again with --deep after the command lookDeeper, and shows which package is being prepared', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     const first = await w.startRun('slow.ts');
-    (await w.timeline()).send({ kind: 'lookDeeper' });
+    void w.execute('lookDeeper');
     await until(first.isStopped);
     await first.end('words');
     const deep = await w.nextRun();
@@ -257,7 +257,8 @@ describe('a running program', () => {
   it('is stopped by the buttons of its timeline, and runs again only when it has ended', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     const first = await w.startRun('slow.ts');
-    (await w.timeline()).send({ kind: 'runWithProfile' });
+    (await w.timeline()).send({ kind: 'recordMore', suggestion: 'profile' });
+    await w.answer('Record More: slow.ts', ['CPU samples']);
     await until(first.isStopped);
     expect(w.vscode.window.terminals).toEqual([first.terminal]);
     await first.end('words');
@@ -284,7 +285,7 @@ describe('the trace file', () => {
     const { text } = await w.prompt('Could not write to the folder .trace-concurrency (a file with this name already exists');
     expect([dirname(run.file), text]).toEqual([join(w.storage, 'workspace'), expect.stringContaining(`saved to ${dirname(run.file)}`)]);
     await run.end('words');
-    expect(w.rows().map(({ label, iconPath }) => [label, iconPath.id])).toEqual([['two words.ts', 'circle-large-outline']]);
+    expect(w.rows().map(({ label, iconPath }) => [label, iconPath.id])).toEqual([['two words.ts', 'pass']]);
   });
 
   it('follows the settings of its folder, and the Runs view groups the runs by folder', async () => {

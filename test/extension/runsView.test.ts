@@ -19,8 +19,8 @@ it('lists the runs from the newest, with how each has ended', () => {
   expect(w.rows().map(({ label, contextValue, iconPath, description }) => [label, contextValue, iconPath.id, description])).toEqual([
     ['invalid.ts', 'run failed', 'error', expect.stringMatching(/^\d+ ms · 1\/\d\/2026/)],
     ['report.ts', 'run stopped', 'stop-circle', expect.stringMatching(/^2\.00 s · /)],
-    ['two words.ts', 'run ended', 'circle-large-outline', expect.any(String)],
-    ['broken', 'run unfinished', 'warning', 'cannot be read'],
+    ['two words.ts', 'run ended', 'pass', expect.any(String)],
+    ['broken', 'run unfinished', 'issues', 'cannot be read'],
   ]);
   expect(w.rows()[0].tooltip.split('\n').slice(0, 3)).toEqual(['invalid.ts', w.folder, 'exit code 1']);
 });
@@ -128,11 +128,14 @@ describe('Run Again', () => {
   it('adds up what the buttons of a timeline ask for, for all later runs of this program only', async () => {
     const w = withRun({}, { variablesIn: ['src/**'] }, packages);
     w.remember();
-    const argsAfter = async (id: string, ...args) =>
-      (await w.execute(id, ...args).then(w.nextRun)).args.join(' ').replaceAll(`${w.folder}/`, '');
+    async function argsAfter(id: string, ...args) {
+      const run = await w.execute(id, ...args).then(w.nextRun);
+      await run.end('words');
+      return run.args.join(' ').replaceAll(`${w.folder}/`, '');
+    }
     const further = (packageName: string, name = 'a.ts') =>
       argsAfter('runWithVariables', w.uri(w.file), { files: [w.path(name)], packageName });
-    await argsAfter('runAgainFromTrace', w.uri(w.file), '--profile');
+    await Promise.all([argsAfter('runAgainWith', w.uri(w.file)), w.answer('Record More', ['CPU samples', 'src/**'])]);
     await further('a');
     const both = '--include node_modules/a --include node_modules/b --profile --variables';
     expect(await further('b')).toBe(`${both} --variables-in src/** two words.ts`);
@@ -145,24 +148,23 @@ describe('Run Again', () => {
     const w = withRun({}, { profile: true }, packages);
     w.remember();
     async function choose(labels?: string[]) {
-      const [, { items }] = await Promise.all([
-        w.execute('runAgainWith', w.rows().find(({ id }) => id === w.file).node),
-        w.answer('Run Again: two words.ts', labels),
-      ]);
+      const [, { items }] = await Promise.all([w.execute('runAgainWith', w.uri(w.file)), w.answer('Record More: two words.ts', labels)]);
       return items.map(({ label, picked }) => (picked ? `[${label}]` : label)).join(', ');
     }
-    expect(await choose()).toMatch(/^\[CPU samples], Variables, .*node_modules\/a, node_modules\/b$/);
+    expect(await choose()).toMatch(
+      /^Variables, Variables and packages, Full detail, \[CPU samples], Instances as nodes, node_modules\/a, node_modules\/b$/,
+    );
     expect(w.vscode.window.terminals).toEqual([]);
     await choose(['Variables', 'node_modules/b']);
     expect((await w.nextRun()).args).toEqual(['--include', w.path('node_modules/b'), '--variables', 'two words.ts']);
-    expect(await choose()).toMatch(/^CPU samples, \[Variables], .*\[node_modules\/b], node_modules\/a$/);
+    expect(await choose()).toMatch(/^\[Variables], .*, CPU samples, .*\[node_modules\/b], node_modules\/a$/);
   });
 
   it('records variables, unless a setting rules them out, and links the output to its origin', async () => {
     const w = withRun({}, { recordNames: false, variablesIn: ['src/**'] });
     w.remember();
     await w.execute('runWithVariables');
-    await w.prompt('--variables cannot be used while traceConcurrency.recordNames is false.');
+    await w.prompt('This cannot be recorded while traceConcurrency.recordNames is false.');
     expect(w.vscode.window.terminals).toEqual([]);
     await w.configure('recordNames', undefined);
     await w.execute('runWithVariables');

@@ -72,7 +72,7 @@ describe('import', () => {
     await w.answer('was guessed', 'Change Parser…');
     await expect.poll(w.tabs).toEqual([['hosts.log.ctrace']]);
     expect((await w.answer('A regular expression', '(')).value).toContain('(?<host>');
-    expect(await w.prompt('--parser')).toMatchObject({ kind: 'error', buttons: ['Change Parser…'] });
+    expect(await w.prompt('parser')).toMatchObject({ kind: 'error', buttons: ['Change Parser…'] });
   });
 
   it('takes the files that are dropped on the Runs view', async () => {
@@ -114,9 +114,11 @@ it('Pull from Store… opens what a store has of a time, remembers the store, an
 describe('Compare Traces…', () => {
   const swap = 'In A, deposit resumed at bank.mjs:3 before withdraw resumed at bank.mjs:7.';
 
-  it('shows a swap with the passing run as A, which leads to its source line and to its wait in a timeline', async () => {
+  it('shows a swap with the earlier run as A, which leads to its source line and to its wait in a timeline', async () => {
     const w = openWindow({ settings });
-    const [lucky, unlucky] = ['lucky', 'unlucky'].map((name) => addStoredRun(w.folder, name));
+    const [lucky, unlucky] = ['lucky', 'unlucky'].map((name, day) =>
+      addStoredRun(w.folder, name, { startedAt: `2026-01-0${day + 1}T00:00:00Z` }),
+    );
     await w.execute('compareTraces', w.uri(unlucky), [unlucky, lucky].map(w.uri));
     const [a, b, difference] = w.rows('comparison');
     expect([a.tooltip, b.tooltip, difference.label]).toEqual([lucky, unlucky, swap].map((text) => expect.stringContaining(text)));
@@ -130,7 +132,7 @@ describe('Compare Traces…', () => {
 
   it('in a timeline asks only for the other run, and offers that of the same program first', async () => {
     const w = await openStored('lucky', { settings });
-    addStoredRun(w.folder, 'unlucky');
+    addStoredRun(w.folder, 'unlucky', { startedAt: '2099-01-01T00:00:00Z' });
     addStoredRun(w.folder, 'words', { startedAt: '2100-01-01T00:00:00Z' });
     w.page.send({ kind: 'compare' });
     expect((await w.answer('Select the run to compare with bank.mjs', 'bank.mjs')).labels).toEqual(['bank.mjs', 'two words.ts', 'Browse…']);

@@ -58,9 +58,10 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   const w = await openRun('words');
   await press('Run Again');
   await w.answer('may come from another machine');
-  await press('Run Again with Variables');
-  await w.answer('may come from another machine');
-  await press('Look Deeper');
+  await page.locator('[data-page=run]').getByRole('button', { name: 'Record More…' }).click();
+  await w.answer('may come from another machine', 'Run');
+  expect((await w.answer('Select what to record')).items.filter(({ picked }) => picked)).toMatchObject([{ label: 'Variables' }]);
+  await press('Find a Failure');
   await w.answer('may come from another machine');
   await press('Compare…');
   await w.answer('Select the run to compare with');
@@ -77,12 +78,12 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   await w.answer('words.html');
 });
 
-it('gives Run Again and Break… their words before Compare…, which is then in the menu', async ({ onTestFinished }) => {
+it('gives the commands of a run their words before Compare…, which is then in the menu', async ({ onTestFinished }) => {
   const size = page.viewportSize()!;
   onTestFinished(() => page.setViewportSize(size));
   await page.setViewportSize({ width: 1080, height: 440 });
   await openRun('words');
-  await expect.poll(() => page.locator('.toolbar').innerText()).toMatch(/Run Again\s+Break…/);
+  await expect.poll(() => page.locator('.toolbar').innerText()).toMatch(/Run Again\s+Record More…\s+Find a Failure/);
   expect(await page.locator('.toolbar').innerText()).not.toContain('Compare…');
   await press('More');
   await page.locator('.menu [data-command=compare]').waitFor();
@@ -246,8 +247,8 @@ it('shows the failure of a simulated cluster, and has the commands of the Messag
   expect(readFileSync(w.path('cut.svg'), 'utf8')).toContain('leader');
   await page.locator('.diagram').press('Escape');
   await page.getByRole('tab', { name: 'Messages' }).click();
-  await press('Choose values…');
-  expect((await w.answer('Select what the runs')).labels).toContain('role');
+  await page.locator('[data-key="choose values"]').click();
+  expect((await w.answer('Select what to record')).labels).toContain('role');
   await w.execute('switchView');
   await shown('.view:not(.covered) .timeline');
 });
@@ -274,32 +275,37 @@ it('replays a simulated run with one more fault, and has the buttons of a run th
     .toMatchObject([{ kind: 'lose', node: 'start0', nth: 1 }, { kind: 'next' }, { kind: 'wait', ms: 100 }, { kind: 'quit' }]);
 });
 
-it('offers Find Nodes in an empty Messages view, and runs the program again for that', async () => {
+it('offers to find the nodes in an empty Messages view, and runs the program again for that', async () => {
   const w = await openRun('runners');
   await press('Messages');
-  await shown('.node-offer button', 'Find Nodes');
+  await shown('.node-offer button', 'Record More…');
+  expect(await page.locator('body').textContent()).not.toMatch(/\s--[a-z]/);
   await shown('.page:visible', 'matched nothing');
   await page.getByRole('tab', { name: 'Messages' }).click();
-  await shown('.page:visible', 'To take it back, clear it in Choose values…');
+  await shown('.page:visible', 'To take it back, clear it in Record More…');
   await page.locator('.node-offer button').click();
   await w.answer('may come from another machine', 'Run');
+  await w.answer('Select what to record', ['Instances as nodes']);
   expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'auto']));
 });
 
-it('offers Find Nodes beside the swim-lanes of one thread', async () => {
+it('reveals the line of a finding that is clicked, and leaves the focus in the timeline', async () => {
   const w = await openRun('wrong');
-  await press('Find Nodes');
-  await w.answer('may come from another machine', 'Run');
-  expect((await w.nextRun()).args).toEqual(expect.arrayContaining(['--instances', 'auto']));
+  await w.vscode.window.showTextDocument(w.uri('slow.ts'), { viewColumn: 2, preserveFocus: true });
+  const finding = page.locator('.findings .finding', { hasText: 'Unhandled rejection' });
+  await finding.locator('.covering').click();
+  const marked = () => [...w.decorations].flatMap((type) => type[w.path('wrong.ts')] ?? []).map(({ start }) => start.line + 1);
+  await expect.poll(marked).toEqual([16]);
+  expect(w.vscode.window.activeTextEditor).toBeUndefined();
 });
 
 it('offers to record a field that has changed', async () => {
   const w = await openRun('instances');
   await page.getByRole('tab', { name: 'Messages' }).click();
   await shown('.message-names li', 'takeBaton');
-  await press('Run Again With…');
+  await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
   await w.answer('may come from another machine', 'Run');
-  expect((await w.answer('Select what the runs')).items).toContainEqual(
+  expect((await w.answer('Select what to record')).items).toContainEqual(
     expect.objectContaining({ label: 'handovers', description: 'state of a node, changed in this run' }),
   );
 });

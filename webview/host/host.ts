@@ -2,7 +2,7 @@
 
 import type { NodeAction } from '../../src/model/contract/cluster.ts';
 import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
-import type { RunOrigin } from '../../src/protocol/editorMessages.ts';
+import type { RunOrigin, Suggestion } from '../../src/protocol/editorMessages.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import type { NoteChange, RunNotes } from '../../src/protocol/notes.ts';
 import type { RecordingStart } from '../../src/protocol/recordingStart.ts';
@@ -21,13 +21,13 @@ export interface Sharing {
 }
 
 /** The commands that only an editor has. */
-export type HostCommand = 'stop' | 'runAgain' | 'runAgainWith' | 'breakCluster' | 'maximize';
+export type HostCommand = 'stop' | 'restart' | 'runAgain' | 'recordMore' | 'findFailure' | 'maximize';
 
 /** Those that apply now. */
 export function hostCommandsOf({ editor }: ViewHost, isRunning: boolean): readonly HostCommand[] {
   if (editor === null) return [];
-  if (!isRunning) return ['runAgain', 'runAgainWith', 'breakCluster', 'maximize'];
-  return editor.canStop ? ['stop', 'maximize'] : ['maximize'];
+  if (!isRunning) return ['runAgain', 'recordMore', 'findFailure', 'maximize'];
+  return editor.canStop ? ['stop', 'restart', 'recordMore', 'maximize'] : ['recordMore', 'maximize'];
 }
 
 export interface ViewHost {
@@ -60,18 +60,16 @@ export interface ViewHost {
     readonly canStop: boolean;
     readonly origin: RunOrigin | null;
     run(command: HostCommand): void;
-    runWithVariables(further?: FurtherValues): void;
+    /** Opens the menu of Record More… with this selected. */
+    recordMore(suggestion: Suggestion): void;
+    runWithVariables(further: FurtherValues): void;
+    /** Says which findings are gone and which are new since the last run. */
+    readonly sinceLastRun: HTMLElement;
     /** Shows values beside their source lines; null removes them. */
     showValues(values: CallValues | null): void;
     /** Lets the user export the trace in the format of another tool. */
     exportFormats(): void;
-    /** Runs the program again with `--profile`. */
-    runWithProfile(): void;
-    /** Runs the program again with `--deep`. */
-    lookDeeper(): void;
     actOnNode(action: NodeAction, start: number): void;
-    /** Runs the program again with these nodes, and remembers them for it. */
-    findNodes(): void;
     debugRecording(start: RecordingStart): void;
     /** Highlights the line of a step, and leaves the focus in the view. Null removes the highlight. */
     markLine(location: SourceLocation | null): void;

@@ -111,7 +111,7 @@ export const commands: readonly Command[] = [
   { id: 'hideIdle', title: translatable('Hide idle lanes'), group: 'View', keys: ['i'] },
   { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['g'] },
   { id: 'pause', title: translatable('Freeze the view while recording goes on'), group: 'View', keys: ['u'] },
-  { id: 'lookCloser', title: translatable('Look closer for a few seconds'), group: 'View', keys: ['k'] },
+  { id: 'lookCloser', title: translatable('Record in full detail for a few seconds'), group: 'View', keys: ['k'] },
   { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'] },
   { id: 'table', title: translatable('Show or hide the table of requests'), group: 'View', keys: ['q'] },
   { id: 'ownLanes', title: translatable('Show only the selected request or test'), group: 'View', keys: ['z'] },

@@ -33,11 +33,11 @@ export function fieldSection(fields: TraceFields | undefined, editor: ViewHost['
             : null,
         ]
       : [
-          unmatchedOptions > 0 ? hint(t('A saved choice has matched nothing. To take it back, clear it in Choose values…')) : null,
+          unmatchedOptions > 0 ? hint(t('A saved choice has matched nothing. To take it back, clear it in Record More…')) : null,
           element(
             'p',
             {},
-            button({ class: 'link', 'data-key': 'choose values' }, () => editor.run('runAgainWith'), t('Choose values…')),
+            button({ class: 'link', 'data-key': 'choose values' }, () => editor.run('recordMore'), t('Record More…')),
           ),
           states.length === 0 ? hint(t('For the state of a node, right-click a variable in your code and choose Show in Messages.')) : null,
         ];

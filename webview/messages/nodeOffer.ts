@@ -17,5 +17,8 @@ export function lacksNodes(diagram: DiagramState['diagram'], { ended, isImported
 
 export function nodeOffer(editor: ViewHost['editor']): readonly HTMLElement[] {
   const text = t('If the nodes are objects in one thread, --instances auto finds them. It runs the program twice.');
-  return [element('p', {}, ...withWholeOptions(text)), ...(editor === null ? [] : [button({}, () => editor.findNodes(), t('Find Nodes'))])];
+  return [
+    element('p', {}, ...withWholeOptions(text)),
+    ...(editor === null ? [] : [button({}, () => editor.recordMore('instances'), t('Record More…'))]),
+  ];
 }

@@ -26,7 +26,7 @@ import { createTimings } from '../view/timings.ts';
 import { followViewHeight } from '../view/viewHeight.ts';
 import { createViewPanels } from '../view/viewPanels.ts';
 import { applyArrangement, captureArrangement, inheritedMessages } from './arrangement.ts';
-import { addViewTools, canLookCloser } from './viewTools.ts';
+import { addViewTools } from './viewTools.ts';
 
 /**
  * Shows the trace of `source` in `root`. The page is built while the source still reads, and is inert until the trace's overview is known.
@@ -100,7 +100,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
   const selectionText = showSelectionDetails(context, panels, live, trace);
-  showStory(context, panels, trace);
+  showStory(context, panels);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
     minimap: panels.minimap.element,
@@ -133,9 +133,7 @@ function showLiveState(parts: ViewParts): void {
   const { context, panels, live, painter } = parts;
   const { shownState } = live;
   panels.status.showRecordingState(shownState);
-  panels.toolbar.showRecordingState(
-    shownState === null ? null : { following: live.following.isActive, paused: shownState.paused, canLookCloser: canLookCloser(parts) },
-  );
+  panels.toolbar.showRecordingState(shownState === null ? null : { following: live.following.isActive, paused: shownState.paused });
   panels.toolbar.showHostCommands(hostCommandsOf(context.host, live.updates?.state.live ?? false));
   // An update in progress repaints the lanes itself.
   if (!live.updates?.isUpdating) context.frames.request(painter.paintScene);

@@ -1,4 +1,4 @@
-// The tools of an open view: measuring, notes, sharing, comparing and Look Closer.
+// The tools of an open view: measuring, notes, sharing, comparing, and full detail for a while.
 
 import { stepsSvg } from '../../src/interchange/stepsSvg.ts';
 import { defaultLookNs } from '../../src/model/contract/levels.ts';
@@ -60,6 +60,6 @@ function stepExportButtons({ context: { store, host }, trace }: ViewParts): read
   return [button({ class: 'outlined', title: t('Save the steps as SVG') }, save, 'SVG')];
 }
 
-export function canLookCloser({ context, live, trace }: ViewParts): boolean {
+function canLookCloser({ context, live, trace }: ViewParts): boolean {
   return context.host.lookCloser !== null && live.shownState?.live === true && trace.overview.level !== 'full';
 }

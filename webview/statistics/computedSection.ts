@@ -30,8 +30,7 @@ function samplesSection(
 }
 
 function offerSection({ host: { editor } }: SummaryContext): Child {
-  const text =
-    editor === null ? t('This run mostly computes. Record it with --profile to see in which functions.') : t('This run mostly computes.');
-  const again = editor && button({ class: 'link', 'data-key': 'profile' }, () => editor.runWithProfile(), t('Run again with CPU samples'));
+  const text = t('This run mostly computes. Record it with --profile to see in which functions.');
+  const again = editor && button({ class: 'link', 'data-key': 'profile' }, () => editor.recordMore('profile'), t('Record More…'));
   return section(t('CPU time by function'), null, element('p', {}, text, again && ' ', again));
 }

@@ -18,11 +18,8 @@ export function recordingOffer({ values, isImported, isSimulated }: Overview, { 
   const action =
     editor === null
       ? t('Use run --variables, or run --deep to include packages.')
-      : button({ class: 'outlined', title }, () => editor.runWithVariables(), t('Run Again with Variables'));
-  const deepTitle = t('Starts the program anew, and records the calls and values of its packages too.');
-  const deeper =
-    editor === null || isSimulated ? null : button({ class: 'outlined', title: deepTitle }, () => editor.lookDeeper(), t('Look Deeper'));
-  return section(t('Wrong result?'), null, element('p', {}, text), element('p', {}, action, ' ', deeper));
+      : button({ class: 'outlined', title }, () => editor.recordMore('variables'), t('Record More…'));
+  return section(t('Wrong result?'), null, element('p', {}, text), element('p', {}, action));
 }
 
 /** @param field - from {@link createValueField}. It outlives the updates of a live trace, and so does its text */

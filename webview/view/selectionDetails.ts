@@ -11,9 +11,9 @@ import { selectionPage } from '../panels/selection/selectionPage.ts';
 import { screenReaderText } from '../panels/selection/selectionText.ts';
 import { stepSection, stepText } from '../panels/selection/stepSection.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
-import { hasFindingArrived, withoutShownFinding } from '../state/currentFinding.ts';
+import { currentFinding, hasFindingArrived, withoutShownFinding } from '../state/currentFinding.ts';
 import { currentStepOf } from '../state/currentStep.ts';
-import { pictureOf } from '../state/viewState.ts';
+import { pictureOf, type ViewState } from '../state/viewState.ts';
 import type { CurrentTrace } from './currentTrace.ts';
 import type { LiveMode } from './live/liveMode.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -36,11 +36,7 @@ export function showSelectionDetails(
     debugButton: () => debugButton(context, trace.overview),
     keyOf: (command) => keyLabel(commands.find(({ id }) => id === command)?.keys[0] ?? ''),
   };
-  let marked: SourceLocation | null = null;
-  const markLine = (location: SourceLocation | null): void => {
-    if (location !== marked) context.host.editor?.markLine(location);
-    marked = location;
-  };
+  const markLine = createLineMarker(context);
   store.subscribe((now, before) => {
     const { detail, causes, pair, reference } = now;
     const isSameAxis = detail === null || (pictureOf(now) === undefined) === (pictureOf(before) === undefined);
@@ -49,7 +45,7 @@ export function showSelectionDetails(
     const step = pair === null ? currentStepOf(now) : -1;
     const picture = step < 0 ? undefined : pictureOf(now);
     // A debugger selects steps too, and marks its own line.
-    markLine((document.hasFocus() && picture?.steps[step].location) || null);
+    markLine(document.hasFocus() ? lineToMark(now, picture?.steps[step].location) : null);
     afterPress(side.pages.selection, () =>
       replacePage(
         side,
@@ -68,6 +64,27 @@ export function showSelectionDetails(
     if (!live.updates?.isUpdating && (pair !== null || !document.activeElement?.closest('.outline'))) announcer.announce(announcement);
   });
   return description;
+}
+
+/** The first evidence of a finding stands for the finding. Its other evidence has lines of its own in the picture of steps. */
+function lineToMark(state: ViewState, ofStep: SourceLocation | null | undefined): SourceLocation | null {
+  const current = currentFinding(state);
+  const ofFinding = current?.finding.location ?? null;
+  const isVisited = current?.position === 0 && current.finding.id === state.visitedFinding;
+  return (isVisited ? (ofFinding ?? ofStep) : (ofStep ?? ofFinding)) ?? null;
+}
+
+/** Live updates repeat a line, which must not scroll the editor. Once the user has been elsewhere, the same line is revealed again. */
+function createLineMarker({ host }: ViewContext): (location: SourceLocation | null) => void {
+  let marked = 'null';
+  addEventListener('blur', () => {
+    if (marked !== 'null') marked = '';
+  });
+  return (location) => {
+    const wanted = JSON.stringify(location);
+    if (wanted !== marked) host.editor?.markLine(location);
+    marked = wanted;
+  };
 }
 
 /** Keeps the focus in the panel, and the same parts expanded. */

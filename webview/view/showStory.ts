@@ -8,20 +8,14 @@ import { button, type Child, element } from '../dom/element.ts';
 import { keyHint } from '../dom/sections.ts';
 import { keyLabel } from '../input/commands.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
-import { nodesSection } from '../panels/run/nodesSection.ts';
 import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import { currentFinding } from '../state/currentFinding.ts';
 import type { ViewState } from '../state/viewState.ts';
-import type { CurrentTrace } from './currentTrace.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
-export function showStory(
-  context: ViewContext,
-  { side: { pages, computed, values, element: panel }, commands }: ViewPanels,
-  trace: CurrentTrace,
-): void {
+export function showStory(context: ViewContext, { side: { pages, computed, values, element: panel }, commands }: ViewPanels): void {
   const { store, announcer } = context;
   const actions = createStoryActions(context);
   const key = commands.find(({ id }) => id === 'nextFinding')?.keys.at(0);
@@ -31,9 +25,13 @@ export function showStory(
   makeRoomFor(card, panel, context);
   const openRequest: typeof actions.select = (request) => void context.ownLanes.open(request).catch(context.onError);
   const showPages = (state: ViewState): void => {
-    const sections = { hint: hint(), wrongResult: values.run, computed: computed.run };
-    const nodes = state.story === null || state.swimLanes === null ? null : nodesSection(trace.overview, context.host.editor);
-    afterPress(pages.run, () => updatePage(pages.run, ...findingsPage(state, actions, sections), nodes));
+    const sections = {
+      hint: hint(),
+      sinceLastRun: context.host.editor?.sinceLastRun ?? null,
+      wrongResult: values.run,
+      computed: computed.run,
+    };
+    afterPress(pages.run, () => updatePage(pages.run, ...findingsPage(state, actions, sections)));
     afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections, openRequest)));
   };
   showPages(store.get());

@@ -18,7 +18,7 @@ import { type MemoryOperation, type ProcessMemory, sharedMemoryOf } from './shar
 export type Race = Conflict & { count: number };
 
 const reasons: Readonly<Record<MemoryDoubt | 'records' | 'identity' | 'thread' | 'size', string>> = {
-  'no variables': 'in the memory that your code shares between threads. To check it, use run --variables, or Run Again with Variables',
+  'no variables': 'in the memory that your code shares between threads. To check it, use run --variables, or Record More… in the editor',
   budget: `after the first ${maxMemorySteps / 1000},000 operations on shared memory. Try fewer rounds`,
   WebAssembly: 'because WebAssembly has shared memory, and can order threads without records',
   addon: 'because a native addon was loaded, which can order threads without records',

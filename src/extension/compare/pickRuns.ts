@@ -4,18 +4,20 @@ import * as vscode from 'vscode';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import { pathOf } from '../pathOf.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
-import { nameOfRun } from '../runName.ts';
+import { isOfSearch, nameOfRun } from '../runName.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles } from './shownComparison.ts';
 
-/** Asks for the runs that `selected` lacks. A is the run that succeeded, or else the older one. Resolves to null if the user cancels. */
+/** Asks for the runs that `selected` lacks. A is the earlier one. Resolves to null if the user cancels. */
 export async function pickRuns(view: RunsView, selected: readonly string[]): Promise<ComparedFiles | null> {
   const [one, other] = selected.map(readRunAt);
   const first = one ?? (await pickFirst(view));
   const second = first && (other ?? (await pickPartner(view, first)));
   if (first === null || second === null) return null;
   const startOf = ({ manifest }: ListedRun): string => manifest?.startedAt ?? '';
-  const isInOrder = hasSucceeded(first) === hasSucceeded(second) ? startOf(first) <= startOf(second) : hasSucceeded(first);
+  // A search records its runs in any order, and the one that passed is the reference.
+  const isSearchPair = isOfSearch(first) && isOfSearch(second) && hasSucceeded(first) !== hasSucceeded(second);
+  const isInOrder = isSearchPair ? hasSucceeded(first) : startOf(first) <= startOf(second);
   return isInOrder ? { A: first.file, B: second.file } : { A: second.file, B: first.file };
 }
 

@@ -37,12 +37,22 @@ export interface TimelineDebugger {
   handle(trace: vscode.Uri, request: DebugRequest): Promise<void>;
 }
 
+/** What a timeline needs to know about the run before its own. */
+export interface RunHistory {
+  readonly onChange: vscode.Event<void>;
+  /** Null for the first run of a program. */
+  earlierTrace(trace: vscode.Uri): vscode.Uri | null;
+  /** Null if there is nothing to say. */
+  describeChanges(trace: vscode.Uri): string | null;
+}
+
 interface PageDependencies {
   readonly context: vscode.ExtensionContext;
   readonly timelines: Timelines;
   readonly debug: TimelineDebugger;
   readonly values: { show(timeline: Timeline, values: CallValues | null, sources?: RecordedSources): void };
   readonly titles: DeclaredTitles;
+  readonly history: RunHistory;
   readonly log: () => vscode.LogOutputChannel;
 }
 
@@ -50,7 +60,7 @@ export type ConnectPage = (trace: OpenedTrace, place: TimelinePlace) => void;
 
 /** Loads the page, and serves it until the place closes. */
 export function connectPage(
-  { context, timelines, debug, values, titles, log }: PageDependencies,
+  { context, timelines, debug, values, titles, history, log }: PageDependencies,
   trace: OpenedTrace,
   place: TimelinePlace,
 ): void {
@@ -62,6 +72,8 @@ export function connectPage(
   const debugListener = debug.onChange(postDebugState);
   const showTitle = (): void => place.showTitle(timelineTitle(trace.uri, titles));
   const titleListener = titles.onChange(showTitle);
+  const postChanges = (): void => post({ kind: 'sinceLastRun', text: history.describeChanges(trace.uri) });
+  const historyListener = history.onChange(postChanges);
   const markedLine = new MarkedLine();
   let view: number | null = null;
 
@@ -76,6 +88,7 @@ export function connectPage(
         post({ kind: 'opened', live: event.live, canStop: trace.isStartedHere, notes, origin: originOf(trace.uri), handedOver });
         values.show(timeline, null);
         postDebugState();
+        postChanges();
         timeline.opened();
         showTitle();
       } else {
@@ -119,21 +132,18 @@ export function connectPage(
         return void savePicture(trace.uri, 'png', Buffer.from(message.base64, 'base64'));
       case 'openCpuProfile':
         return void openCpuProfile(message.text, context.globalStorageUri);
-      case 'lookDeeper':
-        return void vscode.commands.executeCommand('traceConcurrency.lookDeeper', trace.uri);
-      case 'runWithProfile':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, '--profile');
       case 'actOnNode':
         return actOnNode(pathOf(trace.uri), message.action, message.start);
       case 'vary':
         return void vscode.commands.executeCommand('traceConcurrency.varySimulatedRun', trace.uri, message.variation);
       case 'takeStep':
         return void vscode.commands.executeCommand('traceConcurrency.takeStep', trace.uri, message.request);
-      case 'runAgainWith':
-      case 'breakCluster':
-        return void vscode.commands.executeCommand(`traceConcurrency.${message.kind}`, trace.uri);
-      case 'findNodes':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri, '--instances');
+      case 'recordMore':
+        return void vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace.uri, message.suggestion);
+      case 'findFailure':
+        return void vscode.commands.executeCommand('traceConcurrency.findFailure', trace.uri);
+      case 'compareWithLast':
+        return compareWithLast(trace.uri, history);
       case 'compare':
         return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
       case 'findHolders':
@@ -144,6 +154,7 @@ export function connectPage(
         return void vscode.commands.executeCommand('traceConcurrency.debugRecording', trace.uri, message);
       case 'stop':
         return void vscode.commands.executeCommand('traceConcurrency.stopRunOfTrace', trace.uri);
+      case 'restart':
       case 'runAgain':
         return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri);
       case 'runWithVariables':
@@ -176,12 +187,18 @@ export function connectPage(
     messageListener.dispose();
     debugListener.dispose();
     titleListener.dispose();
+    historyListener.dispose();
     markedLine.dispose();
     if (view !== null) trace.removeView(view);
   });
   webview.html = timelinePage(webview, extensionUri, place.kind);
   // The worker needs about as long as the webview to start.
   trace.prepare();
+}
+
+function compareWithLast(trace: vscode.Uri, history: RunHistory): void {
+  const earlier = history.earlierTrace(trace);
+  void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace, earlier === null ? undefined : [earlier, trace]);
 }
 
 function originOf(trace: vscode.Uri): RunOrigin | null {

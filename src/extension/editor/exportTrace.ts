@@ -9,6 +9,7 @@ import { exportFormats } from '../../interchange/exportFormats.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
 import { valuesLeftOutText } from '../../report/valueTexts.ts';
+import { t } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
 import { runCommandLine } from '../runCommandLine.ts';
@@ -25,7 +26,7 @@ interface ExportRequest {
 
 /** Asks for a format and a file, then exports the trace. */
 export async function exportTrace(trace: vscode.Uri, dist: string): Promise<void> {
-  const formats = exportFormats.map(({ description, ...format }) => ({ ...format, detail: vscode.l10n.t(description) }));
+  const formats = exportFormats.map(({ description, ...format }) => ({ ...format, detail: t(description) }));
   const chosen = await vscode.window.showQuickPick<(typeof formats)[number] | vscode.QuickPickItem>([...formats, ...contentNotice()], {
     placeHolder: vscode.l10n.t('Select the export format for {0}', basename(pathOf(trace))),
   });

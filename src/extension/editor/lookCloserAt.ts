@@ -1,4 +1,4 @@
-// The action of Look Closer: records a running program in full detail for a few seconds.
+// Records a running program in full detail for a few seconds.
 
 import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';

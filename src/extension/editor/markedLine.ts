@@ -1,4 +1,4 @@
-// Highlights the line of the selected step in its editor, as a debugger does for its stack frame.
+// Highlights the line of the selected step or finding in its editor, as a debugger does for its stack frame.
 
 import * as vscode from 'vscode';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';

@@ -10,6 +10,7 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import { packNumbers } from '../../protocol/jsonNumbers.ts';
 import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import { editorWording } from '../../text/editorWording.ts';
 import { setLocale } from '../../text/translate.ts';
 import { openBytes } from '../../viewmodel/openBytes.ts';
 import { setInvariants } from '../../viewmodel/openTrace.ts';
@@ -19,7 +20,7 @@ import { type CreateSource, followTrace } from './followTrace.ts';
 import type { FromWorker, InvariantsFile, ToWorker } from './workerMessages.ts';
 
 const { texts, language } = workerData as ReturnType<typeof displayLanguage>;
-setLocale(texts, language);
+setLocale(texts, language, editorWording);
 
 function useInvariants(file: InvariantsFile): void {
   let loaded: readonly Invariant[] | undefined;

@@ -1,5 +1,6 @@
-// The commands Make This Test Fail and Make This File Fail, and those of their result.
+// The commands that search the schedules of a test or a program, and those of their result.
 
+import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { FoundFailure } from '../../model/schedule/report.ts';
 import { type PassingOrder, readPassingOrder } from '../../protocol/passingOrder.ts';
@@ -12,11 +13,10 @@ import type { OpenedTrace } from '../editor/openedTrace.ts';
 import { revealSource } from '../editor/revealSource.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
-import { currentFile, type Program, programOfFile } from '../program.ts';
+import { currentFile, type Program } from '../program.ts';
 import { openWideTimeline } from '../runs/openRunTimeline.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
-import { findTestLines } from '../tests/findTestLines.ts';
-import { testAtLine, testOfTarget } from '../tests/testAtCursor.ts';
+import { programOfSource, testOfTarget } from '../tests/testAtCursor.ts';
 import { completeSearchStep } from '../walkthrough.ts';
 import { type Exploration, type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
@@ -29,7 +29,9 @@ export function exploreCommands(
   dependencies: RunDependencies,
   timelines: Timelines,
   debugRuns: DebugRuns,
-): Readonly<Record<ResultCommand | 'makeTestFail' | 'makeFileFail' | 'closeExploration', CommandHandler>> {
+): Readonly<Record<ResultCommand | 'makeTestFail' | 'makeFileFail' | 'closeExploration', CommandHandler>> & {
+  readonly exploreProgram: (program: Program) => Promise<void>;
+} {
   const { context } = dependencies;
   const view = new ExplorationView(dependencies);
   context.subscriptions.push(view);
@@ -44,6 +46,7 @@ export function exploreCommands(
   return {
     makeTestFail: async (target, line) => exploreChosen(await chooseTest(dist, target, line)),
     makeFileFail: async (target) => exploreChosen(await chooseFile(dist, target)),
+    exploreProgram: (program) => explore({ program: toExplored(program, mainFileOf(program)) }),
     async exploreAgain() {
       if (view.shown !== null) await explore({ program: view.shown.program, seed: view.shown.seed, runs: view.shown.runs });
     },
@@ -138,9 +141,14 @@ async function chooseTest(dist: string, target: unknown, line: unknown): Promise
 async function chooseFile(dist: string, target: unknown): Promise<ExploredProgram | undefined> {
   const file = await currentFile(target instanceof vscode.Uri ? target : undefined);
   if (file === null) return undefined;
-  const hasTests = findTestLines((await vscode.workspace.openTextDocument(file)).getText()).length > 0;
-  const program = hasTests ? await testAtLine(dist, file, null) : programOfFile(file);
+  const program = await programOfSource(dist, file);
   return program && toExplored(program, file);
+}
+
+/** The last source file of a command is its test or its script. One without any, such as an npm script, is defined by its package. */
+function mainFileOf({ kind, args, cwd }: Program): vscode.Uri {
+  const file = kind === 'program' ? args[0] : args.findLast((word) => /^[^-].*\.[cm]?[jt]sx?$/.test(word));
+  return vscode.Uri.file(resolve(cwd, file ?? 'package.json'));
 }
 
 /** A file of node:test also runs without `--test`. That saves a process in each run, and one that no debugger can attach to. */

@@ -9,6 +9,7 @@ import type { ExplorationProgress, ExplorationReport } from '../../model/schedul
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { formatCount } from '../../text/format.ts';
+import { reword } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { plainText } from '../plainText.ts';
 import type { Program } from '../program.ts';
@@ -131,7 +132,7 @@ export function launchCommand(
   });
   const error = once(started.child, 'close').then(
     ([code, signal]) =>
-      new Error(plainText(said.trim().replace(/^trace-concurrency: /, '')) || `${subcommand} ended with ${signal ?? code}`),
+      new Error(plainText(reword(said.trim().replace(/^trace-concurrency: /, ''))) || `${subcommand} ended with ${signal ?? code}`),
     (failure: Error) => failure,
   );
   return { ...started, error };

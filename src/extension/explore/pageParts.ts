@@ -3,7 +3,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { ExplorationReport } from '../../model/schedule/report.ts';
 import type { Line, Paragraph } from '../../report/reportLines.ts';
-import { t } from '../../text/translate.ts';
+import { reword, t } from '../../text/translate.ts';
 
 export function pageOf(language: string, parts: readonly string[]): string {
   return `<!doctype html>
@@ -28,7 +28,9 @@ export function linesAsHtml(paragraphs: readonly Paragraph[], linkStory: (text: 
     return [kind === 'step' ? `<ol>${items.join('')}</ol>` : `<ul>${items.join('')}</ul>`];
   };
   return paragraphs.flatMap((lines) => {
-    const shown = lines.map((line) => ({ ...line, text: line.editorText ?? line.text })).filter((line) => line.text !== '');
+    const shown = lines
+      .map((line) => ({ ...line, text: line.kind === 'error' ? line.text : reword(line.editorText ?? line.text) }))
+      .filter((line) => line.text !== '');
     return shown.flatMap(blocksOf);
   });
 }

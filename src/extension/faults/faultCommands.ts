@@ -1,4 +1,4 @@
-// The commands Break This Cluster, Run Step by Step and Replay Schedule, and those of their result.
+// The search for faults, the commands Run Step by Step and Replay Schedule, and those of their result.
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';

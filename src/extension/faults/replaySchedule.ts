@@ -76,7 +76,7 @@ async function enterDuration({ kind }: Variation): Promise<number | undefined> {
   return text === undefined ? undefined : msOf(text);
 }
 
-/** For the terminal and the debugger of Make This Test Fail, which stops at the lines of the first and the last sentence. */
+/** For the terminal and the debugger of a search of schedules, which stops at the lines of the first and the last sentence. */
 export async function asExploration({ schedule, sentences }: ToldRun, context: vscode.ExtensionContext): Promise<FailedExploration | null> {
   const opened = await openSchedule(schedule);
   const launcher = opened && (await prepareLauncher(opened.program, context));

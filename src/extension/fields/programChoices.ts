@@ -47,11 +47,11 @@ export async function changeChoices(program: Program, memory: vscode.Memento, { 
 export function canRecord(all: readonly Choice[], added: readonly Choice[], folder: Program['folder']): boolean {
   const { invalid, ruledOut } = recordingOf(all);
   const isNew = (option: string): boolean => valuesOf(added, option).length > 0;
-  const [option, obstacle] = [...ruledOut].find(([each]) => isNew(each)) ?? [];
+  const [, obstacle] = [...ruledOut].find(([each]) => isNew(each)) ?? [];
   if (obstacle !== undefined) {
     const setting = recordingOptions[obstacle]!.setting!;
     const value = JSON.stringify(vscode.workspace.getConfiguration(settingsSection, folder?.uri).get(setting));
-    showWithSetting(vscode.l10n.t('{0} cannot be used while {1} is {2}.', `--${option}`, `${settingsSection}.${setting}`, value), setting);
+    showWithSetting(vscode.l10n.t('This cannot be recorded while {0} is {1}.', `${settingsSection}.${setting}`, value), setting);
   } else if (invalid.some(isNew))
     void vscode.window.showWarningMessage(
       vscode.l10n.t('Choose at most {0} values and {0} states, with names of up to {1} characters.', maxValueFields, maxNameLength),

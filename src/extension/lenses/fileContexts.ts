@@ -20,7 +20,7 @@ export function registerFileContexts(): vscode.Disposable {
     const lacksTests = isRead && findTestLines(text).length === 0;
     void vscode.commands.executeCommand('setContext', `${settingsSection}.fileLacksTests`, lacksTests);
     void vscode.commands.executeCommand('setContext', `${settingsSection}.fileIsServer`, lacksTests && isServer(text));
-    void vscode.commands.executeCommand('setContext', `${settingsSection}.fileIsInApp`, appOf(document?.uri) !== undefined);
+    void vscode.commands.executeCommand('setContext', `${settingsSection}.fileIsInApp`, lacksTests && appOf(document?.uri) !== undefined);
   };
   update();
   return vscode.Disposable.from(

@@ -1,10 +1,11 @@
-// The code lenses that run a program, above its entry point, or make it fail, also above asynchronous tests.
+// The code lenses that run a program or a test, or search for its failure.
 
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
 import { isPackageFile, settingsSection } from '../settings.ts';
 import { appOf } from '../subproject.ts';
-import { findTestLines } from '../tests/findTestLines.ts';
+import { findTestLines, type TestLine } from '../tests/findTestLines.ts';
+import { needsRunner } from '../tests/testAtCursor.ts';
 import { maxTextLength } from './fileContexts.ts';
 import { findEntry } from './findEntry.ts';
 import { isRoute, isServer } from './isServer.ts';
@@ -33,22 +34,28 @@ function lensesOf(document: vscode.TextDocument): vscode.CodeLens[] {
   const { uri } = document;
   const text = document.getText();
   const tests = text.length > maxTextLength ? [] : findTestLines(text);
-  const tooltip = vscode.l10n.t('Run it with its timers and I/O in other orders, until it fails');
-  const testTitle = `$(arrow-swap) ${vscode.l10n.t('Make This Test Fail')}`;
-  const testLenses = tests.filter(({ isAsync }) => isAsync).map(({ line }) => lensAt(line, 'makeTestFail', testTitle, tooltip, uri, line));
+  if (tests.length > 0 && needsRunner(document)) return tests.flatMap((test) => lensesOfTest(uri, test));
+
   const entry = entryOf(document);
-  if (entry === null) return testLenses;
-  const runTooltip = vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline');
-  const runsApp = tests.length === 0 && appOf(uri) !== undefined;
-  const run = lensAt(
-    entry,
-    runsApp ? 'runApp' : 'runCurrentFile',
-    `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`,
-    runTooltip,
-    uri,
-  );
-  if (tests.length > 0 || isServer(text) || isRoute(document.lineAt(entry).text)) return [run, ...testLenses];
-  return [run, lensAt(entry, 'makeFileFail', `$(arrow-swap) ${vscode.l10n.t('Make This File Fail')}`, tooltip, uri)];
+  if (entry === null) return [];
+  const tooltip = vscode.l10n.t('Run this program and show its processes, threads and async functions on a timeline');
+  const run = lensAt(entry, appOf(uri) === undefined ? 'runCurrentFile' : 'runApp', runTitle(), tooltip, uri);
+  const neverEnds = isServer(text) || isRoute(document.lineAt(entry).text);
+  return neverEnds ? [run] : [run, searchLens(entry, uri)];
+}
+
+function lensesOfTest(uri: vscode.Uri, { line, isAsync }: TestLine): vscode.CodeLens[] {
+  const run = lensAt(line, 'runTest', runTitle(), vscode.l10n.t('Run this test and show it on a timeline'), uri, line);
+  return isAsync ? [run, searchLens(line, uri, line)] : [run];
+}
+
+function runTitle(): string {
+  return `$(graph-scatter) ${vscode.l10n.t('Run with Timeline')}`;
+}
+
+function searchLens(line: number, ...args: unknown[]): vscode.CodeLens {
+  const tooltip = vscode.l10n.t('Run it with its timers and I/O in other orders, until it fails');
+  return lensAt(line, 'findFailure', `$(arrow-swap) ${vscode.l10n.t('Find a Failure')}`, tooltip, ...args);
 }
 
 function lensAt(line: number, id: string, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {

@@ -1,4 +1,4 @@
-// Shows the times of the last run in the source code: a code lens above each async function, and an inlay hint after each await.
+// Shows the times of the last run in the source code: a code lens above each async function, an inlay hint after each await, and a highlight on the slowest ones.
 
 import { statSync } from 'node:fs';
 import * as vscode from 'vscode';
@@ -17,7 +17,19 @@ const showCommand = `${settingsSection}.showTiming`;
 export function registerTimingLenses(last: LastTimings, timelines: Timelines): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const selector = { scheme: 'file' };
+  let highlight: vscode.TextEditorDecorationType | undefined;
+  const markSlowLines = (): void => {
+    for (const editor of vscode.window.visibleTextEditors) {
+      const lines = slowLinesOf(editor.document, last.of(editor.document.uri));
+      if (lines.length > 0) highlight ??= createHighlight();
+      if (highlight !== undefined) editor.setDecorations(highlight, lines);
+    }
+  };
   return vscode.Disposable.from(
+    { dispose: () => highlight?.dispose() },
+    changed.event(markSlowLines),
+    vscode.window.onDidChangeVisibleTextEditors(markSlowLines),
+    vscode.workspace.onDidChangeTextDocument(({ document }) => last.of(document.uri) !== undefined && markSlowLines()),
     last,
     changed,
     last.onChange(() => changed.fire()),
@@ -61,6 +73,20 @@ function hintsOf(document: vscode.TextDocument, timings: FileTimings | undefined
   });
 }
 
+function createHighlight(): vscode.TextEditorDecorationType {
+  return vscode.window.createTextEditorDecorationType({
+    isWholeLine: true,
+    backgroundColor: new vscode.ThemeColor('editor.findMatchHighlightBackground'),
+    overviewRulerColor: new vscode.ThemeColor('editorOverviewRuler.findMatchForeground'),
+  });
+}
+
+function slowLinesOf(document: vscode.TextDocument, timings: FileTimings | undefined): vscode.Range[] {
+  if (timings === undefined || isOutdated(document, timings)) return [];
+  const slowest = sitesIn(document, timings, 'await').filter(({ isSlowest }) => isSlowest);
+  return slowest.map(({ location: { line } }) => new vscode.Range(line - 1, 0, line - 1, 0));
+}
+
 /** From left to right. */
 function sitesIn({ lineCount }: vscode.TextDocument, { sites }: FileTimings, wanted: SiteTiming['kind']): readonly SiteTiming[] {
   return sites
@@ -74,7 +100,10 @@ function commandFor({ trace, isExcerpt }: FileTimings, site: SiteTiming, prefix:
     command: showCommand,
     arguments: [trace, site.location],
     title: isExcerpt ? vscode.l10n.t('{0} (in the last part of the run)', title) : title,
-    tooltip: vscode.l10n.t('Median times in the last run. Opens the timeline.'),
+    tooltip:
+      site.kind === 'await'
+        ? vscode.l10n.t('Times in the last run. The lines that waited longest are highlighted. Opens the timeline.')
+        : vscode.l10n.t('Median times in the last run. Opens the timeline.'),
   };
 }
 

@@ -5,19 +5,23 @@ import { minCountForP99 } from '../../protocol/statistics.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 
-/** `12 calls · ran 40 µs (max 1.2 ms) · waited 31 ms (max 210 ms) · 1 still waiting`; for an await, `12× waited 31 ms (max 210 ms)`. */
-export function timingText({ kind, ended, pending, running, waiting }: SiteTiming): string {
+/** `12 calls · ran 40 µs (max 1.2 ms) · waited 31 ms (max 210 ms) · 1 still waiting`; for an await, `12× waited 580 ms in total (max 210 ms)`. */
+export function timingText({ kind, ended, pending, running, waiting, waitedNs }: SiteTiming): string {
   const time = ({ medianNs, p99Ns, maxNs }: Percentiles): string => {
     const slow = ended < minCountForP99 ? `max ${formatDuration(maxNs)}` : `p99 ${formatDuration(p99Ns)}`;
     // The median of two would be the shorter one.
     if (ended === 2) return t('{0} and {1}', formatDuration(medianNs), formatDuration(maxNs));
     return ended === 1 ? formatDuration(medianNs) : `${formatDuration(medianNs)} (${slow})`;
   };
-  const times = kind === 'await' && ended > 1 ? `${formatCount(ended)}× ` : '';
+  // The median of an await hides the few waits that took its time.
+  const waited = (times: Percentiles): string =>
+    kind === 'await' && ended > 1
+      ? t('{0}× waited {1} in total (max {2})', formatCount(ended), formatDuration(waitedNs), formatDuration(times.maxNs))
+      : t('waited {0}', time(times));
   const parts = [
     kind === 'function' && translateCount(ended + pending, 'call', 'calls'),
     running !== null && t('ran {0}', time(running)),
-    waiting !== null && times + t('waited {0}', time(waiting)),
+    waiting !== null && waited(waiting),
     pending > 0 && t('{0} still waiting', formatCount(pending)),
   ];
   return parts.filter((part) => part !== false).join(' · ');

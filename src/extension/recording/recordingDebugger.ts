@@ -49,7 +49,7 @@ export class RecordingDebugger implements vscode.Disposable {
     const open = await vscode.window.withProgress(progress, () => openRecording(this.#traces.acquire(trace), isStart(start) ? start : {}));
     if (open !== null) return this.#launch({ ...open, trace });
     void vscode.window.showInformationMessage(
-      vscode.l10n.t('This trace has no values to step through. Choose Run Again with Variables first.'),
+      vscode.l10n.t('This trace has no values to step through. Choose Record More… and select Variables first.'),
     );
   }
 

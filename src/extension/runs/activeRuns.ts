@@ -11,14 +11,19 @@ export class ActiveRuns implements vscode.Disposable {
   readonly #endedWithoutTrace = new Map<string, ActiveRun>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onChange: vscode.Event<void> = this.#changed.event;
-  readonly #started = new vscode.EventEmitter<void>();
-  readonly onStart: vscode.Event<void> = this.#started.event;
+  readonly #started = new vscode.EventEmitter<ActiveRun>();
+  readonly onStart: vscode.Event<ActiveRun> = this.#started.event;
   readonly #written = new vscode.EventEmitter<string>();
   /** Fires with the path of the trace when a run has ended. */
   readonly onTraceWritten: vscode.Event<string> = this.#written.event;
 
   get running(): readonly ActiveRun[] {
     return [...this.#running];
+  }
+
+  /** The command of a process that was only attached to is unknown. */
+  get restartable(): readonly ActiveRun[] {
+    return this.running.filter(({ program }) => program.kind !== 'process');
   }
 
   /** The active run whose trace will be `file`. */
@@ -34,7 +39,7 @@ export class ActiveRuns implements vscode.Disposable {
   /** Adds a run, and removes it when it has ended. */
   add(activeRun: ActiveRun): void {
     this.#running.add(activeRun);
-    this.#started.fire();
+    this.#started.fire(activeRun);
     this.#notify();
     void activeRun.visible.then(() => this.#updateLookCloser());
     void activeRun.ended.then(({ trace }) => {

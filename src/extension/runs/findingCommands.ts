@@ -12,6 +12,7 @@ import type { Timelines } from '../editor/timelines.ts';
 import { showDifference, sourceAccessOf, withSources } from '../editor/traceSources.ts';
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
+import { identityOf } from '../program.ts';
 import { readRunAt } from '../readRun.ts';
 import { RecordedSources } from '../recordedSources.ts';
 import { nameOfRun } from '../runName.ts';
@@ -19,7 +20,6 @@ import { namesOf } from '../workspaceFile.ts';
 import { newestTrace } from './runCommands.ts';
 import type { RunNode, RunsView } from './runsView.ts';
 import type { RunDependencies } from './startRun.ts';
-import { keyOf } from './watchFindings.ts';
 
 /** @param showNoRuns - shows a message that there are no runs yet */
 export function findingCommands(
@@ -92,7 +92,7 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
   const manifest = readRunAt(pathOf(trace))?.manifest ?? null;
   const command = manifest?.command ?? [];
   const name = nameOfTrace(trace);
-  const run = { program: keyOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), name, trace };
+  const run = { program: identityOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), name, trace };
   let show: ReturnType<typeof problems.follow> | undefined;
   let count = 0;
   let isComplete = true;
@@ -117,9 +117,9 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
 async function showNoFindings(message: string, trace: vscode.Uri, hasValues: boolean): Promise<void> {
   const [advice, action] = hasValues
     ? [vscode.l10n.t('Click a line of output, or a value of a selected call, to see where it came from.'), vscode.l10n.t('Open Timeline')]
-    : [vscode.l10n.t('Record the values of your code, then ask where the wrong one came from.'), vscode.l10n.t('Run Again with Variables')];
+    : [vscode.l10n.t('Record the values of your code, then ask where the wrong one came from.'), vscode.l10n.t('Record More…')];
   if ((await vscode.window.showInformationMessage(`${message} ${vscode.l10n.t('Wrong result?')} ${advice}`, action)) !== action) return;
-  await (hasValues ? openTimeline(trace) : vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace));
+  await (hasValues ? openTimeline(trace) : vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace, 'variables'));
 }
 
 /** Shorter operations show no progress. */

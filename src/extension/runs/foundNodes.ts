@@ -1,4 +1,4 @@
-// Remembers what Find Nodes has found instead of `auto`, so that later runs start the program only once.
+// Remembers the instances that a run has found instead of `auto`, so that later runs start the program only once.
 
 import * as vscode from 'vscode';
 import { autoInstances } from '../../model/trace/survey.ts';

@@ -14,6 +14,7 @@ import { manifestFileName } from '../../model/contract/launch.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import type { Recording } from '../choices.ts';
 import type { Program } from '../program.ts';
+import { identityOf } from '../program.ts';
 import { nameOfProgram } from '../runName.ts';
 import type { RunReport, TerminalRun } from '../terminal/terminalRun.ts';
 import type { ActiveRun, RunEnd } from './activeRun.ts';
@@ -21,7 +22,6 @@ import { linkOutput } from './outputLinks.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
 import { showPreparation } from './showPreparation.ts';
-import { keyOf } from './watchFindings.ts';
 
 const pollMs = 100;
 /** Shorter than {@link pollMs}, because the timeline waits for it. */
@@ -85,6 +85,10 @@ export class LaunchedRun implements ActiveRun {
     if (options.recording.args.includes('--deep')) showPreparation(this);
   }
 
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
   get isOver(): boolean {
     return this.#isStopped || idleTerminals.has(this.#terminal) || existsSync(this.file);
   }
@@ -123,7 +127,7 @@ export class LaunchedRun implements ActiveRun {
 
   #closeEarlierTerminals(): void {
     for (const terminal of vscode.window.terminals)
-      if (terminal !== this.#terminal && idleTerminals.get(terminal) === keyOf(this.program)) terminal.dispose();
+      if (terminal !== this.#terminal && idleTerminals.get(terminal) === identityOf(this.program)) terminal.dispose();
   }
 
   stop(): void {
@@ -145,7 +149,7 @@ export class LaunchedRun implements ActiveRun {
       // If the terminal was killed, the command line continues to run until it has ended the program and packed the trace.
       const isCommandLineRunning = report !== null && isRunning(report.commandLine);
       if (ended !== null || (this.#terminal.exitStatus !== undefined && !isCommandLineRunning)) {
-        idleTerminals.set(this.#terminal, keyOf(this.program));
+        idleTerminals.set(this.#terminal, identityOf(this.program));
         return { trace: existsSync(this.file), code: ended?.code ?? null, signal: ended?.signal ?? null };
       }
       await new Promise((resume) => setTimeout(resume, pollMs));
@@ -191,6 +195,7 @@ function terminalOptions({ program, node, file, environment, recording, dist }: 
       program.kind === 'process'
         ? vscode.l10n.t('Recording ended. Press any key to close the terminal.')
         : vscode.l10n.t('Program ended ({0}). Press any key to close the terminal.'),
+    ...(program.kind !== 'process' && { stoppedText: vscode.l10n.t('Program stopped. Press any key to close the terminal.') }),
   };
   return {
     name: vscode.l10n.t('{0} (traced)', nameOfProgram(program)),

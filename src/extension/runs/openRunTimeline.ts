@@ -5,9 +5,9 @@ import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import type { TimelinePanel } from '../editor/timelinePanel.ts';
 import { pathOf } from '../pathOf.ts';
+import { identityOf } from '../program.ts';
 import { readRunAt } from '../readRun.ts';
 import type { ActiveRun } from './activeRun.ts';
-import { keyOf } from './watchFindings.ts';
 
 /** Two columns. Lanes need more width than source code. */
 const splitLayout = { orientation: 0, groups: [{ size: 0.4 }, { size: 0.6 }] };
@@ -41,5 +41,5 @@ function isReplacedBy({ input, isPinned }: vscode.Tab, { file, program }: Active
   if (isPinned || !(input instanceof vscode.TabInputCustom)) return false;
   const path = pathOf(input.uri);
   const manifest = path !== file && hasGeneratedName(path) ? readRunAt(path)?.manifest : null;
-  return manifest?.ended !== undefined && keyOf({ args: manifest.command, cwd: manifest.cwd }) === keyOf(program);
+  return manifest?.ended !== undefined && identityOf({ args: manifest.command, cwd: manifest.cwd }) === identityOf(program);
 }

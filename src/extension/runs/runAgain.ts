@@ -8,14 +8,12 @@ import { findRecordedCommand } from '../../host/traces/runHistory.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import { mask } from '../../model/texts/secrets.ts';
-import { autoInstances } from '../../model/trace/survey.ts';
 import { isFurtherValues } from '../../protocol/values.ts';
-import { type Choice, choose, recordingOf } from '../choices.ts';
+import { choose, recordingOf } from '../choices.ts';
 import { type ChoiceChange, changeChoices, choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOf } from '../program.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
-import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
 import { confirmForeignCommand } from './confirmForeignCommand.ts';
 import { LaunchedRun } from './launchedRun.ts';
@@ -24,7 +22,7 @@ import { type RunDependencies, startRun } from './startRun.ts';
 /** Resolves to undefined if the user cancels. */
 export type DecideChange = (program: Program, trace: vscode.Uri) => ChoiceChange | undefined | Promise<ChoiceChange | undefined>;
 
-/** Remembers the change for the program. Stops the program first if it still runs, because two instances may need the same port or files. */
+/** Remembers the change for the program. A program that still runs is restarted. */
 export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDependencies, decide?: DecideChange): Promise<void> {
   const { activeRuns, context } = dependencies;
   const activeRun = activeRuns.find(pathOf(trace));
@@ -46,17 +44,7 @@ export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDepe
     void vscode.window.showInformationMessage(
       vscode.l10n.t('Variables cannot be recorded under a debugger, so the program runs without one.'),
     );
-  // The program keeps running if its next run cannot start.
-  if (!(await saveBeforeRun())) return;
-  activeRun?.stop();
-  await activeRun?.ended;
-  await startRun(program, dependencies);
-}
-
-/** `added`: what a button of the page asks for. Find Nodes replaces the chosen instances, which have shown nothing. */
-export function changeOfButton(chosen: readonly Choice[], added: unknown): ChoiceChange {
-  if (added !== '--instances') return { on: added === '--profile' ? choose('profile') : [] };
-  return { on: choose('instances', [autoInstances]), off: chosen.filter(({ option }) => option === 'instances') };
+  await startRun(program, dependencies, activeRun);
 }
 
 /** The files that `further` names replace the globs of the setting, so that the budget of values lasts for them. */

@@ -1,4 +1,4 @@
-// The menu of Run Again: what the next runs of a program record, from what its last run has seen.
+// The menu of Record More…: what the next runs of a program record, from what its last run has seen.
 
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -7,7 +7,8 @@ import { attempt } from '../../model/attempt.ts';
 import { canChoose } from '../../model/contract/chosenFields.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { isPackageFolder } from '../../model/trace/sourceHints.ts';
-import { isAuto } from '../../model/trace/survey.ts';
+import { autoInstances, isAuto } from '../../model/trace/survey.ts';
+import type { Suggestion } from '../../protocol/editorMessages.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import { type Choice, choose, isAmong, valuesOf } from '../choices.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
@@ -23,9 +24,10 @@ interface ChoiceItem extends vscode.QuickPickItem {
 
 /** The options of the menu, in its order. */
 const meanings = (): Readonly<Record<string, string>> => ({
-  profile: vscode.l10n.t('CPU samples'),
-  variables: vscode.l10n.t('Variables'),
-  deep: vscode.l10n.t('Variables and packages'),
+  variables: vscode.l10n.t('the values of your code, to ask where a wrong one came from'),
+  deep: vscode.l10n.t('also the calls and values of the packages that it imports'),
+  level: vscode.l10n.t('every call, also while the program is busy'),
+  profile: vscode.l10n.t('which functions compute'),
   'variables-in': vscode.l10n.t('variables only in these files'),
   instances: vscode.l10n.t('instances are nodes'),
   'node-state': vscode.l10n.t('state of a node'),
@@ -34,11 +36,27 @@ const meanings = (): Readonly<Record<string, string>> => ({
   include: vscode.l10n.t('package that counts as your code'),
 });
 
+const fullDetail: Choice = { option: 'level', value: 'full' };
+const foundInstances: Choice = { option: 'instances', value: autoInstances };
+
+/** Undefined for a choice whose value is a name of the program. */
+function labelOf({ option, value }: Choice): string | undefined {
+  const labels: Readonly<Record<string, string>> = {
+    'variables ': vscode.l10n.t('Variables'),
+    'deep ': vscode.l10n.t('Variables and packages'),
+    'level full': vscode.l10n.t('Full detail'),
+    'profile ': vscode.l10n.t('CPU samples'),
+    [`instances ${autoInstances}`]: vscode.l10n.t('Instances as nodes'),
+  };
+  return labels[`${option} ${value}`];
+}
+
 export function itemOf(choice: Choice, { cwd }: Program, picked: boolean): ChoiceItem {
   const { option, value } = choice;
-  const meaning = meanings()[option]!;
-  if (value === '') return { label: meaning, description: `--${option}`, choice, picked };
-  return { label: option === 'include' ? relative(cwd, value) : value, description: meaning, choice, picked };
+  const label = labelOf(choice) ?? (option === 'include' ? relative(cwd, value) : value);
+  const isSearch = isAmong([foundInstances], choice);
+  const description = isSearch ? vscode.l10n.t('finds the objects that send messages, and runs the program twice') : meanings()[option]!;
+  return { label, description, choice, picked };
 }
 
 /** Resolves to undefined if the user cancels. */
@@ -46,21 +64,35 @@ export async function showRunAgainMenu(
   program: Program,
   chosen: readonly Choice[],
   overview: Overview | null,
+  suggestion?: Suggestion,
 ): Promise<ChoiceChange | undefined> {
-  const all = [...chosen, ...withRealPaths(listOffers(program, chosen, overview), program.cwd)];
+  const suggested = suggestion === 'instances' ? [foundInstances] : suggestion === undefined ? [] : choose(suggestion);
+  const all = [...chosen.filter(({ option }) => option !== 'level'), ...withRealPaths(listOffers(program, chosen, overview), program.cwd)];
   const items = Object.keys(meanings())
     .flatMap((option) => choose(option, valuesOf(all, option)))
-    .map((choice) => withOrigin(itemOf(choice, program, isAmong(chosen, choice)), overview));
+    .map((choice) => withOrigin(itemOf(choice, program, isAmong([...chosen, ...suggested], choice)), overview));
   const picked = await vscode.window.showQuickPick(items, {
     canPickMany: true,
     matchOnDescription: true,
-    title: vscode.l10n.t('Run Again: {0}', nameOfProgram(program)),
-    placeHolder: vscode.l10n.t('Select what the runs of this program record'),
+    title: vscode.l10n.t('Record More: {0}', nameOfProgram(program)),
+    placeHolder: vscode.l10n.t('Select what to record. The program then runs again.'),
   });
   if (picked === undefined) return undefined;
-  const changedTo = (isOn: boolean): readonly Choice[] =>
-    items.filter((item) => picked.includes(item) === isOn && item.picked !== isOn).map(({ choice }) => choice);
-  return { on: changedTo(true), off: changedTo(false) };
+  return changeOf(
+    chosen,
+    items.map(({ choice }) => choice),
+    picked.map(({ choice }) => choice),
+  );
+}
+
+function changeOf(chosen: readonly Choice[], offered: readonly Choice[], picked: readonly Choice[]): ChoiceChange {
+  const added = picked.filter((choice) => !isAmong(chosen, choice));
+  const cleared = offered.filter((choice) => isAmong(chosen, choice) && !isAmong(picked, choice));
+
+  // A run has one level, and a search for instances replaces their names.
+  const exclusive = [fullDetail, foundInstances].filter((choice) => isAmong(added, choice));
+  const isReplaced = (choice: Choice): boolean => valuesOf(exclusive, choice.option).length > 0 && !isAmong(exclusive, choice);
+  return { on: added.filter((choice) => !isReplaced(choice)), off: [...cleared, ...chosen.filter(isReplaced)] };
 }
 
 function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overview | null): readonly Choice[] {
@@ -72,6 +104,8 @@ function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overv
     ...choose('profile'),
     ...choose('variables'),
     ...choose('deep'),
+    fullDetail,
+    foundInstances,
     ...choicesOfRun(overview, chosen),
     ...choose('node-state', [...changed, ...presumed]),
     ...choose('message-fields', seen),

@@ -1,4 +1,4 @@
-// Commands that act on one run: stop, pause, look closer, open, repeat, rename and delete.
+// Commands that act on one run: stop, restart, pause, record more, open, repeat, rename and delete.
 
 import { basename, dirname, join } from 'node:path';
 import * as vscode from 'vscode';
@@ -11,15 +11,14 @@ import { lookCloserAt } from '../editor/lookCloserAt.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
-import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
 import type { ListedRun } from '../readRun.ts';
 import { readRunAt } from '../readRun.ts';
 import { nameOfProgram, nameOfRun } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
-import { changeOfButton, type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
-import { readOverview, showRunAgainMenu } from './runAgainMenu.ts';
+import { recordMore } from './recordMore.ts';
+import { type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
 import type { RunNode, RunsView } from './runsView.ts';
 import type { RunDependencies } from './startRun.ts';
 
@@ -34,11 +33,13 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
       await forRun(act)(node ?? view.selected);
       view.refresh();
     };
-  const runAgainWith = async (target: unknown, decide?: DecideChange): Promise<void> => {
+  const forShownRun = async (target: unknown, act: (trace: vscode.Uri) => Promise<void>): Promise<void> => {
     const trace = traceOfTarget(target) ?? activeTrace() ?? panel.trace ?? newestTrace(activeRuns, view);
     if (trace === null) void vscode.window.showInformationMessage(vscode.l10n.t('No runs in this workspace yet.'));
-    else await runAgainFromTrace(trace, dependencies, decide);
+    else await act(trace);
   };
+  const runAgainWith = (target: unknown, decide?: DecideChange): Promise<void> =>
+    forShownRun(target, (trace) => runAgainFromTrace(trace, dependencies, decide));
   return {
     stop: (node) => stop(activeRuns, node as RunNode | undefined),
     pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
@@ -52,18 +53,13 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
       await (isTabFree ? openTimeline(trace) : revealRun(trace, panel, timelines, true));
     }),
     runAgain: (target) => runAgainWith(target),
-    runAgainFromTrace: async (trace, added) =>
-      trace instanceof vscode.Uri
-        ? runAgainFromTrace(trace, dependencies, (program) =>
-            changeOfButton(choicesOf(program, dependencies.context.workspaceState), added),
-          )
-        : undefined,
-    runAgainWith: (target) =>
-      runAgainWith(target, async (program, trace) => {
-        const run = readRunAt(pathOf(trace));
-        const overview = run && (await readOverview(dependencies.traces, trace));
-        return showRunAgainMenu(program, choicesOf(program, dependencies.context.workspaceState), overview);
-      }),
+    runAgainFromTrace: async (trace) => (trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies) : undefined),
+    async restart(node) {
+      const prompt = vscode.l10n.t('Select the program to restart');
+      const run = await pickActiveRun(activeRuns, node as RunNode | undefined, activeRuns.restartable, prompt);
+      if (run !== undefined) await runAgainFromTrace(vscode.Uri.file(run.file), dependencies);
+    },
+    runAgainWith: (target, suggested) => forShownRun(target, (trace) => recordMore(trace, suggested, dependencies)),
     runWithVariables: (target, further) => runAgainWith(target, (program) => withVariables(program, further)),
     lookDeeper: (target) => runAgainWith(target, () => ({ on: choose('deep') })),
     stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),

@@ -7,9 +7,17 @@ import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
 import { readSettings } from '../settings.ts';
+import type { Extent, NamedFinding, RunCheck } from './findingChanges.ts';
 
 export type FindingKind = Pick<Finding, 'rule' | 'severity'>;
-type Entry = readonly [key: string, findings: readonly FindingKind[], durationNs?: number | null, title?: string];
+/** Entries of earlier releases lack the names of their findings, and the extent. */
+type Entry = readonly [
+  key: string,
+  findings: readonly (FindingKind & NamedFinding)[],
+  durationNs?: number | null,
+  title?: string | null,
+  extent?: Extent,
+];
 
 const stateKey = 'runFindings';
 const maxEntries = 500;
@@ -33,9 +41,15 @@ export class RunFindings implements vscode.Disposable {
   }
 
   /** Without the ignored rules. Empty if the trace was not analyzed. */
-  of(run: ListedRun): readonly FindingKind[] {
+  of(run: ListedRun): readonly (FindingKind & NamedFinding)[] {
     const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
     return (this.#known.get(keyOf(run))?.[1] ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+  }
+
+  /** Null if the trace was not analyzed. */
+  checkOf(run: ListedRun): RunCheck | null {
+    const extent = this.#known.get(keyOf(run))?.[4];
+    return extent === undefined ? null : { findings: this.of(run), extent };
   }
 
   /** As on the timeline, without the stops in a debugger. Undefined if the trace was not analyzed. */
@@ -45,18 +59,17 @@ export class RunFindings implements vscode.Disposable {
 
   /** Undefined unless the program has declared one, and its trace was analyzed. */
   titleOf(run: ListedRun): string | undefined {
-    return this.#known.get(keyOf(run))?.[3];
+    return this.#known.get(keyOf(run))?.[3] ?? undefined;
   }
 
   /** @param file - path of the trace */
-  set(file: string, findings: readonly Finding[], { durationNs, title, declared }: Overview): void {
+  set(file: string, findings: readonly Finding[], overview: Overview): void {
+    const { durationNs, title, declared } = overview;
     const run = readRunAt(file);
     if (run === null) return;
-    const kinds = findings.map(({ rule, severity }) => ({ rule, severity }));
+    const kinds = findings.map(({ rule, severity, name, location }) => ({ rule, severity, name, file: location?.file ?? '' }));
     const isWhole = run.manifest?.ended !== undefined && run.manifest.excerpt === undefined;
-    const entry: Entry = declared
-      ? [keyOf(run), kinds, isWhole ? durationNs : null, title]
-      : [keyOf(run), kinds, isWhole ? durationNs : null];
+    const entry: Entry = [keyOf(run), kinds, isWhole ? durationNs : null, declared ? title : null, extentOf(overview)];
     if (JSON.stringify(this.#known.get(keyOf(run))) === JSON.stringify(entry)) return;
     this.#known.set(keyOf(run), entry);
     void this.#state.update(stateKey, [...this.#known.values()].slice(-maxEntries));
@@ -81,6 +94,12 @@ export class RunFindings implements vscode.Disposable {
   dispose(): void {
     this.#changed.dispose();
   }
+}
+
+function extentOf({ ended, failed, stopped, gaps, excerpt, level }: Overview): Extent {
+  if (ended === null) return 'running';
+  const hasAllRecords = gaps.length === 0 && excerpt === null && level === 'full';
+  return hasAllRecords && !failed && !stopped ? 'whole' : 'part';
 }
 
 /** The traces that were saved from one run have the same id, and a path can be used again. */

@@ -1,18 +1,20 @@
-// The tree view of the workspace's runs: newest first, grouped by workspace folder if several have runs.
+// The tree view of the workspace's runs: the latest run of each program, with its earlier ones below it. Workspace folders are groups too.
 
 import { dirname, resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { isBeingSimulated } from '../../host/runFolder/simulatedRun.ts';
 import { liveWriters } from '../../host/runFolder/writers.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
+import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { translatable } from '../../text/translate.ts';
 import { pathOf } from '../pathOf.ts';
+import { identityOf, programOfRun } from '../program.ts';
 import { hasRuns, type ListedRun, listRuns, newestFirst } from '../readRun.ts';
-import { nameOfRun } from '../runName.ts';
+import { isOfSearch, nameOfRun } from '../runName.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { importOnDrop } from './importTrace.ts';
@@ -25,19 +27,26 @@ const maxOtherFolders = 20;
 
 export type RunNode =
   | { readonly kind: 'folder'; readonly folder: vscode.WorkspaceFolder }
-  | { readonly kind: 'run'; readonly run: ListedRun };
+  | {
+      readonly kind: 'run';
+      readonly run: ListedRun;
+      /** Set for the latest run of a program. */
+      readonly earlier?: readonly ListedRun[];
+      readonly parent?: RunNode | undefined;
+    };
 
 /** `elsewhere`: being recorded by another window or by the command line. */
 type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'stopped' | 'failed' | 'unfinished';
 
+/** The icons and colors are those of the Testing view. */
 const runStates: Readonly<Record<RunState, { readonly text: string; readonly icon: string; readonly color?: string }>> = {
-  recording: { text: translatable('recording'), icon: 'record', color: 'charts.red' },
-  elsewhere: { text: translatable('recording'), icon: 'record', color: 'charts.red' },
-  paused: { text: translatable('paused'), icon: 'debug-pause', color: 'charts.yellow' },
-  ended: { text: translatable('ended normally'), icon: 'circle-large-outline' },
-  stopped: { text: translatable('stopped'), icon: 'stop-circle' },
+  recording: { text: translatable('recording'), icon: 'loading~spin' },
+  elsewhere: { text: translatable('recording'), icon: 'loading~spin' },
+  paused: { text: translatable('paused'), icon: 'debug-pause', color: 'testing.iconQueued' },
+  ended: { text: translatable('ended normally'), icon: 'pass', color: 'testing.iconPassed' },
+  stopped: { text: translatable('stopped'), icon: 'stop-circle', color: 'testing.iconSkipped' },
   failed: { text: translatable('failed'), icon: 'error', color: 'testing.iconFailed' },
-  unfinished: { text: translatable('unfinished'), icon: 'warning', color: 'problemsWarningIcon.foreground' },
+  unfinished: { text: translatable('unfinished'), icon: 'issues', color: 'testing.iconErrored' },
 };
 
 export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Disposable {
@@ -51,6 +60,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   readonly #tree: vscode.TreeView<RunNode>;
   #watching: vscode.Disposable[] = [];
   #wasRead = false;
+  /** The trace of a new run whose row is yet to be selected. */
+  #toSelect: string | null = null;
 
   constructor(activeRuns: ActiveRuns, findings: RunFindings, context: vscode.ExtensionContext) {
     this.#tree = vscode.window.createTreeView(runsViewId, {
@@ -67,6 +78,13 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
       void this.#state.update(otherFoldersKey, [...folders].filter((folder) => !isOfWorkspace(folder)).slice(0, maxOtherFolders));
       this.refresh();
     });
+    activeRuns.onStart(async ({ file, visible }) => {
+      await visible;
+      this.#toSelect = file;
+      this.refresh();
+      this.#selectNewRun();
+    });
+    this.#tree.onDidChangeVisibility(() => this.#selectNewRun());
     findings.onChange(() => this.refresh());
     this.#watch(vscode.workspace.workspaceFolders ?? []);
     this.#updateContext();
@@ -86,18 +104,23 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     this.#wasRead = true;
     const folders = vscode.workspace.workspaceFolders ?? [];
     if (this.#watching.length === 0) this.#watch(folders);
-    if (node?.kind === 'folder') return this.#runsOf(tracesFolderOf(node.folder));
-    if (node !== undefined) return [];
+    if (node?.kind === 'folder') return byProgram(listRuns(tracesFolderOf(node.folder)), node);
+    if (node !== undefined) return (node.earlier ?? []).map((run) => ({ kind: 'run', run, parent: node }));
     const stored = this.#otherRuns();
-    const withRuns = folders.filter((folder) => folder.uri.scheme === 'file' && this.#runsOf(tracesFolderOf(folder)).length > 0);
+    const withRuns = folders.filter((folder) => folder.uri.scheme === 'file' && listRuns(tracesFolderOf(folder)).length > 0);
     void vscode.commands.executeCommand('setContext', `${settingsSection}.noTrace`, stored.length + withRuns.length === 0);
-    if (withRuns.length > 1) return [...withRuns.map((folder): RunNode => ({ kind: 'folder', folder })), ...stored.map(nodeOf)];
-    return this.all().map(nodeOf);
+    if (withRuns.length > 1) return [...withRuns.map((folder): RunNode => ({ kind: 'folder', folder })), ...byProgram(stored)];
+    return byProgram(this.all());
+  }
+
+  getParent(node: RunNode): RunNode | undefined {
+    return node.kind === 'run' ? node.parent : undefined;
   }
 
   getTreeItem(node: RunNode): vscode.TreeItem {
     if (node.kind === 'folder') {
       const item = new vscode.TreeItem(node.folder.name, vscode.TreeItemCollapsibleState.Expanded);
+      item.id = node.folder.uri.toString();
       item.iconPath = vscode.ThemeIcon.Folder;
       return item;
     }
@@ -127,8 +150,14 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     void vscode.commands.executeCommand('setContext', `${settingsSection}.noTrace`, !hasTrace);
   }
 
-  #runsOf(folder: string): RunNode[] {
-    return listRuns(folder).map(nodeOf);
+  /** Waits until the view is visible, because revealing a row would open it. */
+  #selectNewRun(): void {
+    if (this.#toSelect === null || !this.#tree.visible) return;
+    const rows = this.getChildren().flatMap((node) => (node.kind === 'folder' ? this.getChildren(node) : [node]));
+    const row = rows.find((node) => node.kind === 'run' && node.run.file === this.#toSelect);
+    this.#toSelect = null;
+    // It rejects if the trace has been deleted in the meantime.
+    if (row !== undefined) this.#tree.reveal(row, { select: true, focus: false }).then(undefined, () => undefined);
   }
 
   /** The traces folders of programs outside the workspace that this window has run, such as the sample or a new project. */
@@ -166,8 +195,14 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
   }
 }
 
-function nodeOf(run: ListedRun): RunNode {
-  return { kind: 'run', run };
+/** `runs`: newest first. A renamed run and those of a search have names of their own, and so keep rows of their own. */
+function byProgram(runs: readonly ListedRun[], parent?: RunNode): RunNode[] {
+  const groups = Map.groupBy(runs, (run) => {
+    const program = programOfRun(run);
+    if (program === undefined || !hasGeneratedName(run.file)) return run.file;
+    return isOfSearch(run) ? `${nameOfRun(run)} ${identityOf(program)}` : identityOf(program);
+  });
+  return Array.from(groups.values(), ([run, ...earlier]) => ({ kind: 'run', run: run!, earlier, parent }));
 }
 
 function isOfWorkspace(tracesFolder: string): boolean {
@@ -182,13 +217,19 @@ function runItem(
   name: string,
 ): vscode.TreeItem {
   const { run } = node;
-  const item = new vscode.TreeItem(name, vscode.TreeItemCollapsibleState.None);
+  const { Collapsed, None } = vscode.TreeItemCollapsibleState;
+  const isEarlier = node.parent?.kind === 'run';
+  const item = new vscode.TreeItem(isEarlier ? startText(run) : name, node.earlier?.length ? Collapsed : None);
   item.id = run.file;
   item.contextValue = `run ${state}`;
   item.iconPath = (state === 'ended' || state === 'stopped' ? iconOfFindings(findings) : null) ?? iconOf(state);
-  item.description = [...countText(findings.length), describe(run, state, durationNs)].join(' · ');
+  item.description = [
+    ...countText(findings.length),
+    describe(run, state, durationNs),
+    ...(isEarlier || run.manifest === null ? [] : [startText(run)]),
+  ].join(' · ');
   item.tooltip = tooltipOf(run, state);
-  item.accessibilityInformation = { label: `${name}, ${stateText(state)}, ${item.description}` };
+  item.accessibilityInformation = { label: `${item.label}, ${stateText(state)}, ${item.description}` };
   item.command = { command: 'traceConcurrency.openRun', title: vscode.l10n.t('Open Timeline'), arguments: [node] };
   return item;
 }
@@ -218,12 +259,14 @@ function stateText(state: RunState): string {
 
 function describe({ manifest }: ListedRun, state: RunState, durationNs: number | undefined): string {
   if (manifest === null) return vscode.l10n.t('cannot be read');
-  const at = new Date(manifest.startedAt);
-  const today = at.toDateString() === new Date().toDateString();
-  const when = today ? at.toLocaleTimeString(vscode.env.language) : at.toLocaleString(vscode.env.language);
   const unended = manifest.trigger === undefined ? stateText(state) : describeTrigger(manifest.trigger);
-  const howLong = manifest.ended === undefined ? unended : formatDuration(durationNs ?? manifest.ended.atNs);
-  return [howLong, when].join(' · ');
+  return manifest.ended === undefined ? unended : formatDuration(durationNs ?? manifest.ended.atNs);
+}
+
+function startText({ manifest }: ListedRun): string {
+  const at = new Date(manifest!.startedAt);
+  const isToday = at.toDateString() === new Date().toDateString();
+  return isToday ? at.toLocaleTimeString(vscode.env.language) : at.toLocaleString(vscode.env.language);
 }
 
 function tooltipOf({ manifest, file, bytes }: ListedRun, state: RunState): string {

@@ -21,7 +21,7 @@ import { choicesOf } from '../fields/programChoices.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
 import { pathOf } from '../pathOf.ts';
-import type { Program } from '../program.ts';
+import { identityOf, type Program } from '../program.ts';
 import { findNodeToRun } from '../programs/chooseNode.ts';
 import { sampleFolder } from '../programs/sample.ts';
 import { saveBeforeRun } from '../saveBeforeRun.ts';
@@ -50,17 +50,25 @@ export interface RunDependencies {
   readonly log: () => vscode.LogOutputChannel;
 }
 
-/** Resolves when the program has started, or after showing an error. */
-export async function startRun(program: Program, dependencies: RunDependencies): Promise<void> {
+/**
+ * Restarts a program that still runs, because two copies may need the same port or files. It keeps running if its next run can't start.
+ * Resolves when the program has started, or after showing an error.
+ * @param replaced - a run that is repeated. Its trace can spell the folder of the program differently
+ */
+export async function startRun(program: Program, dependencies: RunDependencies, replaced?: ActiveRun): Promise<void> {
   const { context, log, output, panel } = dependencies;
   const isAttaching = program.kind === 'process';
   if (!isAttaching && !(await saveBeforeRun())) return;
   const settings = readSettings(program.folder?.uri);
   const node = await findNodeToRun(settings.node, program.cwd);
   if (node === null) return;
+  if (replaced !== undefined) await endRuns([replaced]);
+  // Another start can have waited for the same end. Nothing is awaited between the last check and the start of this copy.
+  do await endRuns(copiesOf(program, dependencies.activeRuns));
+  while (copiesOf(program, dependencies.activeRuns).length > 0);
+
   const file = tracePathInWorkspace(program, context);
   const dist = join(context.extensionPath, 'dist');
-  await whenNodesAreRemembered();
   const choices = choicesOf(program, context.workspaceState);
   const recording = recordingOf(choices);
   for (const option of recording.invalid) showInvalidSetting(recordingOptions[option]!.setting!, valuesOf(choices, option).join());
@@ -77,6 +85,18 @@ export async function startRun(program: Program, dependencies: RunDependencies):
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
   await openRunTimeline(activeRun, panel, !readsInput(program));
+}
+
+/** A process that was only attached to is never stopped. */
+function copiesOf(program: Program, activeRuns: ActiveRuns): readonly ActiveRun[] {
+  if (program.kind === 'process') return [];
+  return activeRuns.running.filter((run) => run.program.kind !== 'process' && identityOf(run.program) === identityOf(program));
+}
+
+async function endRuns(runs: readonly ActiveRun[]): Promise<void> {
+  for (const run of runs) run.stop();
+  await Promise.all(runs.map(({ ended }) => ended));
+  await whenNodesAreRemembered();
 }
 
 /** Lists a run as active, shows its findings, and deletes old traces when it has ended. Resolves to the findings, and never rejects. */
@@ -138,6 +158,7 @@ export function showSpareFolder(refused: string, reason: string, spare: string):
 
 async function finishRun(activeRun: LaunchedRun, settings: Settings, panel: TimelinePanel): Promise<void> {
   const { trace } = await activeRun.ended;
+  if (!trace && activeRun.isStopped) return;
   if (!trace) {
     const open = vscode.l10n.t('Show Terminal');
     const answer = await vscode.window.showErrorMessage(

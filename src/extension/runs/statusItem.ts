@@ -1,4 +1,4 @@
-// The status bar items of active runs: one shows the timeline of the newest run, and one stops it.
+// The status bar items of active runs: they show the timeline of the newest run, restart it and stop it.
 
 import * as vscode from 'vscode';
 import { nameOfProgram } from '../runName.ts';
@@ -9,6 +9,8 @@ import type { ActiveRuns } from './activeRuns.ts';
 export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
   const runItem = createItem('recording', 'Trace Concurrency', 'showTimeline', 50.2);
   const stopItem = createItem('stop', `Trace Concurrency: ${vscode.l10n.t('Stop')}`, 'stop', 50.1);
+  const restartItem = createItem('restart', `Trace Concurrency: ${vscode.l10n.t('Restart')}`, 'restart', 50.05);
+  restartItem.tooltip = vscode.l10n.t('Click to save all files and restart the program.');
   runItem.backgroundColor = new vscode.ThemeColor('statusBarItem.warningBackground');
 
   const update = (): void => {
@@ -16,16 +18,18 @@ export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
     if (newest === undefined) {
       runItem.hide();
       stopItem.hide();
+      restartItem.hide();
       return;
     }
     describeRun(runItem, newest, activeRuns.running.length - 1);
     describeStop(stopItem, activeRuns.running);
     runItem.show();
     stopItem.show();
+    showRestart(restartItem, activeRuns.restartable);
   };
   // After a reload of the window, runs are already active.
   update();
-  return vscode.Disposable.from(activeRuns.onChange(update), runItem, stopItem);
+  return vscode.Disposable.from(activeRuns.onChange(update), runItem, stopItem, restartItem);
 }
 
 function createItem(id: string, name: string, command: string, priority: number): vscode.StatusBarItem {
@@ -40,6 +44,12 @@ function describeRun(item: vscode.StatusBarItem, { program, isPaused }: ActiveRu
   item.tooltip = isPaused
     ? vscode.l10n.t('Recording of {0} is paused. Click to show the timeline.', nameOfProgram(program))
     : vscode.l10n.t('Recording {0}. Click to show the timeline.', nameOfProgram(program));
+}
+
+function showRestart(item: vscode.StatusBarItem, restartable: readonly ActiveRun[]): void {
+  item.text = `$(debug-restart) ${vscode.l10n.t('Restart')}${restartable.length > 1 ? '…' : ''}`;
+  if (restartable.length > 0) item.show();
+  else item.hide();
 }
 
 function describeStop(item: vscode.StatusBarItem, running: readonly ActiveRun[]): void {

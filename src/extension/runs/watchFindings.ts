@@ -5,13 +5,11 @@ import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { manifestFileName } from '../../model/contract/launch.ts';
-import { outlineCommand } from '../../model/texts/commandOutline.ts';
-import { maskCommand } from '../../model/texts/secrets.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
 import type { Problems } from '../findings/problems.ts';
 import type { Settings } from '../parseSettings.ts';
-import type { Program } from '../program.ts';
+import { identityOf } from '../program.ts';
 import { nameOfProgram } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { RunFindings } from './runFindings.ts';
@@ -28,7 +26,7 @@ export async function watchFindings(
   when: Settings['findings'],
   { traces, problems, runFindings }: FindingsDependencies,
 ): Promise<readonly Finding[]> {
-  const run = { program: keyOf(activeRun.program), name: nameOfProgram(activeRun.program), trace: vscode.Uri.file(activeRun.file) };
+  const run = { program: identityOf(activeRun.program), name: nameOfProgram(activeRun.program), trace: vscode.Uri.file(activeRun.file) };
   const show = problems.follow(run, () => !activeRun.isOver);
   if (when === 'never') return [];
   await (when === 'whileRunning' ? activeRun.visible : activeRun.ended);
@@ -48,9 +46,4 @@ export async function watchFindings(
 
 function traceExists(file: string): boolean {
   return existsSync(file) || existsSync(`${runFolderOf(file)}/${manifestFileName}`);
-}
-
-/** Identifies a program by its working directory and its command, which traces contain without secrets. */
-export function keyOf({ args, cwd }: Pick<Program, 'args' | 'cwd'>): string {
-  return JSON.stringify([cwd, ...outlineCommand(maskCommand(args))]);
 }

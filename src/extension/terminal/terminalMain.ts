@@ -80,6 +80,10 @@ async function printEnd(closingText: string): Promise<void> {
   if (findings !== '' || !isPrinted) print(findings + closingText);
 }
 
+function isStopped(): boolean {
+  return run.stop !== null && existsSync(run.stop);
+}
+
 function close(): void {
   if (hasEnded) process.exit(0);
   isClosing = true;
@@ -97,7 +101,7 @@ process.on('SIGTERM', endRun);
 process.stdout.on('error', () => undefined);
 const watch = setInterval(() => {
   if (!isRunning(run.parentPid)) close();
-  else if (run.stop !== null && existsSync(run.stop)) endRun();
+  else if (isStopped()) endRun();
 }, watchIntervalMs);
 
 child.on('exit', (code, signal) => {
@@ -107,8 +111,9 @@ child.on('exit', (code, signal) => {
   report({ code, signal });
   markCommand('D');
   if (isClosing || !process.stdin.isTTY) process.exit(0);
+  const closingText = (isStopped() && run.stoppedText) || run.closingText.replace('{0}', signal ?? String(code ?? 0));
   // A terminal can be narrow for a moment when it is first shown. That cuts off the line of the cursor, and only wraps the others.
-  void printEnd(`\r\n\u001b[2m${run.closingText.replace('{0}', signal ?? String(code ?? 0))}\u001b[22m\r\n`);
+  void printEnd(`\r\n\u001b[2m${closingText}\u001b[22m\r\n`);
   process.stdin.setRawMode(true);
   process.stdin.once('data', close);
   process.stdin.once('end', close);

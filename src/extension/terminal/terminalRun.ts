@@ -14,6 +14,8 @@ export interface TerminalRun {
   readonly args: readonly string[];
   /** Printed when the program has ended. `{0}` is replaced by the exit code or the signal. */
   readonly closingText: string;
+  /** Printed instead if the file `stop` has ended the run. */
+  readonly stoppedText?: string;
 }
 
 /** Written when the command line has started, at the first output, and when it has ended. */

@@ -14,6 +14,13 @@ const testStart = new RegExp(
 );
 const waits = /\b(?:async|await|done|Promise|then|resolves|rejects|setTimeout|setImmediate)\b/;
 
+const definesTest = new RegExp(`^(?:async )?function (?:${testCalls.test})\\b`, 'm');
+
+/** A script with a test function of its own needs no runner. */
+export function isTestFile(text: string): boolean {
+  return findTestLines(text).length > 0 && !definesTest.test(text);
+}
+
 /** O(n) in the length of the text. */
 export function findTestLines(text: string): readonly TestLine[] {
   const lines = text.split(/\r?\n/);

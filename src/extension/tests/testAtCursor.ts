@@ -6,8 +6,9 @@ import * as vscode from 'vscode';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import type { FindTest } from '../../model/source/testLocation.ts';
 import { pathOf } from '../pathOf.ts';
-import { currentFile, type Program } from '../program.ts';
-import { testCommand } from './testCommand.ts';
+import { currentFile, type Program, programOfFile } from '../program.ts';
+import { isTestFile } from './findTestLines.ts';
+import { describeProject, testCommand } from './testCommand.ts';
 
 /**
  * Outside of tests and suites, the program runs the whole file. Shows a message and returns undefined if nothing can be run.
@@ -28,6 +29,17 @@ export async function testOfTarget(
   return program && { program, file };
 }
 
+/** Whether the file has tests, and it or its project names their runner. */
+export function needsRunner(document: vscode.TextDocument): boolean {
+  const source = document.getText();
+  return isTestFile(source) && describeProject(pathOf(document.uri), source).runner !== null;
+}
+
+/** What running a whole file means: its tests under their runner, or else the file as a program. Undefined after a message. */
+export async function programOfSource(dist: string, file: vscode.Uri): Promise<Program | undefined> {
+  return needsRunner(await vscode.workspace.openTextDocument(file)) ? testAtLine(dist, file, null) : programOfFile(file);
+}
+
 /** Starts at 0. Null if the file is not visible. */
 function cursorLineIn(file: vscode.Uri): number | null {
   const { activeTextEditor, visibleTextEditors } = vscode.window;
@@ -36,7 +48,7 @@ function cursorLineIn(file: vscode.Uri): number | null {
 }
 
 /** Like {@link testOfTarget}. `line` starts at 0, and is null for the whole file. */
-export async function testAtLine(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
+async function testAtLine(dist: string, file: vscode.Uri, line: number | null): Promise<Program | undefined> {
   const source = (await vscode.workspace.openTextDocument(file)).getText();
   // Loaded on demand, because the parser would slow down the activation.
   const bundle = join(dist, 'transform.cjs');

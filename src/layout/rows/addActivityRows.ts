@@ -6,6 +6,7 @@ import type { LaneIndex } from '../../model/trace/indexes.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { activityFacts } from '../activityRows.ts';
+import { earlierStartsOf } from '../threads/earlierStarts.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addTracksOrChart } from './addCallRows.ts';
 import { hysteresis } from './callTree.ts';
@@ -24,17 +25,22 @@ export function addActivityRows(builder: RowBuilder, index: TraceIndex): void {
     children[trace.threads[thread].lane].filter((child) => activities.lanes.has(child)),
   );
   const nameOfThread = (lane: LaneIndex): string => threadName(trace, trace.lanes[lane].thread);
-  for (const [heading, ofKind] of Map.groupBy(groups, (lane) => trace.lanes[lane].name)) {
+  const addThread = (row: ListedRow, collapsed: boolean): void => {
+    addLane(builder, index, { ...row, collapsible: true, collapsed });
+    addNames(builder, index, row.lane, row.level + 1);
+  };
+  const isEarlier = (lane: LaneIndex): boolean => earlierStartsOf(trace).has(trace.lanes[lane].thread);
+
+  for (const [heading, all] of Map.groupBy(groups, (lane) => trace.lanes[lane].name)) {
+    const { ofKind = [], earlier = [] } = Object.groupBy(all, (lane) => (isEarlier(lane) ? 'earlier' : 'ofKind'));
     builder.startSection(t(heading), { facts: ofKind.length === 1 && trace.threads.length > 1 ? nameOfThread(ofKind[0]) : '' });
-    if (ofKind.length === 1) {
-      addNames(builder, index, ofKind[0], 0);
-      continue;
-    }
     const collapsed = ofKind.reduce((sum, lane) => sum + 1 + children[lane].length, 0) > maxListed;
-    addList(builder, index, { lanes: ofKind, level: 0, nameOf: nameOfThread }, (row) => {
-      addLane(builder, index, { ...row, collapsible: true, collapsed });
-      addNames(builder, index, row.lane, row.level + 1);
-    });
+    if (ofKind.length === 1) addNames(builder, index, ofKind[0], 0);
+    else addList(builder, index, { lanes: ofKind, level: 0, nameOf: nameOfThread }, (row) => addThread(row, collapsed));
+
+    if (earlier.length === 0) continue;
+    builder.add(foldedRow(rowKey('earlierStarts', earlier[0]), t('Earlier starts'), earlier.map(nameOfThread)), 'nothing');
+    for (const lane of earlier) addThread({ kind: 'activity', lane, level: 1, label: nameOfThread(lane) }, false);
   }
 }
 

@@ -4,6 +4,7 @@ import { inOrderOfCreation, threadName } from '../../analysis/threadNames.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
+import { earlierStartsOf } from '../threads/earlierStarts.ts';
 import type { TraceIndex } from '../traceIndex.ts';
 import { addCallRows } from './addCallRows.ts';
 import { addTreeRows } from './addTreeRows.ts';
@@ -18,7 +19,8 @@ const minChains = { small: 3, large: 2 };
 
 export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
   const { trace } = index;
-  const threads = inOrderOfCreation(trace).map((thread) => functionsOfThread(index, thread, builder.options.hideIdle));
+  const all = inOrderOfCreation(trace).map((thread) => functionsOfThread(index, thread, builder.options.hideIdle));
+  const { threads = [], earlier = [] } = Object.groupBy(all, ({ thread }) => (earlierStartsOf(trace).has(thread) ? 'earlier' : 'threads'));
   const { listed, expanded, maxFunctions } = planFirstScreen(index, threads, builder.earlier?.chosen);
   for (const { thread } of listed) builder.choices.chosen.add(trace.threads[thread].lane);
   const add = (own: ThreadFunctions, level: number): void => {
@@ -28,11 +30,16 @@ export function addFunctionRows(builder: RowBuilder, index: TraceIndex): void {
   };
   builder.startSection(t('Your functions'), { legend: 'functions' });
   for (const own of threads) if (listed.has(own)) add(own, 0);
+
+  const addFolded = (role: 'moreThreads' | 'earlierStarts', label: string, folded: readonly ThreadFunctions[]): void => {
+    if (folded.length === 0) return;
+    const names = folded.map(({ thread }) => threadName(trace, thread));
+    builder.add(foldedRow(rowKey(role, 0), label, names), 'nothing');
+    for (const own of folded) add(own, 1);
+  };
   const rest = threads.filter((own) => !listed.has(own));
-  if (rest.length === 0) return;
-  const names = rest.map(({ thread }) => threadName(trace, thread));
-  builder.add(foldedRow(rowKey('moreThreads', 0), t('{0} more threads', formatCount(rest.length)), names), 'nothing');
-  for (const own of rest) add(own, 1);
+  addFolded('moreThreads', t('{0} more threads', formatCount(rest.length)), rest);
+  addFolded('earlierStarts', t('Earlier starts'), earlier);
 }
 
 /** The first row has the name of the thread. If it is collapsed, it shows all user code that ran on the thread. */

@@ -3,7 +3,7 @@
 import type { LaneIndex } from '../../model/trace/indexes.ts';
 import type { RowItem } from '../geometry.ts';
 
-const roles = ['own', 'band', 'functions', 'runtime', 'moreFunctions', 'moreThreads', 'moreActivities', 'tracks'] as const;
+const roles = ['own', 'band', 'functions', 'runtime', 'moreFunctions', 'moreThreads', 'moreActivities', 'tracks', 'earlierStarts'] as const;
 const maxLanes = 2 ** 24;
 
 /** The key of a lane's own row is the index of the lane. */

@@ -22,7 +22,7 @@ import { gotStuck, hasFailed, headlineOf } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { reword, t } from '../../text/translate.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { ActionSteps } from './actionSteps.ts';
 import { criticalSteps } from './criticalSteps.ts';
@@ -60,7 +60,11 @@ export function storyInputOf(index: TraceIndex): StoryInput {
 }
 
 /** O(size of the trace). */
-export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findings: readonly Finding[]): Pausable<Story> {
+export function* createStory(
+  { trace, loadedNs, lastOutput }: StoryInput,
+  findings: readonly Finding[],
+  ofEarlierStarts: readonly Finding[] = [],
+): Pausable<Story> {
   const path = endsArbitrarily(trace) ? new ActionSteps() : yield* criticalSteps(trace);
   yield;
   const trafficIn = createTraffic(trace);
@@ -90,11 +94,12 @@ export function* createStory({ trace, loadedNs, lastOutput }: StoryInput, findin
   const ofRun = {
     ...whole,
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
+    ...(ofEarlierStarts.length > 0 && { earlierStarts: numberFindings(trace, ofEarlierStarts, allTime) }),
     headline,
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
-    missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing),
+    missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing).map(reword),
     isAllClear: failure === null && isWhole(trace),
     ...(trace.values && { hasValues: true as const }),
     isFinal: !trace.header.isRunning || trace.header.trigger !== undefined,

@@ -44,7 +44,7 @@ describe('after an installation into a running window', () => {
     };
     const commands = ['Run Current File', 'Debug Current File', 'Run Test at Cursor', 'Open Latest Timeline'];
     await expect.poll(() => titles().then((text) => commands.filter((title) => !text.includes(title)))).toEqual(['Open Latest Timeline']);
-    await expect.poll(() => workbench.listMenuItems(page.locator('.view-line').first())).toContain('Make This Test Fail');
+    await expect.poll(() => workbench.listMenuItems(page.locator('.view-line').first())).toContain('Find a Failure');
   });
 
   it('opens the manual in the editor, with links that work and pictures', async () => {

@@ -82,7 +82,8 @@ it('takes a closer look at a live run', async () => {
   const w = openWindow({ onPage, isLive: true, settings: { level: 'watch', heapSnapshot: false } });
   await w.execute('runCurrentFile', w.uri('slow.ts'));
   await shown('.labels .row', 'step');
-  await page.getByRole('button', { name: /^Look closer/ }).click();
+  await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
+  await w.answer('Record More', 'Full detail for');
   await page.locator('.labels .row', { hasText: 'main thread' }).click();
   await shown('.properties', /level watch, sampled to 10\.0 ms, starting at .*; closer look on demand, starting at/);
   writeFileSync(w.path('enough'), '');

@@ -24,13 +24,13 @@ it('the Explorer offers to run programs and scripts, and to export traces', asyn
   expect(await itemsOf('package.json')).toContain('Run npm Script with Timeline…');
 });
 
-it('Run with Timeline and Make This Test Fail are in the menus of a test that another extension lists', async () => {
+it('Run with Timeline and Find a Failure are in the menus of a test that another extension lists', async () => {
   const { page } = workbench;
   writeFileSync(join(workspace, 'listed.test.cjs'), "test('passes', () => {});\n");
   await workbench.open('listed.test.cjs');
   await workbench.execute('test.addTestItem', 'workbench.view.testing.focus');
   for (const target of [page.locator('.testing-run-glyph'), page.locator('.test-explorer .monaco-list-row', { hasText: 'listed test' })])
-    await expect.poll(() => workbench.listMenuItems(target)).toEqual(expect.arrayContaining(['Run with Timeline', 'Make This Test Fail']));
+    await expect.poll(() => workbench.listMenuItems(target)).toEqual(expect.arrayContaining(['Run with Timeline', 'Find a Failure']));
 });
 
 it('the link of a problem runs its command', async () => {

@@ -169,10 +169,10 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
   });
 });
 
-it('Break… names the entry after which the states of raft differ', async () => {
+it('Find a Failure names the entry after which the states of raft differ', async () => {
   const settings = join(workspace, 'raft/.vscode/settings.json');
   writeFileSync(settings, JSON.stringify({ ...JSON.parse(readFileSync(settings, 'utf8')), 'traceConcurrency.explore.runs': 3 }));
-  await click('raft', 'Break…');
+  await click('raft', 'Find a Failure');
   await workbench.page.getByText('Invariants of raft: main.ts').waitFor();
   await workbench.takeScreenshot('template-invariants');
   await accept('raft/invariants.ts');

@@ -81,7 +81,7 @@ describe('packaged extension', () => {
     await workbench.timeline('.status .outcome:has-text("stopped by SIGTERM")');
     await workbench.page.locator('.statusbar-item', { hasText: 'slow.ts' }).waitFor({ state: 'detached' });
     await workbench.execute('workbench.action.terminal.focus');
-    await waitForOutput(/round\s\d+\s*Program\sended\s\(SIGTERM\)/);
+    await waitForOutput(/round\s\d+\s*Program\sstopped/);
     await workbench.takeScreenshot('stopped');
   });
 

@@ -136,7 +136,20 @@ function createDisplays() {
     },
     setStatusBarMessage: (text: string) => shown.statusMessages.push(text),
     createTreeView(id: string, options) {
-      const tree = { ...options, selection: [], refreshes: 0, dispose() {} };
+      const [events, fire] = createEvents('onDidChangeVisibility');
+      const tree = {
+        ...options,
+        ...events,
+        selection: [],
+        refreshes: 0,
+        visible: false,
+        show() {
+          tree.visible = true;
+          fire('onDidChangeVisibility');
+        },
+        reveal: async (node) => void Object.assign(tree, { selection: [node] }),
+        dispose() {},
+      };
       options.treeDataProvider.onDidChangeTreeData?.(() => tree.refreshes++);
       return shown.trees.set(id, tree).get(id);
     },

@@ -63,7 +63,10 @@ it('each command that the palette hides is in a menu or on a button', () => {
   const offered = new Set([...items, ...buttons].map(({ command }) => command));
   const others = commands.map(({ command }) => command).filter((id) => paletteClauseOf(id) === 'false' && !offered.has(id));
   // A button of the walkthrough, the link of a problem and three buttons of the timeline, which the tests in the editor click.
-  expect(others).toEqual(['runWithVariables', 'showFinding', 'runSmallSample', 'stopRunOfTrace', 'runAgainFromTrace']);
+  const ofButtons = ['runWithVariables', 'showFinding', 'runSmallSample', 'stopRunOfTrace', 'runAgainFromTrace'];
+  // Record More… and Find a Failure offer what these do. Their ids remain for the keys and tasks of users.
+  const released = ['breakCluster', 'lookCloser', 'lookDeeper', 'makeTestFail', 'makeFileFail'];
+  expect(others.sort()).toEqual([...ofButtons, ...released].sort());
 });
 
 describe.each(['en', 'es', 'pt-br'])('in the language %s', (language) => {

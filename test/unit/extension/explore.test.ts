@@ -1,4 +1,4 @@
-// The parts of Make This Test Fail that need no editor: where lenses go, the result page, and what a committed schedule reveals.
+// The parts of Find a Failure that need no editor: where lenses go, the result page, and what a committed schedule reveals.
 
 import { describe, expect, it } from 'vitest';
 import { portableSchedule } from '../../../src/extension/explore/portableSchedule.ts';

@@ -92,7 +92,7 @@ describe('isPackageTarget', () => {
   });
 });
 
-describe('where Make This File Fail is not offered', () => {
+describe('where Find a Failure is not offered', () => {
   it.for([
     ["app.get('/balance/:user', async (req, res) => {", true],
     ['router.post(', true],

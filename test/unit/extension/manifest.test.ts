@@ -17,12 +17,10 @@ describe('package.json', () => {
     ['showTimeline', '!traceConcurrency.noTrace'],
     ['showFindings', '!traceConcurrency.noTrace'],
     ['compareTraces', '!traceConcurrency.noTrace'],
-    ['lookDeeper', 'traceConcurrency.timelineOpen'],
+    ['restart', 'traceConcurrency.recording'],
+    ['runAgainWith', 'traceConcurrency.timelineOpen'],
     ['runApp', 'traceConcurrency.fileIsInApp'],
-    ['lookCloser', 'traceConcurrency.canLookCloser'],
-    ['makeTestFail', '!traceConcurrency.fileLacksTests'],
     ['runTestAtCursor', '!traceConcurrency.fileLacksTests'],
-    ['makeFileFail', '!traceConcurrency.fileIsServer'],
   ] as const)('offers %s in the palette only with %s', ([id, condition]) => {
     const palette: readonly { readonly command: string; readonly when: string }[] = JSON.parse(text).contributes.menus.commandPalette;
     expect(palette.find(({ command }) => command === `traceConcurrency.${id}`)?.when).toContain(condition);

@@ -94,7 +94,7 @@ function details(overview: Overview): Child[] {
     element(
       'dl',
       { class: 'run-facts' },
-      ...fact(t('Command'), overview.declared?.command ?? overview.title),
+      ...fact(t('Command'), overview.command ?? overview.declared?.command ?? overview.title),
       ...fact(t('Started'), new Date(overview.startedAt).toLocaleString()),
       ...fact(t('Duration'), formatDuration(runDuration(overview))),
       ...(pausedNs > 0 ? fact(t('Paused in the debugger'), t('{0}, not counted in durations', formatDuration(pausedNs))) : []),

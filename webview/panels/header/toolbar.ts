@@ -23,9 +23,10 @@ const menuGroups: readonly (readonly CommandId[])[] = [
 /** `hasWords`: whether the title is beside the icon, if the page is wide enough. */
 const hostCommands: Readonly<Record<HostCommand, { readonly title: string; readonly hasWords: boolean }>> = {
   stop: { title: translatable('Stop'), hasWords: false },
+  restart: { title: translatable('Restart'), hasWords: true },
   runAgain: { title: translatable('Run Again'), hasWords: true },
-  runAgainWith: { title: translatable('Run Again With…'), hasWords: false },
-  breakCluster: { title: translatable('Break…'), hasWords: true },
+  recordMore: { title: translatable('Record More…'), hasWords: true },
+  findFailure: { title: translatable('Find a Failure'), hasWords: true },
   maximize: { title: translatable('Maximize or Restore'), hasWords: false },
 };
 
@@ -40,7 +41,7 @@ export interface Toolbar {
   showHostCommands(shown: readonly HostCommand[]): void;
   showMessagesShown(isShown: boolean): void;
   /** @param state - null hides the buttons for live traces */
-  showRecordingState(state: { readonly following: boolean; readonly paused: boolean; readonly canLookCloser: boolean } | null): void;
+  showRecordingState(state: { readonly following: boolean; readonly paused: boolean } | null): void;
 }
 
 type Run = (id: CommandId) => void;
@@ -55,8 +56,7 @@ export function createToolbar(
   const commandOf = (id: CommandId): Command => commands.find((command) => command.id === id)!;
   const follow = toolButton(commandOf('follow'), run, t('Follow'));
   const pause = toolButton(commandOf('pause'), run, t('Freeze'));
-  const look = toolButton(commandOf('lookCloser'), run, t('Look closer'));
-  const live = element('div', { class: 'live-tools', hidden: true }, follow, pause, look);
+  const live = element('div', { class: 'live-tools', hidden: true }, follow, pause);
   const main = element('div', { class: 'tools' }, ...mainCommands.map(([id, label]) => toolButton(commandOf(id), run, t(label))));
   const groups = [mainCommands.map(([id]) => id), ...menuGroups].map((ids) =>
     ids.flatMap((id) => commands.filter((command) => command.id === id)),
@@ -91,7 +91,6 @@ export function createToolbar(
     },
     showRecordingState(state) {
       live.hidden = state === null;
-      look.hidden = state?.canLookCloser !== true;
       follow.ariaPressed = String(state?.following ?? false);
       pause.ariaPressed = String(state?.paused ?? false);
     },
@@ -106,7 +105,7 @@ export function createToolbar(
 
 function hostButton(id: HostCommand, run: (command: HostCommand) => void): HTMLButtonElement {
   const { title, hasWords } = hostCommands[id];
-  const created = iconButton(id, t(title), () => run(id), { class: 'outlined' });
+  const created = iconButton(id === 'restart' ? 'runAgain' : id, t(title), () => run(id), { class: 'outlined' });
   if (hasWords) created.append(element('span', { class: 'words' }, t(title)));
   return created;
 }

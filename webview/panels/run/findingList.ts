@@ -2,7 +2,7 @@
 
 import { isInCycle, type Severity, withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
-import type { NumberedFinding, RangeStory } from '../../../src/protocol/runStory.ts';
+import type { FindingList, NumberedFinding } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translatable, translateText } from '../../../src/text/translate.ts';
 import { disclosure } from '../../dom/disclosure.ts';
@@ -27,7 +27,7 @@ export function findingText({ number, severity, message }: NumberedFinding): str
   return `${number}. ${t(severityLabels[severity])}: ${translateText(message)}`;
 }
 
-export function findingList({ findings, findingCount }: RangeStory, actions: StoryActions): Child[] {
+export function findingList({ findings, findingCount }: FindingList, actions: StoryActions, key = 'findings'): Child[] {
   const items = withoutRepeatedSuggestions(findings).map((finding) => {
     const attributes = { class: 'link covering', 'data-key': finding.id, 'aria-label': findingText(finding) };
     const message = button(attributes, () => actions.showFinding(finding), messageOf(finding));
@@ -36,10 +36,7 @@ export function findingList({ findings, findingCount }: RangeStory, actions: Sto
   const list = (part: readonly HTMLElement[]): HTMLElement => element('ol', { class: 'findings' }, ...part);
   if (items.length <= maxUnfolded) return [list(items)];
   const title = t('and {0} more', formatCount(findingCount - maxUnfolded));
-  return [
-    list(items.slice(0, maxUnfolded)),
-    disclosure('findings', title, list(items.slice(maxUnfolded)), omitted(findingCount - items.length)),
-  ];
+  return [list(items.slice(0, maxUnfolded)), disclosure(key, title, list(items.slice(maxUnfolded)), omitted(findingCount - items.length))];
 }
 
 /** The finding with all its source locations. */

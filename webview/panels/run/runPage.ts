@@ -1,11 +1,13 @@
 // The tabs Findings and Time of the panel, which tell the story of the whole run.
 
 import type { RunStory } from '../../../src/protocol/runStory.ts';
-import { t } from '../../../src/text/translate.ts';
+import { t, translateCount } from '../../../src/text/translate.ts';
+import { disclosure } from '../../dom/disclosure.ts';
 import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { ViewState } from '../../state/viewState.ts';
+import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
 import { routeSection } from './routeSection.ts';
 import type { StoryActions } from './storyActions.ts';
@@ -14,6 +16,7 @@ import { findingSection, timeAndTraffic } from './storySections.ts';
 /** `wrongResult` and `computed` load their own data. */
 interface RunSections {
   readonly hint: Child;
+  readonly sinceLastRun: Child;
   readonly wrongResult: Child;
   readonly computed: Child;
 }
@@ -21,14 +24,20 @@ interface RunSections {
 type RunState = Pick<ViewState, 'story' | 'isStoryOutdated' | 'pointed'>;
 
 /** The story is null while the trace is being analyzed. */
-export function findingsPage({ story, pointed }: RunState, actions: StoryActions, { hint, wrongResult }: RunSections): Child[] {
+export function findingsPage(
+  { story, pointed }: RunState,
+  actions: StoryActions,
+  { hint, sinceLastRun, wrongResult }: RunSections,
+): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   return [
     pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
+    sinceLastRun,
     story.hasValues ? wrongResult : null,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
+    earlierStartsSection(story, actions),
     story.hasValues ? null : wrongResult,
   ];
 }
@@ -57,6 +66,12 @@ function isLeftUnusual({ left, waiting }: RunStory): boolean {
 function noFindingsSection({ noFindings, missing, isAllClear }: RunStory): Child {
   const limits = isAllClear ? [...missing, t('The rules cannot tell whether a result is right.')] : missing;
   return section(t('Findings'), null, element('p', {}, noFindings), ...limits.map((text) => element('p', { class: 'dim' }, text)));
+}
+
+function earlierStartsSection({ earlierStarts }: RunStory, actions: StoryActions): Child {
+  if (earlierStarts === undefined) return null;
+  const title = t('Earlier starts: {0}', translateCount(earlierStarts.findingCount, 'finding', 'findings'));
+  return disclosure('earlier starts', title, ...findingList(earlierStarts, actions, 'earlier findings'));
 }
 
 function outputLink({ lastOutput, hasValues }: RunStory, { select }: StoryActions): Child {

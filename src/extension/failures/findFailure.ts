@@ -1,0 +1,105 @@
+// The command Find a Failure: decides whether to search the schedules of a program, or the faults of a cluster.
+
+import { resolve } from 'node:path';
+import * as vscode from 'vscode';
+import { isSimulated } from '../../model/stored/machine.ts';
+import type { Overview } from '../../protocol/timelineSource.ts';
+import { valuesOf } from '../choices.ts';
+import { hasSavedCluster, isWholeSystem } from '../clusters/pickCluster.ts';
+import { activeTrace } from '../editor/timelineEditor.ts';
+import { choicesOf } from '../fields/programChoices.ts';
+import { isServer } from '../lenses/isServer.ts';
+import { pathOf } from '../pathOf.ts';
+import { plainText } from '../plainText.ts';
+import { identityOf, isSource, type Program, programOfFile, programOfRun, programOfTrace } from '../program.ts';
+import { readRunAt } from '../readRun.ts';
+import { programToRepeat, showNoCommand } from '../runs/runAgain.ts';
+import { readOverview } from '../runs/runAgainMenu.ts';
+import type { RunDependencies } from '../runs/startRun.ts';
+import { traceFileOf } from '../runs/traceFileOf.ts';
+import { appOf } from '../subproject.ts';
+import { needsRunner } from '../tests/testAtCursor.ts';
+import { findWorkspaceFile } from '../workspaceFile.ts';
+
+export interface Searches {
+  /** `target`: a file or an item of a test controller. Without a line, the cursor applies. */
+  schedulesOfTest(target: unknown, line: unknown): Promise<void>;
+  schedulesOfFile(file: vscode.Uri): Promise<void>;
+  schedulesOfProgram(program: Program): Promise<void>;
+  /** Without a run, the user picks the cluster. */
+  faults(trace?: vscode.Uri): Promise<void>;
+}
+
+/**
+ * @param target - a run, a source file, a test, or `cluster`. Without one, the active editor or else the run in the panel
+ * @param detail - the line of a lens. The Explorer and the title of an editor pass other values, and mean the whole file
+ */
+export async function findFailure(searches: Searches, dependencies: RunDependencies, target: unknown, detail: unknown): Promise<void> {
+  if (target === 'cluster') return searches.faults();
+  if ((target as Partial<vscode.TestItem> | undefined)?.uri !== undefined) return searches.schedulesOfTest(target, undefined);
+
+  const [given] = traceFileOf(target).map(vscode.Uri.file);
+  const file = target instanceof vscode.Uri ? target : vscode.window.activeTextEditor?.document.uri;
+  const trace = given ?? (target === undefined ? activeTrace() : null);
+  if (trace !== null) return searchRun(searches, dependencies, trace);
+  if (file !== undefined && isSource(file)) return searchFile(searches, dependencies, file, detail);
+  const shown = dependencies.panel.trace;
+  return shown === null ? searches.faults() : searchRun(searches, dependencies, shown);
+}
+
+async function searchFile(searches: Searches, dependencies: RunDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
+  const document = await vscode.workspace.openTextDocument(file);
+  const isWholeFile = detail !== undefined && typeof detail !== 'number';
+  if (needsRunner(document)) return isWholeFile ? searches.schedulesOfFile(file) : searches.schedulesOfTest(file, detail);
+
+  // Only a run shows whether a file starts a cluster.
+  const program = programOfFile(file);
+  const shown = dependencies.panel.trace;
+  const shownProgram = programOfTrace(shown);
+  if (shownProgram !== undefined && identityOf(shownProgram) === identityOf(program)) return searchRun(searches, dependencies, shown!);
+
+  if (appOf(file) !== undefined || hasInstances(program, dependencies)) return searches.faults();
+  if (!isServer(document.getText())) return searches.schedulesOfFile(file);
+  return hasSavedCluster(program) ? searches.faults() : explainServer(program);
+}
+
+async function searchRun(searches: Searches, dependencies: RunDependencies, trace: vscode.Uri): Promise<void> {
+  const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
+  const program = programOfRun(run);
+  if (run === null || program === undefined) return showNoCommand();
+  if (isSimulated(run.manifest!) || isWholeSystem(program)) return searches.faults(trace);
+
+  const overview = await readOverview(dependencies.traces, trace);
+  const hasTests = (overview?.activities?.test ?? 0) > 0;
+  if (!hasTests && (hasNodes(overview) || hasInstances(program, dependencies))) return searches.faults(trace);
+  if (!hasTests && (await waitsForRequests(program, overview)))
+    return hasSavedCluster(program) ? searches.faults(trace) : explainServer(program);
+
+  const confirmed = await programToRepeat(run);
+  if (confirmed !== null) await searches.schedulesOfProgram(confirmed);
+}
+
+function hasNodes(overview: Overview | null): boolean {
+  return overview?.isAboutMessages === true || overview?.opensInMessages === true;
+}
+
+function hasInstances(program: Program, { context }: RunDependencies): boolean {
+  return valuesOf(choicesOf(program, context.workspaceState), 'instances').length > 0;
+}
+
+/** A program that has ended by itself is no server, whatever its source looks like. */
+async function waitsForRequests({ kind, cwd, args }: Program, overview: Overview | null): Promise<boolean> {
+  if (overview === null || (overview.ended !== null && !overview.stopped)) return false;
+  if ((overview.activities?.request ?? 0) > 0) return true;
+  const file = kind === 'program' ? findWorkspaceFile(resolve(cwd, args[0]!)) : null;
+  return file !== null && isServer((await vscode.workspace.openTextDocument(file)).getText());
+}
+
+function explainServer({ name }: Program): void {
+  void vscode.window.showInformationMessage(
+    vscode.l10n.t(
+      '{0} waits for requests and does not end, so a search has no result to judge. Choose Find a Failure above a test that sends requests to it.',
+      plainText(name),
+    ),
+  );
+}

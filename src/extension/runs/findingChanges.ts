@@ -1,0 +1,52 @@
+// Says in one line which findings of the last run are gone, and which are new.
+//
+//   Since the last run · gone: read-await-write in reserve · new: never-settled in close
+//
+// The id of a finding changes when an edit moves its line. Findings are therefore matched by their rule, file and function.
+
+import type { Finding } from '../../analysis/findings/finding.ts';
+import { formatCount } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+
+export interface NamedFinding extends Pick<Finding, 'rule' | 'name'> {
+  /** Empty if unknown. */
+  readonly file: string;
+}
+
+/** `whole`: the program has ended by itself and without a failure, and was recorded in full. Only then is a missing finding gone. */
+export type Extent = 'running' | 'part' | 'whole';
+
+export interface RunCheck {
+  readonly findings: readonly NamedFinding[];
+  readonly extent: Extent;
+}
+
+const maxNamed = 3;
+
+/** Null if neither run has findings. */
+export function describeChanges(before: readonly NamedFinding[], { findings, extent }: RunCheck): string | null {
+  if (before.length + findings.length === 0) return null;
+  const gone = withoutMatches(before, findings);
+  const added = withoutMatches(findings, before);
+
+  const goneTexts: Readonly<Record<Extent, string>> = {
+    running: t('not seen so far: {0}', listOf(gone)),
+    part: t('not seen again: {0}', listOf(gone)),
+    whole: t('gone: {0}', listOf(gone)),
+  };
+  const parts = [...(gone.length > 0 ? [goneTexts[extent]] : []), ...(added.length > 0 ? [t('new: {0}', listOf(added))] : [])];
+  return parts.length === 0 ? t('The same findings as in the last run') : [t('Since the last run'), ...parts].join(' · ');
+}
+
+/** Each of `others` matches one finding, so that one of two alike can be gone. */
+function withoutMatches(findings: readonly NamedFinding[], others: readonly NamedFinding[]): readonly NamedFinding[] {
+  const keyOf = ({ rule, file, name }: NamedFinding): string => JSON.stringify([rule, file, name]);
+  const unmatched = Map.groupBy(others, keyOf);
+  return findings.filter((finding) => unmatched.get(keyOf(finding))?.pop() === undefined);
+}
+
+function listOf(findings: readonly NamedFinding[]): string {
+  const names = findings.slice(0, maxNamed).map(({ rule, name }) => (name === '' ? rule : t('{0} in {1}', rule, name)));
+  const rest = findings.length - maxNamed;
+  return rest > 0 ? t('{0} and {1} more', names.join(', '), formatCount(rest)) : names.join(', ');
+}

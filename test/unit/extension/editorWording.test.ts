@@ -1,0 +1,94 @@
+// No text that can reach the editor names an option of the command line.
+
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from '@babel/parser';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { editorWording } from '../../../src/text/editorWording.ts';
+import { reword, setLocale, t } from '../../../src/text/translate.ts';
+
+const root = join(import.meta.dirname, '../../..');
+/** The code that runs in the editor, and the code of the command line whose errors and reports the editor shows. */
+const folders = [
+  ...['analysis', 'explore', 'extension', 'interchange', 'layout', 'model', 'protocol', 'replay', 'report', 'text', 'viewmodel'],
+  ...['cli/explore', 'host/explore'],
+].map((name) => `src/${name}`);
+const option = /(?:^|[\s(`])--[a-z]/;
+
+/** Why the editor may have these. An entry is a file, or a part of a text. */
+const exceptions = {
+  'only the command line prints them': [
+    ...['src/cli/explore/help.ts', 'src/cli/explore/explorationText.ts', 'src/report/valueTexts.ts'],
+    ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
+  ],
+  'the editor never passes that option, or no such value': ['--fail-on', '--duration:', '--with-clocks:', '--reset:', "--reset can't"],
+  'the line of the report has an editorText': ['use --reset COMMAND', 'If it hangs, ', 'use --in-place.', 'Add one, such as --expect'],
+  'only an exported page shows them, where the editor has a button': [
+    ...['Use run --variables', '--include node_modules/', '--variables-in {}'],
+    ...['With --message-fields', 'With --node-state', 'for --node-state are presumed'],
+  ],
+  'they are options of Node.js or of a package manager': ['node --test', '{} --run', '--require ', '--max-old-space-size'],
+  'the user or an agent writes that option': ['src/extension/debug/launchOptions.ts', 'src/protocol/agentTools.ts'],
+};
+
+/** The texts of a file with several words. `{}` stands for a value. The `help` of a rule is its page of the manual. */
+function textsIn(file: string): readonly string[] {
+  const source = readFileSync(join(root, file), 'utf8');
+  const texts: string[] = [];
+  const visit = (node): void => {
+    if (typeof node !== 'object' || node === null || node.key?.name === 'help') return;
+    if (node.type === 'StringLiteral') texts.push(node.value);
+    if (node.type === 'TemplateLiteral') texts.push(node.quasis.map(({ value }) => value.cooked).join('{}'));
+    Object.values(node).forEach(visit);
+  };
+  if (source.includes('--')) visit(parse(source, { sourceType: 'module', plugins: ['typescript'] }).program);
+  return texts.filter((text) => text.includes(' ') && option.test(text) && !text.includes('var(--'));
+}
+
+const files = globSync(
+  [...folders, 'webview'].map((folder) => `${folder}/**/*.ts`),
+  { cwd: root },
+).map((file) => file.replaceAll('\\', '/'));
+const withOptions = files
+  .filter((file) => file !== 'src/text/editorWording.ts')
+  .flatMap((file) => textsIn(file).map((text) => ({ file, text })));
+const isAbout = ({ file, text }: (typeof withOptions)[number], entry: string): boolean => file === entry || text.includes(entry);
+
+beforeAll(() => setLocale({}, 'en', editorWording));
+afterAll(() => setLocale({}, 'en'));
+
+it('rewords each text that names an option, unless the editor never shows it', () => {
+  const shown = withOptions.filter(
+    (each) =>
+      !Object.values(exceptions)
+        .flat()
+        .some((entry) => isAbout(each, entry)),
+  );
+  expect(shown.length).toBeGreaterThan(20);
+  expect(shown.filter(({ text }) => option.test(reword(t(text))))).toEqual([]);
+});
+
+it('rewords a translated text as a whole, because a phrase would not match its translations', () => {
+  const translated = Object.keys(JSON.parse(readFileSync(join(root, 'l10n/bundle.l10n.es.json'), 'utf8')));
+  const shown = withOptions.filter(
+    (each) =>
+      !Object.values(exceptions)
+        .flat()
+        .some((entry) => isAbout(each, entry)),
+  );
+  expect(shown.filter(({ text }) => translated.includes(text) && option.test(t(text)))).toEqual([]);
+});
+
+it('has no row and no exception for a text that is gone', () => {
+  const entries = [
+    ...Object.keys(editorWording.texts),
+    ...editorWording.phrases.map(([phrase]) => phrase),
+    ...Object.values(exceptions).flat(),
+  ];
+  expect(entries.filter((entry) => !withOptions.some((each) => isAbout(each, entry)))).toEqual([]);
+});
+
+it('names no option in a command, a setting or the walkthrough, except in the example of a launch configuration', () => {
+  const texts = Object.entries<string>(JSON.parse(readFileSync(join(root, 'package.nls.json'), 'utf8')));
+  expect(texts.filter(([, text]) => /--[a-z]/.test(text)).map(([name]) => name)).toEqual(['debug.attribute']);
+});
