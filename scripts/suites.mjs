@@ -41,7 +41,7 @@ export const tiers = {
       { name: 'integration/programs', workers: 3, needs: [] },
     ],
     [
-      { name: 'integration/journey', workers: 1, needs: ['vscode', 'chromium'] },
+      { name: 'integration/journey', workers: 1, needs: ['vscode', 'chromium', 'runners'] },
       { name: 'integration/editor', workers: 1, needs: ['vscode', 'chromium'] },
       { name: 'integration/pages', workers: 1, needs: ['chromium'] },
     ],

@@ -1,0 +1,137 @@
+// The everyday loop in VS Code, on a server with tests: run, send a request, edit, restart, run the tests, and mend a finding.
+
+import { cpSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Frame } from 'playwright-core';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { ensureRunners } from '../../support/runners/packages.ts';
+import { installPackage } from '../../support/vscode/installInWindow.ts';
+import { root } from '../../support/vscode/server.ts';
+import { newProjectPath } from '../../support/vscode/stored.ts';
+import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
+import { openWorkbench, type Workbench } from '../../support/vscode/workbench.ts';
+
+vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
+
+const workspace = newProjectPath();
+let workbench: Workbench;
+let timeline: Frame;
+
+beforeAll(async () => {
+  cpSync(join(root, 'test/fixtures/loop'), workspace, { recursive: true });
+  symlinkSync(join(ensureRunners('current'), 'node_modules'), join(workspace, 'node_modules'), 'junction');
+  // A busy machine causes findings of these rules.
+  const own = { heapSnapshot: false, ignoredRules: ['event-loop-blocked', 'slow-await'] };
+  const settings = Object.fromEntries(Object.entries(own).map(([name, value]) => [`traceConcurrency.${name}`, value]));
+  workbench = await openWorkbench(workspace, { settings });
+  await workbench.page.setViewportSize({ width: 1440, height: 900 });
+  await installPackage(workbench);
+});
+beforeEach(({ task, onTestFailed }) => onTestFailed(() => workbench.recordFailure(task.name)));
+afterAll(async () => {
+  await workbench?.stop();
+  rmSync(workspace, { recursive: true, force: true, maxRetries: 5 });
+});
+
+const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
+const clickRunButton = (): Promise<void> =>
+  workbench.page
+    .locator('.editor-actions')
+    .getByLabel(/^Run Current File with Timeline/)
+    .first()
+    .click();
+const problems = (): Promise<string[]> =>
+  workbench.evaluate(({ languages }) => languages.getDiagnostics().flatMap(([, list]) => list.map(({ message }) => message)));
+
+function request(): Promise<string> {
+  return waitFor(async () => {
+    const port = readFileSync(join(workspace, 'port'), 'utf8');
+    return Number(port) > 0 && (await fetch(`http://127.0.0.1:${port}/`)).text();
+  }, 'an answer of the server');
+}
+
+/** Changes a file in its editor, and does not save it. */
+async function edit(name: string, from: string, to: string): Promise<void> {
+  await workbench.open(name);
+  const isDirty = await workbench.evaluate(
+    async ({ window, Range }, old, text) => {
+      const editor = window.activeTextEditor!;
+      const { document } = editor;
+      const start = document.getText().indexOf(old);
+      await editor.edit((change) => change.replace(new Range(document.positionAt(start), document.positionAt(start + old.length)), text));
+      return document.isDirty;
+    },
+    from,
+    to,
+  );
+  expect(isDirty).toBe(true);
+}
+
+/** The next run replaces the page in the panel. */
+async function nextTimeline(selector: string): Promise<void> {
+  await waitFor(() => timeline.isDetached(), 'the next run');
+  timeline = await workbench.timeline(selector);
+}
+
+it('starts the server with the run button, and finds the race of a request', async () => {
+  await workbench.open('server.js');
+  await workbench.runs();
+  await clickRunButton();
+  expect(await request()).toBe('left: 9');
+  timeline = await workbench.timeline('.finding:has-text("stock.books")');
+  await workbench.takeScreenshot('loop-running');
+});
+
+it('reveals the line of the finding, and leaves the focus in the timeline', async () => {
+  await timeline.locator('.finding .covering', { hasText: 'stock.books' }).click();
+  await workbench.page.locator('.tab.active', { hasText: 'stock.js' }).waitFor();
+  expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
+  await workbench.takeScreenshot('loop-finding');
+});
+
+it('restarts the server with an unsaved edit, on the same port', async () => {
+  await edit('server.js', 'left:', 'in stock:');
+  await clickRunButton();
+  await nextTimeline('.status .recording');
+  expect(await request()).toBe('in stock: 9');
+
+  await edit('server.js', 'in stock:', 'books:');
+  await timeline.getByRole('button', { name: 'Restart' }).click();
+  await nextTimeline('.status .recording');
+  expect(await request()).toBe('books: 9');
+  await timeline.locator('.since-last-run').waitFor();
+  await workbench.takeScreenshot('loop-restarted');
+
+  await timeline.getByRole('button', { name: 'Stop' }).click();
+  await timeline.locator('.status .outcome', { hasText: /^stopped/ }).waitFor();
+});
+
+it('runs a test file under Vitest with the run button, and reveals the line of a failed test', async () => {
+  await workbench.open('stock.test.js');
+  await clickRunButton();
+  await nextTimeline('.status .outcome');
+  await poll(problems).toContainEqual(expect.stringContaining('reserves two books at once'));
+  await workbench.takeScreenshot('loop-tests');
+
+  await workbench.open('server.js');
+  await timeline.locator('.finding .covering', { hasText: 'reserves two books at once' }).click();
+  await workbench.page.locator('.tab.active', { hasText: 'stock.test.js' }).waitFor();
+});
+
+it('says after Run Again that the mended findings are gone, selects the new run, and compares it with the last one', async () => {
+  await edit('stock.js', 'books - 1', 'stock.books - 1');
+  await timeline.getByRole('button', { name: 'Run Again', exact: true }).click();
+  await nextTimeline('.status .outcome:has-text("ended normally")');
+  const line = timeline.locator('.since-last-run', { hasText: /gone: .*test-failed/ });
+  await line.waitFor();
+  await poll(problems).toEqual([]);
+
+  const rows = await workbench.runs();
+  await poll(() => rows.locator('.label-name').allInnerTexts()).toEqual(['stock.test.js', 'server.js']);
+  await rows.and(workbench.page.locator('.selected')).locator('.codicon-pass').waitFor();
+  await workbench.takeScreenshot('loop-mended');
+
+  await line.getByRole('button', { name: 'Compare the two runs' }).click();
+  await workbench.page.locator('.monaco-list-row', { hasText: 'A: stock.test.js' }).waitFor();
+  await workbench.takeScreenshot('loop-compared');
+});
