@@ -5,7 +5,7 @@ import type { Observation } from '../../model/facts/observations.ts';
 import { type Command, isSynchronous, type UserCall } from '../../model/trace/commands.ts';
 import type { Activities } from './activities.ts';
 import { ContentReader } from './commandContent.ts';
-import { type Delivery, pairAnswers } from './deliveries.ts';
+import { type Delivery, pairAnswers, type Settled } from './deliveries.ts';
 import type { Levels } from './levels.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -32,7 +32,13 @@ const outcomes = {
 /** Of the tasks between the user's call and a promise of its library. */
 const maxAncestors = 100;
 const maxLaterWaits = 100;
+/** Up to so many ticks after a read, a library is taken to keep the order of its answers. */
 const maxTicks = 3;
+/** Of the ticks, microtasks and immediates through which a library with callbacks passes an answer. */
+const maxDeferrals = 64;
+/** Of the reads between an answer and its deferred callback. Each connection of a pool can have one. */
+const maxRecentReads = 128;
+const deferringCodes: ReadonlySet<number> = new Set([taskCode.tick, taskCode.microtask, taskCode.immediate, taskCode.promise]);
 const maxSettledPerAnswer = 8;
 
 export class Commands {
@@ -42,7 +48,11 @@ export class Commands {
   readonly #list: ReplayedCommand[] = [];
   readonly #open = new Map<number, ReplayedCommand>();
   readonly #contents = new ContentReader();
+  /** The latest one of the thread. */
   #delivery: Delivery | undefined;
+  readonly #recent: Delivery[] = [];
+  /** By the task of a socket: its latest one, whose answers are not paired yet. */
+  readonly #unpaired = new Map<number, Delivery>();
   /** Of the functions that have resumed in the delivery. They resume because those have ended, not because of an answer. */
   readonly #callers = new Set<number>();
 
@@ -54,7 +64,7 @@ export class Commands {
 
   /** To be called after the spans have their indexes. */
   assemble(): readonly Command[] {
-    if (this.#delivery !== undefined) pairAnswers(this.#delivery);
+    for (const delivery of this.#unpaired.values()) pairAnswers(delivery);
     for (const { writer } of this.#open.values()) if (writer?.wait === -1) this.#findWait(writer);
     const spans = this.#list.some(({ activity }) => activity > 0) ? this.#activities.spansById() : undefined;
     return this.#list.map(({ row, activity, sentNs: _, ...command }) => ({
@@ -123,9 +133,12 @@ export class Commands {
   #deliver(command: ReplayedCommand, { timeNs, ageNs, answers, position, step }: Observation<'command'>): void {
     const { task = -1, slice = -1 } = this.#thread.stack.top ?? {};
     if (this.#delivery?.timeNs !== timeNs) {
-      if (this.#delivery !== undefined) pairAnswers(this.#delivery);
-      const seen = { settled: [], resumed: null, knowsEnd: !this.#levels.isWatching, isOver: false, isLastPartial: false };
+      const previous = this.#unpaired.get(task);
+      if (previous !== undefined) pairAnswers(previous);
+      const seen = { settled: [], deferred: [], resumed: null, knowsEnd: !this.#levels.isWatching, isOver: false, isLastPartial: false };
       this.#delivery = { task, slice, timeNs, answers, commands: new Map(), ...seen };
+      this.#unpaired.set(task, this.#delivery);
+      if (this.#recent.push(this.#delivery) > maxRecentReads) this.#recent.shift();
       this.#callers.clear();
     }
     if (this.#levels.hasWatchedSince(timeNs - ageNs)) this.#delivery.resumed ??= [];
@@ -135,14 +148,45 @@ export class Commands {
 
   /** To be called after a promise has settled. */
   onSettle(promise: number): void {
-    const delivery = this.#delivery;
-    if (delivery === undefined || delivery.settled.length > maxSettledPerAnswer * delivery.commands.size + 2 * delivery.answers) return;
+    const latest = this.#delivery;
+    const { promises } = this.#thread;
+    if (latest === undefined || !promises.has(promise) || promises.owner[promise] >= 0) return;
+    const isPrompt = this.#isIn(latest);
+    const delivery = isPrompt ? latest : this.#deferredDelivery();
+    if (delivery === undefined || promises.createdNs[promise] >= delivery.timeNs) return;
+
+    const count = delivery.settled.length + delivery.deferred.length;
+    if (count > maxSettledPerAnswer * delivery.commands.size + 2 * delivery.answers) return;
+    if (isPrompt) delivery.settled.push(this.#describe(promise));
+    else delivery.deferred.push({ ...this.#describe(promise), readsBetween: this.#readsAfter(delivery) });
+  }
+
+  /** Null if there are too many. */
+  #readsAfter(delivery: Delivery): readonly Delivery[] | null {
+    const at = this.#recent.lastIndexOf(delivery);
+    return at < 0 ? null : this.#recent.slice(at + 1);
+  }
+
+  #describe(promise: number): Settled {
     const { promises, tasks } = this.#thread;
-    if (!promises.has(promise) || promises.owner[promise] >= 0 || promises.createdNs[promise] >= delivery.timeNs || !this.#isIn(delivery))
-      return;
     const createdNs = promises.createdNs[promise];
     const call = this.#callOf(promises.creator[promise], createdNs);
-    delivery.settled.push({ event: promises.settleEvent[promise], createdNs, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 });
+    return { event: promises.settleEvent[promise], createdNs, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 };
+  }
+
+  /** The read that has settled no promise, and whose callback has queued the running code, by way of nothing but a library's own. */
+  #deferredDelivery(): Delivery | undefined {
+    const { stack, tasks, slices } = this.#thread;
+    let { task } = stack;
+    for (let step = 0; step < maxDeferrals && deferringCodes.has(tasks.kind[task]) && this.#thread.sourceOf(task) === 0; step++) {
+      const queuedNs = tasks.createdNs[task];
+      task = tasks.parent[task];
+      const delivery = this.#unpaired.get(task);
+      if (delivery === undefined) continue;
+      const isFromRead = delivery.timeNs <= queuedNs && queuedNs <= slices.endNs[delivery.slice];
+      return isFromRead && delivery.settled.length === 0 ? delivery : undefined;
+    }
+    return undefined;
   }
 
   /** To be called when a function has resumed, if the thread has been at level `watch`. */

@@ -1,6 +1,7 @@
 // Replays the records of promises and of uninstrumented reactions, such as `then` callbacks and awaits in libraries.
 
 import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import { taskFlags } from '../rows/taskRows.ts';
 import type { Settling } from './settling.ts';
 import type { StackFrame } from './taskStack.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -48,14 +49,19 @@ export class Reactions {
    * cause of that event instead.
    *
    * If an async function of a library returns a settled promise, V8 calls its `then` in a microtask that has no recorded cause. The settle
-   * of that promise during the call is then the last known one.
+   * of that promise during the call is then the last known one. The same holds for `new Promise((resolve) => resolve(settled))`, which
+   * compilers write for an `await`, if that promise has settled in the same reaction.
    */
   #findSubscribeEvent({ task, event }: StackFrame, site: number, settled: number): number {
-    const { tasks, events, promises } = this.#thread;
+    const { tasks, events, promises, slices } = this.#thread;
     if (site !== 0 || tasks.kind[task] !== taskCode.promise) return event;
     const cause = events.causeOf(event);
     if (cause >= 0) return cause;
-    const isFromCall = promises.creator[settled] !== task && promises.settledNs[settled] > tasks.createdNs[task];
+    const creator = tasks.parent[task];
+    const isFromReaction = tasks.kind[creator] === taskCode.promise;
+    const creatorRanNs = isFromReaction ? slices.startNs[tasks.lastSlice[creator]] : Number.POSITIVE_INFINITY;
+    const calledNs = Math.min(tasks.createdNs[task], creatorRanNs);
+    const isFromCall = promises.creator[settled] !== task && promises.settledNs[settled] > calledNs;
     return isFromCall ? promises.settleEvent[settled] : event;
   }
 
@@ -99,6 +105,24 @@ export class Reactions {
     this.#settling.reaction = promise;
     const task = this.#taskOf(promise);
     if (task >= 0) thread.wake(task);
+    else this.#runReturnedThenable(promise);
+  }
+
+  /**
+   * If an async function returns a thenable, V8 calls its `then` in a reaction of the function's own promise. A lazy query starts only
+   * there, so that reaction is a task of the function.
+   */
+  #runReturnedThenable(promise: number): void {
+    const thread = this.#thread;
+    const { promises, tasks } = thread;
+    const owner = promises.owner[promise];
+    const hasReturned = tasks.kind[owner] === taskCode['async function'] && thread.hasFlag(owner, taskFlags.exited);
+    if (!hasReturned || promises.follows[promise] > 0) return;
+
+    const group = thread.groups.groupOf(taskCode.promise, 'promise reaction', 0);
+    const task = thread.createLate(taskCode.promise, group, owner, thread.nowNs);
+    thread.wake(task);
+    this.#hasExtraTask = true;
   }
 
   /** Whether the reaction belongs to Node's module loader. These run while the top-level code is on the stack, and don't become tasks. */

@@ -1,0 +1,84 @@
+// Each command belongs to its own call, however a library with a pool starts it and passes its answer on.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { callsOf, sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
+import { commandsOf } from '../../src/analysis/attribution/commandFacts.ts';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Trace } from '../../src/model/trace/trace.ts';
+import { startFakeRedis } from '../support/fakeRedis.ts';
+import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
+
+/** A pool of two connections, which writes a queued command when the answer of another call has arrived. */
+const library = `
+const queue = [];
+const sockets = [0, 1].map(() => require('node:net').connect(Number(process.argv[2]), '127.0.0.1'));
+const idle = [...sockets];
+function serve() {
+  if (idle.length === 0 || queue.length === 0) return;
+  const socket = idle.shift();
+  const { key, callback } = queue.shift();
+  socket.once('data', () => {
+    idle.push(socket);
+    process.nextTick(serve);
+    callback();
+  });
+  socket.write('*2\\r\\n$3\\r\\nGET\\r\\n$' + key.length + '\\r\\n' + key + '\\r\\n');
+}
+function send(key, callback) {
+  queue.push({ key, callback });
+  serve();
+}
+const afterTicks = (count, callback) => (count === 0 ? callback() : process.nextTick(afterTicks, count - 1, callback));
+const get = (key) => new Promise((resolve) => send(key, resolve));
+const compiledAwait = (value, next) => new Promise((resolve) => resolve(value)).then(next);
+
+exports.get = get;
+exports.lazy = (key) => ({ then: (resolve) => get(key).then(resolve) });
+exports.afterTicks = (key) => new Promise((resolve) => send(key, () => afterTicks(6, resolve)));
+exports.afterImmediate = (key) => new Promise((resolve) => send(key, () => setImmediate(afterTicks, 2, resolve)));
+exports.compiled = (key) => new Promise((resolve) => compiledAwait(get(key), () => void compiledAwait(Promise.resolve(), resolve)));
+exports.close = () => sockets.forEach((socket) => socket.destroy());
+`;
+
+const program = `const store = require('store');
+const load = async (key) => store.lazy(key);
+async function handle(key) {
+  await store.get(key);
+  await load(key);
+  await store.afterTicks(key);
+  await store.afterImmediate(key);
+  await store.compiled(key);
+}
+Promise.all(Array.from({ length: 12 }, (_, id) => handle('key' + id))).then(store.close);
+`;
+
+async function recordProgram(): Promise<Trace> {
+  const cwd = makeFolder();
+  mkdirSync(join(cwd, 'node_modules/store'), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules/store/index.js'), library);
+  writeFileSync(join(cwd, 'main.cjs'), program);
+  const port = await startFakeRedis();
+  const ended = await record(['--level=full', 'main.cjs', String(port)], { node: process.execPath, cwd });
+  expect(ended).toMatchObject({ code: 0, stderr: '' });
+  return loadTrace(ended.trace).trace;
+}
+
+it('a command gets its call and its line from a returned thenable, a deferred answer and a compiled await', async () => {
+  const trace = await recordProgram();
+  const { byCommand } = callsOf(trace);
+  const byKey = Map.groupBy(commandsOf(trace), ({ content }) => content?.inputs[0]);
+  expect(byKey.size).toBe(12);
+
+  for (const commands of byKey.values()) {
+    const handler = byCommand.get(commands[0])!.task;
+    const lines = commands.map((command) => {
+      const task = byCommand.get(command)?.task ?? -1;
+      const isOwn = task === handler || trace.tasks.parent[task] === handler;
+      return isOwn ? trace.sources.line[sourceOfCommand(trace, command)] : 'not its call';
+    });
+    expect(lines).toEqual([4, 2, 6, 7, 8]);
+  }
+});
