@@ -4,9 +4,13 @@ import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { expectAnnounced, sqlRaces } from '../support/databaseRaces.ts';
+import { seed } from '../support/seed.ts';
+import { byEffort } from '../support/thorough.ts';
+import { falseAmong, judgeGenerated } from '../support/transactionPrograms.ts';
 import { lazily } from './support/inTurn.ts';
 import { recordSource } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
+import { makeFolder } from './support/runs.ts';
 
 const run = lazily(() =>
   recordSource(
@@ -42,4 +46,10 @@ it('says that a hot loop has left commands unchecked @variant', async () => {
   const { cwd, trace } = await recordSource('main.cjs', source, ['--level=full']);
   const { missing } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
   expect(missing).toContainEqual(expect.stringContaining('too many commands of databases'));
+});
+
+it('warns of no generated run that is serializable', async () => {
+  const results = await judgeGenerated('sqlite', seed, byEffort(60, 250), { services: {}, folder: makeFolder() });
+  expect(falseAmong(results)).toEqual([]);
+  expect(results.filter(({ told }) => told === 'warning')).not.toEqual([]);
 });

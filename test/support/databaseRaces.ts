@@ -19,7 +19,7 @@ export function expectAnnounced(trace, files, name = '') {
     readFileSync(file, 'utf8')
       .split('\n')
       .flatMap((line, at) => {
-        const [, cases, text] = /\/\/ ([\w ]*?)((?:warning|information): .*|overlap$)/.exec(line) ?? [];
+        const [, cases, text] = /\/\/ ([\w ]*?)((?:error|warning|information): .*|overlap$)/.exec(line) ?? [];
         return text !== undefined && (cases === '' || cases.includes(name)) ? `${basename(file)}:${at + 1} ${text}` : [];
       }),
   );

@@ -34,13 +34,17 @@ export interface CaseOptions {
 
 let runs = 0;
 
-export async function recordCases(program: string, names: readonly string[], options: CaseOptions) {
+export function recordCases(program: string, names: readonly string[], options: CaseOptions) {
+  return recordProgram(join(serviceFolder, `${program}.mjs`), names, options);
+}
+
+export async function recordProgram(path: string, args: readonly string[], options: CaseOptions) {
   const { services, folder, client = {}, level = 'full', recordsNames = true, thresholds } = options;
   const file = join(folder, `${++runs}.ctrace`);
   let output = '';
   const { ended, failure } = await runTraced({
     kind: 'program',
-    command: [join(serviceFolder, `${program}.mjs`), ...names],
+    command: [path, ...args],
     cwd: serviceFolder,
     environment: { ...process.env, ...options.env, SERVICES: JSON.stringify(services), CLIENT_OPTIONS: JSON.stringify(client) },
     level,

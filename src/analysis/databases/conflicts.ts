@@ -74,19 +74,22 @@ function selectsOldRow(selector: RowAccess, finder: RowAccess): Answer {
     met: finder.condition!,
     changing: [...selector.statement.assigned.keys(), ...finder.statement.assigned.keys()],
   };
-  const isSelected = (rows: readonly Row[]): Answer => anyOf(rows.map((row) => meets(row, selector.condition!, knowledge)));
-  const byCondition = isSelected(finder.named);
-  if (byCondition === 'no') return 'no';
-  if (isWrite(finder)) return hasFoundNamedRows(finder) ? byCondition : 'perhaps';
+  const answersFor = (rows: readonly Row[]): readonly Answer[] => rows.map((row) => meets(row, selector.condition!, knowledge));
+  const ofNamed = answersFor(finder.named);
+  if (anyOf(ofNamed) === 'no') return 'no';
+  const byCondition = isAmongFound(finder, ofNamed) ? 'yes' : 'perhaps';
+  if (isWrite(finder)) return byCondition;
 
-  const byResult = isSelected(resultOf(finder));
+  const byResult = anyOf(answersFor(resultOf(finder)));
   if (byResult === 'yes') return 'yes';
-  if (byResult === 'no' && hasWholeResult(finder) && !mayHaveRemovedRow(selector, finder)) return 'no';
-  return !finder.statement.isAggregate && hasFoundNamedRows(finder) ? byCondition : 'perhaps';
+  return byResult === 'no' && hasWholeResult(finder) && !mayHaveRemovedRow(selector, finder) ? 'no' : byCondition;
 }
 
-function hasFoundNamedRows(access: RowAccess): boolean {
-  return access.content.count >= access.named.length || (canInsert(access) && hasWritten(access));
+/** `answers`: for each row that its condition names. If it has found fewer rows than it names, it is unknown which. */
+function isAmongFound(access: RowAccess, answers: readonly Answer[]): boolean {
+  const found = canInsert(access) && hasWritten(access) ? answers.length : access.content.count;
+  const others = answers.filter((answer) => answer !== 'yes').length;
+  return !access.statement.isAggregate && Math.min(found, answers.length) > others;
 }
 
 /** The reply of Redis is no list of rows. */

@@ -1,15 +1,16 @@
 // Races and locks in real Postgres and Redis servers. The soak test `services` has MySQL and MongoDB.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
+import { commandsOf, sentAt } from '../../../src/analysis/attribution/commandFacts.ts';
 import { describeCutSearches } from '../../../src/analysis/cutSearches.ts';
-import { withLockHolder } from '../../../src/analysis/databases/locks/rowLocks.ts';
+import { lockHolders, withLockHolder } from '../../../src/analysis/databases/locks/rowLocks.ts';
 import { historiesAtLine } from '../../../src/analysis/left/describeHistory.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { makeFolder } from '../../e2e/support/runs.ts';
 import { checkRaces } from '../../support/databaseRaces.ts';
 import { findProgram, host, startPostgres, startRedis } from '../../support/serviceServers.ts';
+import { judgeAnomalies } from '../../support/transactionPrograms.ts';
 
 describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
   let servers = [];
@@ -25,6 +26,23 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const { cycle, location } = collectFindings(await checkRaces('postgres', options)).find(({ rule }) => rule === 'deadlock');
     const party = { holds: { location: { line: location.line - 2 } }, wants: { location } };
     expect(cycle).toMatchObject([party, party]);
+  });
+
+  it('tells each anomaly that Postgres allows with a snapshot, and nothing about the others', async () => {
+    const results = await judgeAnomalies('postgres', 'REPEATABLE READ', options);
+    expect(results.filter(({ truth }) => truth === 'anomaly').length).toBeGreaterThan(5);
+    expect(results.filter(({ truth, told }) => (truth === 'anomaly') === (told === 'nothing'))).toEqual([]);
+  });
+
+  it('knows the retry of a deadlock by its call, and not by its values', async () => {
+    const findings = collectFindings(await checkRaces('retries', options));
+    expect(findings.filter(({ rule }) => rule === 'deadlock').map(({ severity }) => severity)).toEqual(['warning', 'information']);
+  });
+
+  it('takes the transaction that has the row for the holder, and not one that has another row', async () => {
+    const trace = await checkRaces('twoHolders', options);
+    const [, holder, blocked] = commandsOf(trace).filter(({ content }) => content?.shape.startsWith('UPDATE'));
+    expect(lockHolders(trace, blocked, sentAt(trace, blocked)).map(({ commands }) => commands[0])).toEqual([holder]);
   });
 
   it('tells the races of Redis, and has the history of a key', async () => {

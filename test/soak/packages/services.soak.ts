@@ -1,6 +1,7 @@
 // Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
 import { execFileSync } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,6 +26,7 @@ import {
   startPostgres,
   startRedis,
 } from '../../support/serviceServers.ts';
+import { falseAmong, judgeAnomalies, judgeGenerated, levelsOf } from '../../support/transactionPrograms.ts';
 import { attempt, type SoakResult } from '../soak.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -67,6 +69,7 @@ async function* checkAll(
   };
   for (const name of ['mysql', 'mongodb'])
     yield await attempt(`races in ${name}`, async () => void (await checkRaces(name, { services, folder })));
+  yield* checkTransactions({ services, folder });
   const path = join(redis!.folder, 'redis.sock');
   const variants: Readonly<Record<string, readonly object[]>> = {
     pgPool: [{}, { ssl }, { host: postgres!.folder }],
@@ -91,6 +94,28 @@ async function* checkAll(
   for (const name of casesOf('outcomes')) yield await attempt(`outcomes of ${name}`, () => checkOutcomes(name, { services, folder }));
   for (const program of ['transactions', 'loads'])
     for (const name of casesOf(program)) yield await attempt(name, () => checkFindings(program, [name], { services, folder }));
+}
+
+/** The targets: no warning about a serializable run, and 50 of the 54 anomalies that the two servers allow are told. */
+async function* checkTransactions(options): AsyncGenerator<SoakResult, void> {
+  const seed = Number(process.env.SOAK_SEED ?? randomInt(2 ** 31));
+  const ofHermitage = [];
+  for (const server of ['postgres', 'mysql']) {
+    for (const level of levelsOf[server]) ofHermitage.push(...(await judgeAnomalies(server, level, options)));
+    const generated = await judgeGenerated(server, seed, 300, options);
+    const wrong = falseAmong(generated).map(({ source }) => `\n${source}`);
+    yield {
+      text: `generated transactions in ${server}, SOAK_SEED=${seed}: ${countTold(generated)}${wrong}`,
+      hasPassed: wrong.length === 0,
+    };
+  }
+  const told = ofHermitage.filter((each) => each.truth === 'anomaly' && each.told !== 'nothing');
+  yield { text: `anomalies of Hermitage: ${countTold(ofHermitage)}`, hasPassed: told.length >= 50 && falseAmong(ofHermitage).length === 0 };
+}
+
+function countTold(results): string {
+  const counts = Object.entries(Object.groupBy(results, ({ truth, told }) => `${truth} with ${told}`));
+  return counts.map(([name, alike]) => `${alike.length} ${name}`).join(', ');
 }
 
 function casesOf(program: string): readonly string[] {

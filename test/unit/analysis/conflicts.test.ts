@@ -34,6 +34,8 @@ it.each([
   ['a range and an insert', 'perhaps', 'SELECT id FROM t WHERE n > 3', 'INSERT INTO t (n) VALUES (4)'],
   ['an update that moves a row into a result', 'same row', 'SELECT id FROM t WHERE n = 6', update('id = 1')],
   ['a later key of a list', 'same row', 'SELECT sum(n) FROM t WHERE id IN (1, 2)', update('id = 2')],
+  ['the same list, of which one row exists', 'same row', update('id IN (1, 9)'), update('id IN (1, 9)')],
+  ['two lists, of which one row each exists', 'perhaps', update('id IN (1, 9)'), update('id IN (2, 9)')],
   ['keys with an unknown part', 'perhaps', update('org = 7 AND id = $1'), update('org = 7 AND id = $1')],
   ['keys with an unknown part and a different one', 'none', update('org = 7 AND id = $1'), update('org = 8 AND id = $1')],
   ['different lists as one value', 'perhaps', update("org = 7 AND id = ANY('{1}')"), update("org = 7 AND id = ANY('{2}')")],

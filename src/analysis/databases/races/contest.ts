@@ -38,7 +38,8 @@ export function contestOf(units: Units, cycle: Cycle): Contest | undefined {
   const staleReads = returns.filter(({ kind, earlier }) => kind === 'missed' && !hasWritten(earlier) && earlier.endedNs <= other.sentNs);
   const mutual = staleReads.filter(({ earlier }) => hasSameResult(earlier, read) || hasRelied(units, earlier, write, other));
   const isSameRow = conflictOf(write, other) !== 'none' && (write.condition !== null || write.statement.verb === 'update');
-  const overwritten = isSameRow ? overwrittenColumns(stale, staleReads.length > 0) : [];
+  const isAfterOther = staleReads.length > 0 || returns.some(({ earlier }) => earlier === other);
+  const overwritten = isSameRow && isAfterOther ? overwrittenColumns(stale, staleReads.length > 0) : [];
   return {
     ...stale,
     call,
@@ -47,7 +48,9 @@ export function contestOf(units: Units, cycle: Cycle): Contest | undefined {
     overwritten,
     isMutual: mutual.length > 0,
     rows:
-      overwritten.length > 0 ? rowsOfOverwrite(units, stale, outward) : rowsOfSkew(stale, outward, mutual.length > 0 ? mutual : returns),
+      overwritten.length > 0
+        ? rowsOfOverwrite(units, stale, outward, mutual)
+        : rowsOfSkew(stale, outward, mutual.length > 0 ? mutual : returns),
   };
 }
 
@@ -85,9 +88,12 @@ function namesOnlyRow(read: CalledAccess, write: CalledAccess): boolean {
   return read.content.count <= 1 && !read.statement.isAggregate && conflictOf(read, write) === 'same row';
 }
 
-function rowsOfOverwrite({ trace }: Units, { read, write, other }: StaleRead, outward: Dependency): RowRace['rows'] {
+function rowsOfOverwrite({ trace }: Units, stale: StaleRead, outward: Dependency, mutual: readonly Dependency[]): RowRace['rows'] {
+  const { read, write, other } = stale;
   if (hasFurtherFields(trace, write, other)) return 'perhaps';
-  return outward.isCertain && (namesOnlyRow(read, write) || conflictOf(write, other) === 'same row') ? 'same' : 'perhaps';
+  const isOneRow = conflictOf(write, other) === 'same row';
+  if (outward.isCertain && (isOneRow || namesOnlyRow(read, write))) return 'same';
+  return isOneRow ? rowsOfSkew(stale, outward, mutual) : 'perhaps';
 }
 
 /** Whether a command of Redis also sets a field that the other one does not. Which of them has got a computed value is then unknown. */

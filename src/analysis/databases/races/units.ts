@@ -82,8 +82,10 @@ export class Units {
 
   /** The accesses of the unit of `own` that are near it. */
   unitAround(own: CalledAccess, rival: CalledAccess): readonly CalledAccess[] {
-    const hasOwnRequest = own.request >= 0 && own.request !== rival.request;
-    return around(hasOwnRequest ? this.#byRequest.get(own.request)! : this.#byCall.get(outermostCall(own, rival))!, own);
+    if (own.request >= 0 && own.request !== rival.request) return around(this.#byRequest.get(own.request)!, own);
+    const call = outermostCall(own, rival);
+    const near = this.accessesAround(call, own);
+    return isMadeBy(rival, call) ? near.filter(({ callers }) => callers[0].task === call) : near;
   }
 
   accessesAround(call: TaskIndex, access: CalledAccess): readonly CalledAccess[] {
@@ -112,9 +114,10 @@ export function unitKeyOf(own: CalledAccess, rival: CalledAccess): string {
   return own.request >= 0 && own.request !== rival.request ? `request ${own.request}` : `call ${outermostCall(own, rival)}`;
 }
 
-/** If the function that has sent `own` has also called the rival, that function is the unit. */
-export function outermostCall(own: CalledAccess, rival: CalledAccess): TaskIndex {
-  return (own.callers.findLast(({ task }) => !isMadeBy(rival, task)) ?? own.callers[0]).task;
+/** If the function that has sent `own` has also called the rival, its own statements are the unit. */
+export function outermostCall({ callers }: CalledAccess, rival: CalledAccess): TaskIndex {
+  const shared = callers.findIndex(({ task }) => isMadeBy(rival, task));
+  return callers[shared < 0 ? callers.length - 1 : Math.max(0, shared - 1)].task;
 }
 
 function isMadeBy({ callers }: CalledAccess, call: TaskIndex): boolean {

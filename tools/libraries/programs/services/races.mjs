@@ -69,6 +69,44 @@ await runCases({
     await waiting;
   },
 
+  async retries() {
+    const pool = await pgPool();
+    await pool.query('CREATE TABLE shelves AS SELECT generate_series(1, 2) AS id, 0 AS n');
+    const change = 'UPDATE shelves SET n = $1 WHERE id = $2';
+    const order = (n, both) =>
+      inTransaction(pool.connect.bind(pool), async (client) => {
+        await client.query(change, [0, n]);
+        await both();
+        await client.query(change, [0, 3 - n]); // retries warning: Deadlock in
+      });
+    await overlap(order);
+    await order(1, () => {});
+    await order(2, () => {});
+    await overlap(async (n, both) => {
+      for (let attempt = 1, isDone = false; !isDone; attempt++)
+        await inTransaction(pool.connect.bind(pool), async (client) => {
+          await client.query(`LOCK TABLE shelves IN ${attempt === 1 ? 'ROW SHARE' : 'EXCLUSIVE'} MODE`);
+          await client.query(change, [attempt, n]);
+          await both();
+          await client.query(change, [attempt, 3 - n]); // retries information: Deadlock in
+          isDone = true;
+        });
+    });
+  },
+
+  async twoHolders() {
+    const pool = await pgPool();
+    await pool.query('CREATE TABLE crates AS SELECT generate_series(1, 2) AS id, 0 AS n');
+    const clients = [await pool.connect(), await pool.connect(), await pool.connect()];
+    for (const id of [1, 2]) {
+      await clients[id].query('BEGIN');
+      await clients[id].query(`UPDATE crates SET n = 1 WHERE id = ${id}`);
+    }
+    await clients[0].query("SET lock_timeout = '50ms'");
+    await clients[0].query('UPDATE crates SET n = 2 WHERE id = 2').catch(() => {}); // twoHolders error: Deadlock
+    for (const client of clients) client.release(true);
+  },
+
   async mysql() {
     const pool = await mysqlPool();
     await runRaces(async (sql, values) => (await pool.execute(sql, values))[0]);
