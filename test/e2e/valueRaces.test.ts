@@ -59,6 +59,8 @@ const examples = [
     undefined,
   ],
   ['a check that still holds', '9', 'if (look() > 0) { await wait(); place(look() - 1); }', undefined],
+  ['a second check of another limit', '0', 'if (look() < 1) { await wait(); if (look() > 5) return; place(look() + 1); }', undefined],
+  ['a flag after work that both calls share', 'false', 'if (look()) return; await (job.work ??= wait()); place(true);', undefined],
   ['a second check', '1', 'if (look() > 0) { await wait(); if (look() < 1) return; place(0); }', undefined],
   ['a test that guards nothing', '0', 'if (look() === 0) n++; await wait(); place(look() + 1);', undefined],
   ['a flag of failure', 'false', "if (look()) return; try { await wait(); JSON.parse(''); } catch { place(true); }", undefined],

@@ -18,24 +18,48 @@ export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' 
   readonly labels?: Readonly<Record<'read' | 'otherWrite', TranslatableText>>;
   /** The calls that race, if helpers have made their writes. */
   readonly calls?: readonly TaskIndex[];
+  /** The further lines on the way from its location to its write. */
+  readonly inHelpers?: readonly SourceLocation[];
   /** What else the picture needs, such as the read of the other call. */
   readonly context: readonly Access[];
+  /** Set if the steps of its calls have these accesses anyway, with their values if those are known. */
+  readonly isInSteps?: true;
 }
 
-/** The first race at a location describes all of them. */
-export function raceFindings(races: Iterable<Race>): readonly Found[] {
-  const byId = new Map<string, Found & { count: number }>();
-  for (const race of races) {
-    const id = findingId('readAwaitWrite', race.location, race.subject);
-    entryOf(byId, id, () => describe(id, race)).count++;
+type Counted = Found & { count: number };
+
+/**
+ * The first race at a location describes all of them. Each list is that of one detector. A race that an earlier detector has found at
+ * one of its lines is left out, so that more recording leaves a finding as it is.
+ */
+export function raceFindings(...lists: readonly Iterable<Race>[]): readonly Found[] {
+  const byId = new Map<string, Counted>();
+  for (const races of lists) {
+    const earlier = [...byId.values()];
+    const findingFor = (race: Race): Counted | null => {
+      if (earlier.some((found) => covers(found, race))) return null;
+      const id = findingId('readAwaitWrite', race.location, race.subject);
+      return entryOf(byId, id, () => describe(id, race));
+    };
+    const byRace = new Map<Race, Counted | null>();
+    for (const race of races) {
+      const finding = entryOf(byRace, race, () => findingFor(race));
+      if (finding !== null) finding.count++;
+    }
   }
   return [...byId.values()];
 }
 
+/** Calls that have only overlapped in a database can still have a race in a variable at the same line. */
+function covers({ location, isUnproven }: Found, race: Race): boolean {
+  if (location === null || (isUnproven && race.severity === 'warning')) return false;
+  return [race.location, ...(race.inHelpers ?? [])].some((each) => isSameLine(location, each));
+}
+
 const defaultLabels = { read: translatableText('It is read here.'), otherWrite: translatableText('The other write is here.') };
 
-function describe(id: string, race: Race): Found & { count: number } {
-  const { subject: _, read, write, otherWrite, context, calls, labels = defaultLabels, ...finding } = race;
+function describe(id: string, race: Race): Counted {
+  const { subject: _, inHelpers: __, read, write, otherWrite, context, calls, labels = defaultLabels, isInSteps, ...finding } = race;
   const accesses = [write, otherWrite, read, ...context];
   const tasks = new Set(calls ?? [write.task, otherWrite.task]);
   const relate = ({ location }: Access, message: TranslatableText): Finding['related'] =>
@@ -45,7 +69,7 @@ function describe(id: string, race: Race): Found & { count: number } {
     id,
     count: 0,
     evidence: Array.from(tasks, (index) => ({ kind: 'task', index })),
-    accesses,
+    ...(!isInSteps && { accesses }),
     related: [...relate(read, labels.read), ...relate(otherWrite, labels.otherWrite)],
   };
 }

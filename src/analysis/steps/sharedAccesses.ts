@@ -50,16 +50,22 @@ export function sharedAccessesOf(trace: Trace): readonly SharedAccess[] {
   const log = (trace.values?.rows.count ?? 0) <= maxValues ? valueLogOf(trace) : null;
   const withValues = log === null ? [] : valueAccesses(log);
   const probed = [...probedAccesses(trace)];
-  return [...(withValues.length > 0 ? withMarksOf(trace, probed, withValues) : probed), ...memoryAccesses(trace)];
+  return [...(withValues.length > 0 ? mergeAccesses(trace, probed, withValues) : probed), ...memoryAccesses(trace)];
 }
 
-/** Only the probes know of a race. A value has a time of its own, so it is found by its block and its line. */
-function withMarksOf(trace: Trace, probed: readonly SharedAccess[], withValues: readonly SharedAccess[]): readonly SharedAccess[] {
-  const racing = probed.filter(({ isMarked, task }) => isMarked && task >= 0);
-  const tasks = new Set(racing.map(({ task }) => task));
-  const keyOf = ({ task, atNs, location }: SharedAccess): string => `${task} ${pointOfTask(trace, task, atNs)?.block} ${location?.line}`;
-  const keys = new Set(racing.map(keyOf));
-  return withValues.map((access) => (tasks.has(access.task) && keys.has(keyOf(access)) ? { ...access, isMarked: true } : access));
+/**
+ * Only the probes know of a race, and of some reads, such as that of a pattern. A value has a time of its own, so it is found by its
+ * block and its line.
+ */
+function mergeAccesses(trace: Trace, probed: readonly SharedAccess[], withValues: readonly SharedAccess[]): readonly SharedAccess[] {
+  const own = probed.filter(({ task }) => task >= 0);
+  const tasks = new Set(own.map(({ task }) => task));
+  const keyOf = ({ task, atNs, location, isWrite }: SharedAccess): string =>
+    tasks.has(task) ? `${task} ${pointOfTask(trace, task, atNs)?.block} ${location?.line} ${isWrite}` : '';
+  const racing = new Set(own.filter(({ isMarked }) => isMarked).map(keyOf));
+  const known = new Set(withValues.map(keyOf));
+  const marked = withValues.map((access) => (racing.has(keyOf(access)) ? { ...access, isMarked: true } : access));
+  return [...marked, ...own.filter((access) => !known.has(keyOf(access)))];
 }
 
 function accessAt(trace: Trace, source: SourceIndex): Pick<SharedAccess, 'text' | 'location'> {

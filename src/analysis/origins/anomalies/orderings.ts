@@ -5,12 +5,12 @@ import { isBrief } from '../../../model/facts/spots.ts';
 import type { FrameIndex, ValueIndex } from '../../../model/trace/values.ts';
 import { topLevelName } from '../../../model/userCode.ts';
 import { ancestorsOf, commonCallOf, waitingAt } from '../../values/callTree.ts';
-import { type Change, isFirstValue } from '../../values/places.ts';
+import { type Change, isFirstValue, placeAt } from '../../values/places.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import { isSpread } from '../slice/operands.ts';
 import type { Handover, Read, SliceNode, SliceRead } from '../slice/slicer.ts';
 import type { Anomaly } from './anomaly.ts';
-import { fateOf, lostToStarter } from './provenLosses.ts';
+import { findProvenLoss } from './provenLosses.ts';
 import { counterpartOf, maxNeighbors, pairOf } from './rivals.ts';
 
 export type Found = Pick<Anomaly, 'type' | 'rank' | 'other' | 'own' | 'waiting' | 'isCertain'> | undefined;
@@ -62,16 +62,25 @@ export function findLostUpdate(log: ValueLog, read: SliceRead): Found {
   if (own === undefined || log.rows.slice[own.row] === log.rows.slice[from]) return undefined;
   const call = commonCallOf(log, read.row, own.row);
   if (call < 0) return undefined;
+  const between = changesBetween(read, from, own.row);
+  if (between.length === 0 || isPutBack(log, read, between.at(-1)!, call)) return undefined;
+
+  const isData = read.node.indirections === node.indirections;
+  const place = isData && read.of === 'place' && own.kind === 'set' ? placeAt(log, read.row) : null;
+  if (place !== null) {
+    const { other, mayBeIntended } = findProvenLoss(log, place, own, between) ?? {};
+    return other && { type: 'lostUpdate', rank: 0, other, own, waiting: waitingAt(log, own.row, other.row), isCertain: !mayBeIntended };
+  }
+
+  // The findings have no proof for a whole object, a package or a service.
   const isLost = (change: Change): boolean =>
     (read.of !== 'object' || change.key === own.key) && !log.isSame(change.value, read.row) && !ancestorsOf(log, change.row).includes(call);
-  const between = changesBetween(read, from, own.row);
-  const other = between.find(isLost) ?? lostToStarter(log, read, own, between.at(-1));
-  if (other === undefined || isPutBack(log, read, between.at(-1)!, call)) return undefined;
+  const other = between.find(isLost);
+  if (other === undefined) return undefined;
   const waiting = waitingAt(log, own.row, other.row);
-  const isData = read.node.indirections === node.indirections;
-  if (!isData) return { type: 'staleCheck', rank: 1, other, own, waiting };
-  const fate = fateOf(log, read, own, other);
-  return fate === 'kept' ? undefined : { type: 'lostUpdate', rank: 0, other, own, waiting, isCertain: fate === 'lost' };
+  return isData
+    ? { type: 'lostUpdate', rank: 0, other, own, waiting, isCertain: true }
+    : { type: 'staleCheck', rank: 1, other, own, waiting };
 }
 
 /** Whether a change by another call than `call` has given the place the value of the read again. That read is then not stale. */

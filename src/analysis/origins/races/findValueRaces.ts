@@ -11,6 +11,7 @@
 
 import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
+import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
 import { branchesOf, stackOf } from '../../values/callTree.ts';
@@ -20,7 +21,7 @@ import { writersOf } from '../../values/writers.ts';
 import type { AnomalyType } from '../anomalies/anomaly.ts';
 import { maxNeighbors } from '../anomalies/rivals.ts';
 import { Evidence, guardsOf } from './evidence.ts';
-import { findLostRead } from './lostUpdates.ts';
+import { proveLoss } from './lostUpdates.ts';
 import { findWritePairs, hasAwaitedRival, isOwnRow, type Overlap, overlapOf, overlapWithStarter } from './overlaps.ts';
 import { Readers } from './readers.ts';
 import { wouldDecideOtherwise } from './retest.ts';
@@ -67,8 +68,8 @@ function proveAgainstStarter(evidence: Evidence, readers: Readers, overlap: Over
 
 function proveFromReads(evidence: Evidence, overlap: Overlap): Proof | undefined {
   if (!evidence.hasBudgetFor(overlap)) return undefined;
-  const read = findLostRead(evidence, overlap);
-  return read === undefined ? proveStaleCheck(evidence, overlap) : { type: 'lostUpdate', read };
+  const loss = proveLoss(evidence, overlap);
+  return loss === undefined || loss.mayBeIntended ? proveStaleCheck(evidence, overlap) : { type: 'lostUpdate', read: loss.read };
 }
 
 function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefined {
@@ -83,9 +84,22 @@ function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefine
     if (hasCheckedAgain) return undefined;
     const read = stale.find((each) => wouldDecideOtherwise(log, each, other))?.row;
     if (read === undefined || hasWrittenSince(log, overlap, read) || !hasOtherPassed(log, overlap, test)) continue;
+    if (notesSharedWork(log, overlap, read)) return undefined;
     return { type: 'staleCheck', read, mayBeIntended: mayBeIntended(log, overlap, read, guards[0]) };
   }
   return undefined;
+}
+
+/** For `if (isReady) return; await started; isReady = true`: both calls have waited for one promise, so no work was done twice. */
+function notesSharedWork(log: ValueLog, { own, other }: Overlap, read: ValueIndex): boolean {
+  if (own === null || !log.isSame(own.value, other.value)) return false;
+  const { trace, rows } = log;
+  const [ownWait, otherWait] = [own, other].map(({ row }) => lastWaitEndedBy(trace, rows.task[row], rows.timeNs.at(row)));
+  if (ownWait < 0 || otherWait < 0) return false;
+  const previous = trace.waits.previous[ownWait];
+  const isOnlyWait = previous < 0 || trace.waits.endNs.at(previous) <= rows.timeNs.at(read);
+  const waker = trace.waits.wokenBy[ownWait];
+  return isOnlyWait && waker >= 0 && waker === trace.waits.wokenBy[otherWait];
 }
 
 function isInCatch(log: ValueLog, row: ValueIndex): boolean {

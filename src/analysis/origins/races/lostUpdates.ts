@@ -5,34 +5,29 @@ import type { Change } from '../../values/places.ts';
 import { type Evidence, guardsOf } from './evidence.ts';
 import { membersOf, type Overlap } from './overlaps.ts';
 
-/** The read from which the second write is computed; undefined unless that write has lost the first. */
-export function findLostRead(evidence: Evidence, overlap: Overlap): ValueIndex | undefined {
+interface Loss {
+  /** The read from which the second write is computed. */
+  readonly read: ValueIndex;
+  /** Whether the call only puts back the value of that read, or has compared it with the new one before it wrote. */
+  readonly mayBeIntended: boolean;
+}
+
+/** Undefined unless the second write has lost the first. The findings and `why` both ask here. */
+export function proveLoss(evidence: Evidence, overlap: Overlap): Loss | undefined {
   const { log } = evidence;
   const { own, other } = overlap;
   if (own?.kind !== 'set') return undefined;
   // Two calls that store one object keep each other's changes.
   if (log.objectOf(own.value) !== 0 && log.isSame(own.value, other.value)) return undefined;
   const read = staleReadOfWrite(evidence, overlap, own);
-  if (read === undefined) return undefined;
-  const wasUnchanged = log.isSame(other.value, read);
-  return wasUnchanged || mayIntendLoss(evidence, overlap, own, read) ? undefined : read;
-}
+  if (read === undefined || log.isSame(other.value, read)) return undefined;
 
-/** Whether the call only puts back the value of `read`, or has compared that with the new one before it wrote. */
-export function mayIntendLoss(evidence: Evidence, overlap: Overlap, own: Change, read: ValueIndex): boolean {
-  const { log } = evidence;
   const isRestored = log.isSame(own.value, read);
   const comparesOldWithNew = (test: ValueIndex): boolean => {
     const { stale, fresh } = evidence.readsBehind(test, overlap);
     return stale.length > 0 && fresh.length > 0;
   };
-  return isRestored || guardsOf(log, own.row, overlap.branch).some(comparesOldWithNew);
-}
-
-/** Whether the second write keeps the first one, although it uses an older read too, as `unsent -= sent` does. */
-export function keepsOtherWrite(evidence: Evidence, overlap: Overlap, own: Change): boolean {
-  const usesNewValue = evidence.readsBehind(own.value, overlap).fresh.length > 0;
-  return usesNewValue && staleReadOfWrite(evidence, overlap, own) === undefined;
+  return { read, mayBeIntended: isRestored || guardsOf(log, own.row, overlap.branch).some(comparesOldWithNew) };
 }
 
 /** A value that is computed from the new one too has lost nothing. But in `{ ...rows.get(id), ...patch }`, a field of the patch can have. */

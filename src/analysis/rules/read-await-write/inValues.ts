@@ -1,22 +1,20 @@
 // Words the races that the values of `--variables` prove.
 
+import { entryOf } from '../../../model/entryOf.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
 import type { Access } from '../../findings/finding.ts';
-import type { Found } from '../../findings/rule.ts';
 import { counterpartOf, pairOf } from '../../origins/anomalies/rivals.ts';
 import { findValueRaces, type ValueRace } from '../../origins/races/findValueRaces.ts';
-import { isSameLine, type Race } from '../../races/raceFindings.ts';
+import type { Race } from '../../races/raceFindings.ts';
 import { commonCallOf, stackOf } from '../../values/callTree.ts';
 import { type ValueLog, valueLogOf } from '../../values/valueLog.ts';
 import { type Texts, textsByKind } from './texts.ts';
 
-/** Leaves out the races that the probes of a plain run have `found` at one of their lines, so that these keep their ids. */
-export function* racesInValues(trace: Trace, found: readonly Found[]): Generator<Race, void> {
+export function* racesInValues(trace: Trace): Generator<Race, void> {
   const log = valueLogOf(trace);
   if (log === null) return;
-  const isFound = (row: ValueIndex): boolean => found.some(({ location }) => isSameLine(log.locationOf(row), location));
   const bySpots = new Map<string, Race>();
   for (const race of findValueRaces(log)) {
     const stack = stackOf(log, race.end);
@@ -26,14 +24,12 @@ export function* racesInValues(trace: Trace, found: readonly Found[]): Generator
       0,
       stack.findIndex((row) => log.rows.frame[row] === call),
     );
-    if (stack.slice(0, depth + 1).some(isFound)) continue;
     const spots = `${log.rows.spot[stack[depth]]} ${log.rows.spot[race.end]}`;
-    if (!bySpots.has(spots)) bySpots.set(spots, describe(log, race, stack[depth]));
-    yield bySpots.get(spots)!;
+    yield entryOf(bySpots, spots, () => describe(log, race, stack[depth], stack.slice(0, depth)));
   }
 }
 
-function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
+function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex, inHelpers: readonly ValueIndex[]): Race {
   const { read, other, own, end } = race;
   const subject = log.spotOf(read).name;
   const accessAt = (row: ValueIndex, deed: Access['deed']): Access => ({
@@ -52,6 +48,7 @@ function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex): Race {
     severity: race.mayBeIntended ? 'information' : 'warning',
     subject,
     location: log.locationOf(guilty),
+    inHelpers: inHelpers.map((row) => log.locationOf(row)),
     name: log.functionOf(log.rows.frame[guilty]).name,
     calls: [guilty, rival].map((row) => log.rows.task[row]),
     read: accessAt(read, reads),
