@@ -12,7 +12,6 @@ const buildPackages = [
   'get-tsconfig',
   'resolve-pkg-maps',
   'minimatch',
-  'pgsql-ast-parser',
   'chart.js',
   'cross-spawn',
   '@vscode/debugadapter',

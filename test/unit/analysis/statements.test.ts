@@ -1,9 +1,13 @@
 // What the shapes of statements do to which rows.
 
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { columnOf } from '../../../src/analysis/databases/rowAccesses.ts';
 import { readMongo } from '../../../src/analysis/databases/statements/readMongo.ts';
 import { readRedis } from '../../../src/analysis/databases/statements/readRedis.ts';
 import { readSql } from '../../../src/analysis/databases/statements/readSql.ts';
+import { SqlShaper } from '../../../src/tracer/features/services/content/sqlShaper.ts';
+import { ValueHasher } from '../../../src/tracer/features/services/content/valueHasher.ts';
 
 function describeTerm(term) {
   if (term.kind === 'either') return `(${term.branches.map((branch) => branch.map(describeTerm).join(' ')).join(' | ')})`;
@@ -27,17 +31,17 @@ it.each([
   ['select `n` from `items` where `id` in ($1, $2) and `gone` is null limit $3, $4', 'read items id==1,2 gone==null'],
   [
     'SELECT a.n FROM items a JOIN shops b ON b.id = a.shop WHERE b.id = $1 FOR UPDATE OF a',
-    'read items exclusive; read shops join(id) id==1 exclusive',
+    'read items shop==1 exclusive; read shops join(id) id==1',
   ],
   [
     'SELECT * FROM users u JOIN likes l ON l.fan = u.id WHERE u.id = $1 AND l.at > $2',
-    'read users id==1; read likes fan==1 lower bound(at)',
+    'read users id==1 join(); read likes fan==1 lower bound(at)',
   ],
   ['SELECT n FROM users WHERE (name = $1 OR lower(mail) = $2) AND state <> $3', 'read users (name==1 | expression==2) state!=3'],
   ['SELECT n FROM users WHERE org = $1 AND id = ANY($2)', 'read users org==1 other(id)'],
   ['SELECT EXISTS (SELECT $1 FROM items WHERE id = $2)', 'read items id==2 aggregate'],
   ['UPDATE items SET n = n - $1, at = now() - interval $2 WHERE id = $3::int', 'update items id==3 n+= at=server'],
-  ['UPDATE items SET n = $1 WHERE id = (SELECT id FROM items LIMIT $2)', 'update items subquery(id,id) n=1 conditional'],
+  ['UPDATE items SET n = $1 WHERE id = (SELECT id FROM items LIMIT $2)', 'update items subquery(id) n=1 conditional'],
   ['INSERT INTO items (n, id) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET n = EXCLUDED.n', 'update items id==2 n=1'],
   ['INSERT INTO items (id, n) VALUES ($1, $2) ON DUPLICATE KEY UPDATE n = VALUES(n)', 'update items by an unknown key n=2'],
   ['INSERT OR REPLACE INTO items (id, n) VALUES ($1, $2)', 'update items by an unknown key id=1 n=2'],
@@ -48,7 +52,46 @@ it.each([
   ['BEGIN', 'no data'],
   ['WITH gone AS (DELETE FROM items RETURNING *) SELECT * FROM gone', 'not understood'],
   ['SELECT ((', 'not understood'],
-])('reads the SQL %s', (shape, expected) => expect(summary(readSql(shape))).toBe(expected));
+  ['SELECT n FROM users WHERE id = ANY(ARRAY[$1]::int[]) AND org <> ANY(ARRAY[$2, $3])', 'read users id==1 other(org)'],
+  ['SELECT n FROM (SELECT * FROM users WHERE org = $1) u WHERE u.id = $2', 'read users org==1 subquery()'],
+  [
+    'SELECT count(*) FROM stays s JOIN rooms r ON r.id = s.room WHERE r.name = $1 AND s.day = $2',
+    'read stays day==2 join() aggregate; read rooms join(id) name==1 aggregate',
+  ],
+  ['INSERT INTO items (id, n) VALUES ($1, $2) ON CONFLICT (id) DO UPDATE SET n = excluded.n + $3', 'update items id==1 n=server'],
+])('reads the SQL %s', (shape, expected) => expect(summary(readSql(shape, 'Postgres'))).toBe(expected));
+
+it.each([
+  'SELECT n FROM items WHERE id = $1 || id = $2',
+  'SELECT n FROM items WHERE id = $1 XOR id = $2',
+  'SELECT a.n FROM items a RIGHT JOIN shops b ON a.id = $1',
+  'SELECT n INTO copy FROM items',
+  'UPDATE items a JOIN shops b ON b.id = a.shop SET n = $1',
+  'UPDATE items a, shops b SET a.n = $1, b.n = $2',
+  'DELETE a, b FROM items a JOIN shops b ON b.id = a.shop',
+  'DELETE FROM items; DELETE FROM shops',
+  `WITH t0 AS (SELECT * FROM items)${Array.from({ length: 60 }, (_, at) => `, t${at + 1} AS (SELECT * FROM t${at} a, t${at} b)`).join('')} SELECT * FROM t60`,
+])('does not guess the meaning of %s in MySQL', (shape) => expect(readSql(shape, 'MySQL')).toBe('not understood'));
+
+it.each([
+  ['SELECT b.* FROM users a JOIN users b ON b.id = a.boss', 'id', ['', 'id']],
+  ['SELECT a.id, b.id FROM users a JOIN users b ON b.id = a.boss', 'id', ['id', '']],
+  ['SELECT a.*, b.id FROM users a JOIN users b ON b.id = a.boss', 'id', ['id', '']],
+  ['SELECT d.x AS y FROM (SELECT id AS x FROM users) d', 'y', ['id']],
+  ['SELECT boss AS $1 FROM users', 'id', ['']],
+])('in the result of %s, the first column %s is %j of its tables', (shape, name, expected) => {
+  expect(readSql(shape, 'MySQL').map((statement) => columnOf(statement, name))).toEqual(expected);
+});
+
+const everydaySql = readFileSync(new URL('everydaySql.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n\n')
+  .slice(1);
+
+it.each(everydaySql.map((entry) => entry.split(/(?<=^\w+): |\n/)))('reads the shape that %s has for %s', (dialect, sql, expected) => {
+  const shape = new SqlShaper(new ValueHasher('0'.repeat(32)), dialect).ofText(sql);
+  expect(summary(readSql(shape.text, dialect))).toBe(expected);
+});
 
 it.each([
   ['SET $1 $2 PX $3 NX', 'update key==1 value=2 conditional'],

@@ -1,110 +1,87 @@
 // Reads the shape of a SQL statement.
 
-import type { FromTable, InsertStatement, QName, SelectFromStatement, SetStatement, Statement as Tree } from 'pgsql-ast-parser';
 import { attempt } from '../../../model/attempt.ts';
-import { readCondition } from './readSqlCondition.ts';
-import { toParsedDialect } from './sqlDialects.ts';
-import { parseSql } from './sqlParser.cjs';
-import { columnsIn, nameOf, nodesIn, readValue } from './sqlTree.ts';
+import { parseSql } from './parseSql.ts';
+import { readCondition, someOfTheRows } from './readSqlCondition.ts';
+import { readQuery } from './readSqlQuery.ts';
+import type { SqlDialect } from './sqlCursor.ts';
+import { type Assignment, type Change, type Column, canBeOf, columnsIn, type Insert, readValue } from './sqlTree.ts';
 import { type Assignments, createStatement, type Operand, type Reading, type Statement, type Term } from './statement.ts';
 
 const usesData = /(?:^|;)[\s(]*(?:SELECT|INSERT|UPDATE|DELETE|REPLACE|MERGE|WITH|CALL|DO|EXECUTE)\b/i;
-const tableLock = /^LOCK (?:TABLES? )?(?:ONLY )?(?:"?(\w+)"?\.)?"?(\w+)/i;
-const ofCatalog = /\bFROM "?(?:pg_|information_schema|sqlite_)/i;
-const replaces = /^\s*(?:INSERT OR )?REPLACE\b/i;
-const aggregates: ReadonlySet<string> = new Set(['count', 'sum', 'min', 'max', 'avg', 'total']);
+const tableLock = /^lock (?:tables? )?(?:only )?(?:["`]?(\w+)["`]?\.)?["`]?(\w+)/;
+const ofCatalog = /\bFROM ["`]?(?:pg_|information_schema|sqlite_)/i;
 
-export function readSql(shape: string): Reading {
-  const sql = toParsedDialect(shape);
-  const [, schema = '', locked] = tableLock.exec(sql) ?? [];
-  if (locked !== undefined) return [createStatement({ verb: 'lock', ...tableOf({ schema, name: locked }) })];
-  const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(sql);
-  if (isMigration || ofCatalog.test(sql) || !usesData.test(sql)) return 'no data';
-  const trees = attempt(() => parseSql(sql));
-  return trees?.length === 1 ? readTree(trees[0], replaces.test(shape)) : 'not understood';
+export function readSql(shape: string, dialect: SqlDialect): Reading {
+  const [, schema = '', table] = tableLock.exec(shape.toLowerCase()) ?? [];
+  if (table !== undefined) return [createStatement({ verb: 'lock', schema, table })];
+  const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(shape);
+  if (isMigration || ofCatalog.test(shape) || !usesData.test(shape)) return 'no data';
+  const statements = attempt(() => readStatements(shape, dialect));
+  return statements?.length === 0 ? 'no data' : (statements ?? 'not understood');
 }
 
-function readTree(tree: Tree, isReplacing: boolean): Reading {
-  switch (tree.type) {
-    case 'select':
-      return readSelect(tree);
-    case 'insert':
-      return readInsert(tree, isReplacing);
-    case 'update': {
-      const condition = readCondition(tree.where, tree.from ? (tree.table.alias ?? tree.table.name) : undefined);
-      const isConditional = condition.isConditional || tree.sets.some(isChosenByServer);
-      return [createStatement({ verb: 'update', ...tableOf(tree.table), ...condition, ...readSets(tree.sets), isConditional })];
-    }
-    case 'delete':
-      return [createStatement({ verb: 'delete', ...tableOf(tree.from), ...readCondition(tree.where) })];
-    default:
-      return 'not understood';
-  }
+function readStatements(shape: string, dialect: SqlDialect): readonly Statement[] {
+  const tree = parseSql(shape, dialect);
+  if ('rows' in tree) return readInsert(tree);
+  return 'sets' in tree ? [readChange(tree)] : readQuery(tree);
 }
 
-function tableOf(name: QName): Pick<Statement, 'schema' | 'table'> {
-  return { schema: name.schema?.toLowerCase() ?? '', table: nameOf(name) };
-}
-
-function readSelect(select: SelectFromStatement): Reading {
-  const { from, columns } = select;
-  const isAggregate = nodesIn(columns).some((node) => node.type === 'call' && aggregates.has(nameOf(node.function)));
-  if (from?.[0]?.type === 'table')
-    return from.flatMap((source, at) => (source.type === 'table' ? { ...readTable(select, source), isAggregate, isJoined: at > 0 } : []));
-  // As in `SELECT EXISTS (SELECT …)` and `SELECT count(*) FROM (SELECT …)`.
-  const inner = nodesIn([from, columns]).find((node) => node.type === 'select');
-  const read = inner === undefined ? 'no data' : readSelect(inner);
-  return typeof read === 'string' ? read : read.map((each) => ({ ...each, isAggregate: isAggregate || !from?.length }));
-}
-
-function readTable({ columns, where: filter, for: locking }: SelectFromStatement, source: FromTable): Statement {
-  const on = source.join?.on;
-  const where: typeof filter = on && filter ? { type: 'binary', op: 'AND', left: on, right: filter } : (on ?? filter);
-  const table = source.name.alias ?? source.name.name;
-  const aliases = new Map<string, string>();
-  for (const { alias, expr } of columns ?? []) {
-    const references = nodesIn(expr).filter((node) => node.type === 'ref');
-    const name = alias ?? (expr.type === 'call' ? expr.function : references[0]);
-    const isOwn = references.length === 1 && (references[0].table?.name ?? table) === table;
-    if (name !== undefined) aliases.set(nameOf(name), isOwn ? nameOf(references[0]) : '');
-  }
-  const lock = !locking ? 'none' : locking.type.includes('share') ? 'shared' : 'exclusive';
-  return createStatement({ verb: 'read', ...tableOf(source.name), ...readCondition(where, table), aliases, lock });
-}
-
-function readInsert({ into, columns = [], insert, onConflict }: InsertStatement, isReplacing: boolean): Reading {
-  const selected = insert.type === 'select' ? insert.columns?.map(({ expr }) => expr) : undefined;
-  const lists = insert.type === 'values' ? insert.values : [selected ?? []];
-  const inserted = lists.map((values): Assignments => new Map(columns?.map((column, at) => [nameOf(column), readValue(values[at])])));
-  const sets = typeof onConflict?.do === 'object' ? onConflict.do.sets : undefined;
-  if (sets === undefined && !isReplacing) {
-    const isConditional = insert.type === 'select' && Boolean(insert.where);
-    return [createStatement({ verb: 'insert', ...tableOf(into), condition: null, inserted, isConditional })];
-  }
-
-  // MySQL and SQLite need not name the unique columns.
-  const unique = onConflict?.on?.type === 'on expr' ? columnsIn(onConflict.on) : undefined;
-  const isConditional = Boolean(onConflict?.where || sets?.some(isChosenByServer));
-  return inserted.map((row) => {
-    const condition = unique?.map((column): Term => ({ kind: 'one of', column, values: [row.get(column) ?? 'server'] })) ?? null;
-    const changes = sets === undefined ? { assigned: row } : readSets(sets, row);
-    return createStatement({ verb: 'update', ...tableOf(into), condition, inserted: [row], ...changes, isConditional });
+function readChange(change: Change): Statement {
+  const { kind, target, sources, sets, hasLimit } = change;
+  const { condition, tested, isConditional } = readCondition(change, target);
+  const changes = readSets(sets, (column) => canBeOf(column, target.name));
+  const joinsQuery = sources.some(({ query }) => query !== undefined);
+  return createStatement({
+    verb: kind,
+    ...target.table!,
+    ...changes,
+    condition: hasLimit ? [...condition, someOfTheRows] : condition,
+    tested,
+    isConditional: isConditional || joinsQuery || changes.isConditional,
   });
 }
 
-/** As in `high = greatest(high, $1)`, which can keep the old value. */
-function isChosenByServer({ column, value }: SetStatement): boolean {
-  return (value.type === 'call' || value.type === 'case') && columnsIn(value).includes(nameOf(column));
+function readInsert({ kind, target, columns, rows, hasCondition, upsert }: Insert): readonly Statement[] {
+  const inserted = rows.map((values): Assignments => new Map(columns.map((column, at) => [column, readValue(values[at])])));
+  if (kind === 'replace')
+    return inserted.map((row) => createStatement({ verb: 'update', ...target, condition: null, inserted: [row], assigned: row }));
+  if (upsert === undefined) return [createStatement({ verb: 'insert', ...target, condition: null, inserted, isConditional: hasCondition })];
+
+  const unique = upsert.unique.flatMap(columnsIn).map(({ name }) => name);
+  const isOld = ({ table }: Column): boolean => table !== 'excluded' && table !== upsert.newRow;
+  return inserted.map((row) => {
+    const keys = unique.map((column): Term => ({ kind: 'one of', column, values: [row.get(column) ?? 'server'] }));
+    const changes = readSets(upsert.sets, isOld, row);
+    const isConditional = upsert.hasCondition || changes.isConditional;
+    return createStatement({
+      verb: 'update',
+      ...target,
+      condition: keys.length > 0 ? keys : null,
+      inserted: [row],
+      ...changes,
+      isConditional,
+    });
+  });
 }
 
-/** `excluded`: the row that an upsert would have inserted. */
-function readSets(sets: readonly SetStatement[], excluded?: Assignments): Pick<Statement, 'assigned' | 'relative'> {
+/** `isOld`: whether a column is of the row that is changed. `newRow`: the row that an upsert would have inserted. */
+function readSets(
+  sets: readonly Assignment[],
+  isOld: (column: Column) => boolean,
+  newRow?: Assignments,
+): Pick<Statement, 'assigned' | 'relative' | 'isConditional'> {
   const assigned = new Map<string, Operand>();
   const relative = new Set<string>();
+  let isConditional = false;
   for (const { column, value } of sets) {
-    const isExcluded = value.type === 'ref' && value.table?.name === 'excluded';
-    assigned.set(nameOf(column), isExcluded ? (excluded?.get(nameOf(value)) ?? 'server') : readValue(value));
-    if (!isExcluded && columnsIn(value).includes(nameOf(column))) relative.add(nameOf(column));
+    const isOfNewRow = value.kind === 'column' && !isOld(value);
+    assigned.set(column.name, isOfNewRow ? (newRow?.get(value.name) ?? 'server') : readValue(value));
+    if (!columnsIn(value).some((each) => isOld(each) && each.name === column.name)) continue;
+
+    relative.add(column.name);
+    // As in `high = greatest(high, $1)`, which can keep the old value.
+    isConditional ||= value.kind === 'operation' && (value.name === 'case' || value.name.endsWith('()'));
   }
-  return { assigned, relative };
+  return { assigned, relative, isConditional };
 }

@@ -2,98 +2,143 @@
 //
 //     FROM users u JOIN likes l ON l.fan = u.id WHERE u.id = $1 AND l.at > $2
 //
-//     users     id is one of $1, and a join
+//     users     id is one of $1
 //     likes     fan is one of $1, because it equals u.id, and a lower bound of at
 
-import type { Expr, ExprBinary } from 'pgsql-ast-parser';
-import { columnsIn, nameOf, nodesIn, readValue } from './sqlTree.ts';
+import {
+  type Column,
+  canBeOf,
+  columnsIn,
+  type Expression,
+  nodesIn,
+  operandsOf,
+  operation,
+  readValue,
+  type Selection,
+  type Source,
+  subqueriesIn,
+} from './sqlTree.ts';
 import { createOpaqueTerm, type Statement, type Term } from './statement.ts';
 
-/** `table`: its name within a statement that joins others. */
-export function readCondition(where: Expr | null | undefined, table?: string): Pick<Statement, 'condition' | 'tested' | 'isConditional'> {
-  const parts = where ? partsOf(where, 'AND') : [];
-  const own = parts.map((part) => withJoinedValue(part, parts, table)).filter((part) => isAbout(part, table));
+/** For a statement that uses only some of the rows that its other terms select. */
+export const someOfTheRows: Term = createOpaqueTerm('subquery', '', []);
+const byOtherTables: Term = createOpaqueTerm('join', '', []);
+
+export function readCondition(
+  { sources, where }: Selection,
+  source: Source,
+): { readonly condition: readonly Term[] } & Pick<Statement, 'tested' | 'isConditional'> {
+  const { name } = source;
+  const direct = [...source.on, ...(where ? [where] : [])].flatMap(conjunctsOf);
+  const ofOtherJoins = sources.flatMap((other) => (other === source || other.isOuter ? [] : other.on.flatMap(conjunctsOf)));
+  const all = [...direct, ...ofOtherJoins];
+  const about = (parts: readonly Expression[]): readonly Expression[] =>
+    parts.map((part) => withJoinedValue(part, all, name)).filter((part) => isAbout(part, name));
+  const own = [...about(direct), ...about(ofOtherJoins).filter((part) => isOnlyAbout(part, name))];
+  const terms = own.map((part) => readTerm(part, name));
+
+  // The terms must not pass for the whole condition if other tables narrow it.
+  const hasUnsureColumn = sources.length > 1 && own.flatMap(columnsIn).some(({ table }) => table === '');
+  const filters = all.filter((part) => columnsIn(part).length > 0);
+  const ownNodes = new Set(own.flatMap(nodesIn));
+  const hasFurtherInput = filters.flatMap(nodesIn).some((node) => node.kind === 'input' && !ownNodes.has(node));
+  const isNarrowed = hasUnsureColumn || hasFurtherInput || (terms.length === 0 && filters.length > 0);
   return {
-    condition: own.map((part) => readTerm(part, table)),
-    tested: new Set(columnsIn(referencesIn(own).filter((column) => isOwn(column, table)))),
-    isConditional: hasSubquery(where),
+    condition: isNarrowed && !terms.some(({ kind }) => kind === 'join') ? [...terms, byOtherTables] : terms,
+    tested: new Set(own.flatMap((part) => ownColumnsIn(part, name))),
+    isConditional: direct.some(hasSubquery),
   };
 }
 
-function partsOf(condition: Expr, operator: 'AND' | 'OR'): readonly Expr[] {
-  const isList = condition.type === 'binary' && condition.op === operator;
-  return isList ? [...partsOf(condition.left, operator), ...partsOf(condition.right, operator)] : [condition];
+function conjunctsOf(condition: Expression): readonly Expression[] {
+  const [left = [], right = []] = operandsOf(condition, '=').map((side) => operandsOf(side, 'list'));
+  if (left.length > 0 && left.length === right.length) return left.map((each, at) => operation('=', each, right[at]));
+  const parts = operandsOf(condition, 'and');
+  return parts.length > 0 ? parts.flatMap(conjunctsOf) : [condition];
+}
+
+function alternativesOf(condition: Expression): readonly Expression[] {
+  const parts = operandsOf(condition, 'or');
+  return parts.length > 0 ? parts.flatMap(alternativesOf) : [condition];
 }
 
 /** Mappers add parts without any column, such as `1 = 1`. */
-function isAbout(part: Expr, table: string | undefined): boolean {
-  return hasSubquery(part) || referencesIn(part).some((column) => isOwn(column, table));
+function isAbout(part: Expression, source: string): boolean {
+  return hasSubquery(part) || ownColumnsIn(part, source).length > 0;
+}
+
+function isOnlyAbout(part: Expression, source: string): boolean {
+  return columnsIn(part).every((column) => canBeOf(column, source));
 }
 
 /** Turns `own = other` into `own = $1`, if another part says `other = $1`. */
-function withJoinedValue(part: Expr, parts: readonly Expr[], table: string | undefined): Expr {
-  if (!isEquality(part) || part.left.type !== 'ref' || part.right.type !== 'ref') return part;
-  const own = isOwn(part.left, table) ? part.left : part.right;
-  const other = JSON.stringify(own === part.left ? part.right : part.left);
-  const key = parts.filter(isEquality).find(({ left, right }) => JSON.stringify(left) === other && readValue(right) !== 'server');
-  return key === undefined ? part : { ...key, left: own };
+function withJoinedValue(part: Expression, parts: readonly Expression[], source: string): Expression {
+  const [left, right] = operandsOf(part, '=');
+  if (left?.kind !== 'column' || right.kind !== 'column') return part;
+  const [own, other] = canBeOf(left, source) && right.table !== source ? [left, right] : [right, left];
+  if (!canBeOf(own, source)) return part;
+  const value = parts.map((each) => valueOfColumn(other, each)).find((each) => each !== undefined);
+  return value === undefined ? part : operation('=', own, value);
 }
 
-function readTerm(part: Expr, table: string | undefined): Term {
-  const columns = columnsIn(referencesIn(part).filter((column) => isOwn(column, table)));
+function valueOfColumn(column: Column, part: Expression): Expression | undefined {
+  const [left, right] = operandsOf(part, '=');
+  const isColumn = left?.kind === 'column' && left.table === column.table && left.name === column.name;
+  return isColumn && typeof readValue(right) === 'number' ? right : undefined;
+}
+
+function readTerm(part: Expression, source: string): Term {
+  const columns = ownColumnsIn(part, source);
   if (hasSubquery(part)) return createOpaqueTerm('subquery', '', columns);
-  if (!referencesIn(part).every((column) => isOwn(column, table))) return createOpaqueTerm('join', JSON.stringify(part), columns);
-  if (part.type === 'binary' && part.op === 'OR') {
-    const branches = partsOf(part, 'OR').map((branch) => partsOf(branch, 'AND').map((each) => readTerm(each, table)));
-    return { kind: 'either', branches };
-  }
-  const isLowerBound = part.type === 'binary' && (part.op === '>' || part.op === '>=') && part.left.type === 'ref';
-  return readComparison(part) ?? createOpaqueTerm(isLowerBound ? 'lower bound' : 'other', textOf(part), columns);
+  if (!isOnlyAbout(part, source)) return createOpaqueTerm('join', JSON.stringify(part), columns);
+  const alternatives = alternativesOf(part);
+  if (alternatives.length > 1)
+    return { kind: 'either', branches: alternatives.map((branch) => conjunctsOf(branch).map((each) => readTerm(each, source))) };
+  const [bounded] = [...operandsOf(part, '>'), ...operandsOf(part, '>=')];
+  return readComparison(part) ?? createOpaqueTerm(bounded?.kind === 'column' ? 'lower bound' : 'other', textOf(part), columns);
 }
 
-const kindsOfOperators: Partial<Record<string, 'one of' | 'none of'>> = {
-  '=': 'one of',
-  IN: 'one of',
-  'IS NULL': 'one of',
-  '!=': 'none of',
-  'NOT IN': 'none of',
-  'IS NOT NULL': 'none of',
-};
+const kindsOfOperators: ReadonlyMap<string, 'one of' | 'none of'> = new Map([
+  ['=', 'one of'],
+  ['in', 'one of'],
+  ['!=', 'none of'],
+  ['not in', 'none of'],
+]);
 
 /** Undefined unless it compares a column with inputs. */
-function readComparison(part: Expr): Term | undefined {
-  if (part.type !== 'binary' && part.type !== 'unary') return undefined;
-  const kind = kindsOfOperators[part.op];
+function readComparison(part: Expression): Term | undefined {
+  if (part.kind !== 'operation') return undefined;
+  const kind = kindsOfOperators.get(part.name);
   if (kind === undefined) return undefined;
-  if (part.type === 'unary') return compare(kind, part.operand, [{ type: 'null' }]);
-  if (readValue(part.left) !== 'server') return compare(kind, part.right, [part.left]);
-  return compare(kind, part.left, part.right.type === 'list' ? part.right.expressions : [part.right]);
+
+  const [subject, other] = readValue(part.operands[0]) === 'server' ? part.operands : part.operands.toReversed();
+  const listed = part.name === '=' ? itemsOfAny(other) : operandsOf(other, 'list');
+  const values = (listed.length > 0 ? listed : [other]).map(readValue);
+  if (values.includes('server') || !isKey(subject)) return undefined;
+  return { kind, column: subject.kind === 'column' ? subject.name : textOf(subject), values };
 }
 
-function compare(kind: 'one of' | 'none of', subject: Expr, operands: readonly Expr[]): Term | undefined {
-  const values = operands.map(readValue);
-  const hasInputs = nodesIn(subject).some(({ type }) => type === 'parameter');
-  if (hasInputs || values.includes('server')) return undefined;
-  return { kind, column: subject.type === 'ref' ? nameOf(subject) : textOf(subject), values };
+/** For `ANY(ARRAY[$1])`, also with a cast. */
+function itemsOfAny(expression: Expression): readonly Expression[] {
+  const [argument] = operandsOf(expression, 'any()');
+  if (argument?.kind !== 'operation') return [];
+  return operandsOf(argument.name.startsWith('cast ') ? argument.operands[0] : argument, 'array');
+}
+
+/** Whether the hashes of two values that are compared with it show if they select the same rows. */
+function isKey(subject: Expression): boolean {
+  return nodesIn(subject).every((node) => node.kind === 'column' || (node.kind === 'operation' && !/^(?:collate |list$)/.test(node.name)));
 }
 
 /** Equal for equal expressions, whatever the statement calls its table. */
-function textOf(expression: Expr): string {
-  return JSON.stringify(expression, (key, value) => (key === 'table' ? undefined : value)).toLowerCase();
+function textOf(expression: Expression): string {
+  return JSON.stringify(expression, (key, value) => (key === 'table' ? undefined : value));
 }
 
-function isEquality(part: Expr): part is ExprBinary {
-  return part.type === 'binary' && part.op === '=';
+function hasSubquery(part: Expression): boolean {
+  return subqueriesIn(part).length > 0;
 }
 
-function hasSubquery(tree: unknown): boolean {
-  return nodesIn(tree).some(({ type }) => type === 'select');
-}
-
-function referencesIn(tree: unknown): readonly Expr[] {
-  return nodesIn(tree).filter(({ type }) => type === 'ref');
-}
-
-function isOwn(column: Expr, table: string | undefined): boolean {
-  return table === undefined || column.type !== 'ref' || (column.table?.name ?? table) === table;
+function ownColumnsIn(part: Expression, source: string): readonly string[] {
+  return columnsIn(part).flatMap((column) => (canBeOf(column, source) ? column.name : []));
 }

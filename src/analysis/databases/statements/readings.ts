@@ -10,19 +10,20 @@ import { readRedis } from './readRedis.ts';
 import { readSql } from './readSql.ts';
 import type { Reading } from './statement.ts';
 
-/** Of all shapes that are parsed. The parser reads about 100,000 characters a second. */
+/** Of all shapes that are parsed. */
 const maxParsedLength = 500_000;
 
-const parsedOf = oncePerTrace(() => ({ readings: new Map<string, Reading>(), length: 0 }));
+const parsedOf = oncePerTrace(() => ({ readings: new Map<Command['service'], Map<string, Reading>>(), length: 0 }));
 
 export function readingOf(trace: Trace, { service, content }: Command): Reading {
   if (content === undefined) return 'no data';
   const { shape } = content;
   const parsed = parsedOf(trace);
-  return entryOf(parsed.readings, shape, () => {
+  const readings = entryOf(parsed.readings, service, () => new Map<string, Reading>());
+  return entryOf(readings, shape, () => {
     parsed.length += shape.length;
     if (shape === '' || !isWithinLimit(trace, parsed.length, maxParsedLength, 'different statements')) return 'not understood';
     if (service === 'Redis') return readRedis(shape);
-    return service === 'MongoDB' ? readMongo(shape) : readSql(shape);
+    return service === 'MongoDB' ? readMongo(shape) : readSql(shape, service);
   });
 }
