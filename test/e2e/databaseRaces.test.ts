@@ -19,7 +19,7 @@ const run = lazily(() =>
     import { runRaces } from '${pathToFileURL(sqlRaces)}';
     const database = new DatabaseSync(':memory:');
     await runRaces(async (sql, values = []) => database.prepare(sql)[sql.startsWith('SELECT') ? 'all' : 'run'](...values));
-    database.prepare('WITH few AS (SELECT * FROM tags) SELECT * FROM few').all();`,
+    database.prepare('SELECT * FROM tags a NATURAL JOIN tags b').all();`,
     ['--level=full'],
   ),
 );
