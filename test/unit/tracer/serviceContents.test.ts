@@ -66,6 +66,31 @@ describe('Postgres', () => {
     expect(isDateHash(cells[2])).toBe(true);
   });
 
+  it.each([
+    ['{"a b"}', 'ARRAY[$2]', 'a b'],
+    ['{7}', 'ARRAY[$2]', 7],
+    ['{"a","b"}', '$2', '{"a","b"}'],
+    ['{"a\\\\b"}', '$2', '{"a\\\\b"}'],
+    ['{NULL}', '$2', '{NULL}'],
+    ['{{7}}', '$2', '{{7}}'],
+    ['{}', '$2', '{}'],
+  ])('the parameter %s of ANY has the shape %s', (array, argument, input) => {
+    const parse = pg('P', 's\0select * from t where a = $1 and b = any($2::text[])\0\0\0');
+    expect(run(parse + bind(list(), '{1}', array) + pg('S'), done('SELECT 0'))).toMatchObject([
+      { shape: `select * from t where a = $1 and b = any(${argument}::text[])`, inputs: hashes('{1}', input) },
+    ]);
+  });
+
+  it('has another database for each search path of a startup message', () => {
+    const databaseWith = (settings: string): number =>
+      contentsOf(pg('', `${big(3 << 16)}database\0shop\0user\0ann\0${settings}\0`), ready, query('select a from t'))[0].database;
+    const ofTenant = ['search_path\0a\0', 'options\0-c search_path=a\0', 'options\0-c search_path=b --search_path=a -c jit=off\0'];
+    const usual = ['', 'options\0-c jit=off\0', 'search_path\0public\0'];
+    expect(usual.map(databaseWith)).toEqual(hashes('shop', 'shop', 'shop'));
+    expect(new Set(ofTenant.map(databaseWith)).size).toBe(1);
+    expect(new Set(['', ofTenant[0], 'options\0-csearch_path=b\0', 'options\0-c search_path=a\\ b\0'].map(databaseWith)).size).toBe(4);
+  });
+
   it('has no shape for a long statement, a batch or wrong syntax', () => {
     expect(run(query(`select ${long}`), done('SELECT 0'))).toMatchObject([unreadable]);
     expect(run(prepare + bind(list(), 'a', 'b').repeat(2) + pg('S'), done('SELECT 0'))).toMatchObject([unreadable]);
@@ -182,6 +207,31 @@ describe('MongoDB', () => {
       columns: 'a,b,',
       cells: [insert.inputs[0], nullHash, unknownHash, hasher.ofValue('7')],
       count: 2,
+    });
+  });
+
+  describe('with a document sequence', () => {
+    const sequence = (name: string, ...items: string[]): string => {
+      const rest = `${name}\0${items.map(bson).join('')}`;
+      return `\x01${little(rest.length + 4)}${rest}`;
+    };
+    const send = (fields: string, sections: string) => {
+      const message = mongo(2, 0, fields).slice(4) + sections;
+      return contentsOf(mongo(1, 0, integer('hello', 1)), mongo(9, 1, ''), little(message.length + 4) + message)[0];
+    };
+
+    it('has the shape of a command with a list', () => {
+      const documents = [document('a', integer('hush', 1)), integer('a', 7)];
+      const { shape, inputs } = run(text('insert', 't') + list('documents', ...documents), '');
+      expect(send(text('insert', 't'), sequence('documents', ...documents))).toMatchObject({ shape, inputs });
+      expect(send(text('delete', 't'), sequence('deletes', document('q', integer('a', 7))))).toMatchObject({
+        shape: '{"delete":"t","deletes":[{"q":{"a":"$1"}}]}',
+      });
+    });
+
+    it('has no shape if the sequence is long or unknown', () => {
+      expect(send(text('insert', 't'), sequence('documents', integer('a', 7), text('a', long)))).toMatchObject(unreadable);
+      expect(send(text('insert', 't'), sequence('hush', integer('a', 7)))).toMatchObject(unreadable);
     });
   });
 

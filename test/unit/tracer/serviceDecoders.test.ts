@@ -21,6 +21,9 @@ describe('the name of a statement', () => {
     ['select /* /* */ from secret */ 1', 'SELECT'],
     ["select -- a\r'b\n from secret'", 'SELECT'],
     ['select * from (select id from inner_table) t', 'SELECT'],
+    ['select 1, 2.5e3 from users', 'SELECT users'],
+    ["select 1, 'from secret'", 'SELECT'],
+    ['select * from 1secret secret', 'SELECT'],
     ['secret from secret', 'command'],
   ])('%j is %s', (text, name) => expect(nameOf(text)).toBe(name));
 

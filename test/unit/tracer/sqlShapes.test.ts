@@ -25,6 +25,8 @@ it.each<[Dialect, string, string, unknown[]]>([
   ],
   ['Postgres', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', 'SET TRANSACTION ISOLATION LEVEL SERIALIZABLE', []],
   ['Postgres', "SET LOCAL search_path TO 'a', b; SET LOCAL hush = c", 'SET LOCAL search_path TO $1, b; SET', ['a']],
+  ['MySQL', "select X'01fF', x'', x'1', b'01'", 'select $1, $2, $3, $4', [Buffer.from([1, 255]), '', {}, {}]],
+  ['SQLite', "select X'01', x'0g'", 'select $1, $2', [Buffer.from([1]), {}]],
   ['MySQL', 'SET SESSION TRANSACTION READ ONLY; SAVEPOINT s', 'SET SESSION TRANSACTION READ ONLY; SAVEPOINT s', []],
   ['MySQL', 'select `a`, "b""\\"", ?, _utf8\'c\', true, ? # x', 'select `a`, $1, $2, $3, $4, $5', ['b""', 'first', 'c', 1, 'second']],
   [

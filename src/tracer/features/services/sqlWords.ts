@@ -1,4 +1,4 @@
-// Reads the words of a SQL statement up to its first literal. Nothing after it is read, because where it ends depends on the server.
+// Reads the words of a SQL statement up to its first quoted literal. Nothing after it is read, because where it ends depends on the server.
 
 import { textOf } from './decoder.ts';
 
@@ -57,13 +57,14 @@ export class SqlWords {
     return this.#at < this.#end && this.#bytes[this.#at] === dot;
   }
 
-  /** Moves to the next word. @returns false at the end of the statement, and at a literal */
+  /** Moves to the next word. @returns false at the end of the statement, and at a quoted literal */
   next(): boolean {
     const bytes = this.#bytes;
     while (this.#at < this.#end) {
       const byte = bytes[this.#at]!;
       const following = this.#at + 1 < this.#end ? bytes[this.#at + 1]! : 0;
       if (isLetter(byte)) return this.#readWord(this.#at, 0);
+      if (isDigit(byte)) return this.#readNumber();
       if (byte === this.#quote) return this.#readWord(this.#at + 1, byte);
       if (byte === dollar && isDigit(following)) for (this.#at++; this.#at < this.#end && isDigit(bytes[this.#at]!); ) this.#at++;
       else if (byte === slash && following === star) this.#skipBlockComment();
@@ -76,6 +77,16 @@ export class SqlWords {
     }
     this.#at = this.#end;
     return false;
+  }
+
+  /** A number counts as a word without a text. In MySQL, it can also be a name that starts with a digit. */
+  #readNumber(): boolean {
+    const bytes = this.#bytes;
+    while (this.#at < this.#end && (isInWord(bytes[this.#at]!, 0) || bytes[this.#at] === dot)) this.#at++;
+    this.hash = 0;
+    this.#start = this.#at;
+    this.#wordEnd = this.#at;
+    return true;
   }
 
   #readWord(start: number, quote: number): boolean {

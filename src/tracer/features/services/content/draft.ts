@@ -29,6 +29,8 @@ export interface SqlShape {
   readonly hasData: boolean;
   /** For `$1`, `$2` and so on. */
   readonly slots: readonly Slot[];
+  /** The first parameter as in `ANY($1)`: the position of its slot, and the text with `ANY(ARRAY[$1])`. */
+  readonly array: { readonly input: number; readonly textForOneItem: string } | undefined;
 }
 
 export interface Slot {

@@ -21,7 +21,8 @@ import {
   type Shaper,
   type SqlShape,
 } from './draft.ts';
-import { hashValues, typesById, type ValueType } from './postgresValues.ts';
+import { hashOfDatabase } from './postgresStartup.ts';
+import { hashOnlyItem, hashValues, typesById, type ValueType } from './postgresValues.ts';
 import { inputsOf, unreadable } from './sqlShaper.ts';
 
 interface Columns {
@@ -71,15 +72,8 @@ export class PostgresContent {
     this.#shaper = tools.shaperOf('Postgres');
   }
 
-  /** Without a database, the server takes the name of the user. */
   startup(bytes: Buffer, start: number, end: number): void {
-    for (let at = start; at < end; ) {
-      const value = endOfText(bytes, at, end) + 1;
-      const name = textOf(bytes, at, value - 1);
-      at = endOfText(bytes, value, end) + 1;
-      if (name === 'database' || name === 'user') this.#database = this.#tools.hasher.ofBytes(bytes, value, at - 1);
-      if (name === 'database') return;
-    }
+    this.#database = hashOfDatabase(this.#tools.hasher, bytes, start, end);
   }
 
   /** To be called before the first message of each command. */
@@ -135,8 +129,13 @@ export class PostgresContent {
     const valuesEnd = prepared.shape.hasData ? hashValues(this.#tools.hasher, bytes, values, end, list, parameters) : end;
     pending.prepared = prepared;
     pending.formats = readFormats(bytes, valuesEnd, end);
-    pending.draft.shape = prepared.shape.text;
-    pending.draft.inputs = inputsOf(prepared.shape, parameters);
+
+    const { text, slots, array } = prepared.shape;
+    const inputs = inputsOf(prepared.shape, parameters);
+    const item = array ? hashOnlyItem(this.#tools.hasher, bytes, values, end, slots[array.input]!.parameter) : unknownHash;
+    if (item !== unknownHash) inputs[array!.input] = item;
+    pending.draft.shape = item === unknownHash ? text : array!.textForOneItem;
+    pending.draft.inputs = inputs;
   }
 
   parameterDescription(bytes: Buffer, start: number, end: number): void {

@@ -7,6 +7,7 @@ import { asDate, type ValueHasher } from './valueHasher.ts';
 
 export type ValueType = 'boolean' | 'signed' | 'float' | 'text' | 'uuid' | 'date' | undefined;
 
+const [quote, backslash, openBrace, closeBrace] = [34, 92, 123, 125];
 const idsOfTypes = {
   boolean: [16],
   signed: [20, 21, 23],
@@ -42,6 +43,31 @@ export function hashValues(hasher: ValueHasher, bytes: Buffer, start: number, en
     hashes[hashes.length] = type === 'date' ? asDate(hash) : hash;
   }
   return at;
+}
+
+/** For the value at this index, if it is an array such as `{7}` or `{"a"}`. Unknown for any other value, and if the item has escapes. */
+export function hashOnlyItem(hasher: ValueHasher, bytes: Buffer, start: number, end: number, index: number): ValueHash {
+  let at = start;
+  let length = 0;
+  for (let passed = 0; passed <= index; passed++) {
+    at += length + 4;
+    if (at > end) return unknownHash;
+    length = bigEndian32(bytes, at - 4);
+    if (length < 0) length = 0;
+  }
+  const last = at + length - 1;
+  if (length < 3 || last >= end || bytes[at] !== openBrace || bytes[last] !== closeBrace) return unknownHash;
+
+  const isQuoted = length > 3 && bytes[at + 1] === quote && bytes[last - 1] === quote;
+  const itemStart = isQuoted ? at + 2 : at + 1;
+  const itemEnd = isQuoted ? last - 1 : last;
+  for (let each = itemStart; each < itemEnd; each++) {
+    const byte = bytes[each]!;
+    // Without quotes, only a number is certain to be neither NULL nor several items.
+    const isPlain = isQuoted ? byte !== quote && byte !== backslash : byte >= 48 && byte <= 57;
+    if (!isPlain) return unknownHash;
+  }
+  return hasher.ofBytes(bytes, itemStart, itemEnd);
 }
 
 function hashBinary(hasher: ValueHasher, bytes: Buffer, start: number, end: number, type: ValueType): ValueHash {

@@ -12,7 +12,7 @@ import { maxInputs, type Shaper, type Slot, type SqlShape } from './draft.ts';
 import { type Dialect, SqlTokens, type Token } from './sqlTokens.ts';
 import type { ValueHasher } from './valueHasher.ts';
 
-export const unreadable: SqlShape = { text: '', hasData: false, slots: [] };
+export const unreadable: SqlShape = { text: '', hasData: false, slots: [], array: undefined };
 
 const maxCached = 500;
 const shapedVerbs: ReadonlySet<string> = new Set(
@@ -53,7 +53,7 @@ export class SqlShaper implements Shaper {
 }
 
 /** `parameters`: by their positions. */
-export function inputsOf({ slots }: SqlShape, parameters: readonly ValueHash[]): readonly ValueHash[] {
+export function inputsOf({ slots }: SqlShape, parameters: readonly ValueHash[]): ValueHash[] {
   const inputs: ValueHash[] = [];
   for (let at = 0; at < slots.length; at++) {
     const { parameter, literal } = slots[at]!;
@@ -79,6 +79,8 @@ class ShapeBuilder {
   /** The last two tokens of the shape. */
   #last = '';
   #beforeLast = '';
+  /** The first parameter of `ANY`, and where it ends in the text. */
+  #array: { readonly input: number; readonly end: number } | undefined;
 
   constructor(sql: string, dialect: Dialect, hasher: ValueHasher) {
     this.#tokens = new SqlTokens(sql, dialect);
@@ -97,7 +99,14 @@ class ShapeBuilder {
       else if (this.#part === 'after verb') this.#addToStart(token, tokens.text);
       else if (this.#part === 'before verb' && !this.#start(token, tokens.text)) return unreadable;
     }
-    return { text: this.#text, hasData: this.#hasData, slots: this.#slots };
+    return { text: this.#text, hasData: this.#hasData, slots: this.#slots, array: this.#arrayParameter() };
+  }
+
+  #arrayParameter(): SqlShape['array'] {
+    if (this.#array === undefined) return undefined;
+    const { input, end } = this.#array;
+    const name = `$${input + 1}`;
+    return { input, textForOneItem: `${this.#text.slice(0, end - name.length)}ARRAY[${name}]${this.#text.slice(end)}` };
   }
 
   /** @returns false if no statement starts like this */
@@ -126,6 +135,7 @@ class ShapeBuilder {
     else if (token === 'symbol' || token === 'name') this.#append(text);
     else if (token === 'parameter') this.#addParameter(text);
     else if (token === 'number') this.#addNumber(text);
+    else if (token === 'bytes') this.#addLiteral(this.#hasher.ofHexadecimal(text));
     else this.#addLiteral(token === 'literal' ? this.#hasher.ofValue(text) : unknownHash);
   }
 
@@ -155,7 +165,9 @@ class ShapeBuilder {
   #addParameter(name: string): void {
     const parameter = this.#positionOf(name);
     if (parameter >= this.#parameters) this.#parameters = parameter + 1;
+    const isArray = this.#last === '(' && this.#beforeLast.toUpperCase() === 'ANY';
     this.#addSlot({ parameter, name, literal: unknownHash });
+    if (isArray && this.#inputs <= maxInputs) this.#array ??= { input: this.#inputs - 1, end: this.#text.length };
   }
 
   #positionOf(name: string): number {

@@ -7,8 +7,8 @@
 
 export type Dialect = 'Postgres' | 'MySQL' | 'MySQL without escapes' | 'SQLite';
 
-/** `name`: a quoted identifier. `opaque`: a literal whose value is not decoded. */
-export type Token = 'word' | 'name' | 'symbol' | 'parameter' | 'number' | 'literal' | 'opaque' | 'unsure' | 'end';
+/** `name`: a quoted identifier. `bytes`: a literal in hexadecimal digits. `opaque`: a literal whose value is not decoded. */
+export type Token = 'word' | 'name' | 'symbol' | 'parameter' | 'number' | 'literal' | 'bytes' | 'opaque' | 'unsure' | 'end';
 
 const symbols = '!#%&()*+,-./:;<=>?@[]^|~';
 const controlEscapes: Readonly<Record<string, string>> = { b: '\b', n: '\n', r: '\r', t: '\t' };
@@ -107,6 +107,8 @@ export class SqlTokens {
     if (!isPrefix) return 'word';
     const prefix = this.text.toUpperCase();
     const token = this.#readString(this.#dialect === 'MySQL' || (this.#dialect === 'Postgres' && prefix === 'E'));
+    // In Postgres, it is a string of bits.
+    if (token === 'literal' && prefix === 'X' && this.#dialect !== 'Postgres') return 'bytes';
     return token === 'literal' && (prefix === 'X' || prefix === 'B') ? 'opaque' : token;
   }
 

@@ -46,6 +46,18 @@ export class ValueHasher {
     return this.ofBytes(scratch, 0, text.length);
   }
 
+  /** `digits`: two for each byte. */
+  ofHexadecimal(digits: string): ValueHash {
+    const length = digits.length / 2;
+    if (length > maxValueBytes || digits.length % 2 !== 0) return unknownHash;
+    for (let at = 0; at < length; at++) {
+      const byte = +`0x${digits[2 * at]}` * 16 + +`0x${digits[2 * at + 1]}`;
+      if (!(byte >= 0)) return unknownHash;
+      this.#scratch[at] = byte;
+    }
+    return this.ofBytes(this.#scratch, 0, length);
+  }
+
   /** For a list: `first` is the hash of its items so far. */
   ofPair(first: ValueHash, second: ValueHash): ValueHash {
     pair[0] = first;
