@@ -2,21 +2,27 @@
 
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { installedFolderOf, root } from '../../support/vscode/server.ts';
-import { configure, resetWindow, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { openDebugWindow, useSharedWorkbench } from '../../support/vscode/sharedWorkbench.ts';
 import { addStoredRun, addStoredSearch, storedFolder } from '../../support/vscode/stored.ts';
 import { waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
 
+let shared: Workbench;
 let workbench: Workbench;
+let workspace: string;
 
-useSharedWorkbench((shared) => {
-  workbench = shared;
-  return configure(workbench, { 'traceConcurrency.findings': 'never' });
+useSharedWorkbench((opened) => {
+  shared = opened;
+});
+beforeEach(async ({ onTestFinished }) => {
+  const window = await openDebugWindow(shared, { 'traceConcurrency.findings': 'never' });
+  ({ workbench, workspace } = window);
+  onTestFinished(window.close);
 });
 
 const stackFrame = (hasText: RegExp) => workbench.page.locator('.debug-call-stack .monaco-list-row', { hasText }).first().waitFor();
@@ -53,7 +59,6 @@ new Service().start();
 });
 
 it('at a breakpoint in a generator, the timeline shows that coroutine', async () => {
-  await resetWindow(workbench);
   const source = `function* player(name) {
   yield;
   if (name === 'pong')
@@ -74,7 +79,6 @@ for (const task of ready) if (!task.next().done) ready.push(task);
 });
 
 it('Debug This Failure stops at an event of the failure, and then fails in the same order', async ({ onTestFinished }) => {
-  await resetWindow(workbench);
   cpSync(join(root, 'test/programs/flakyBank'), join(workspace, 'bank'), { recursive: true });
   const commandLine = join(installedFolderOf(workbench.server), 'dist/cli.cjs');
   const restore = () => cpSync(join(root, 'dist/cli.cjs'), commandLine);
@@ -100,7 +104,6 @@ it('Debug This Failure stops at an event of the failure, and then fails in the s
 
 it('Debug This Recording runs to a breakpoint, where Ctrl+K F10 steps back and the timeline follows', async () => {
   const { page } = workbench;
-  await resetWindow(workbench);
   cpSync(join(storedFolder, 'programs/terms.mjs'), join(workspace, 'terms.mjs'));
   await workbench.open('terms.mjs');
   await toggleBreakpoint(workbench, 9);

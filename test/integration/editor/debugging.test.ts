@@ -3,10 +3,10 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
-import { describe, expect, it, vi } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { pick, toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
-import { configure, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { type DebugWindow, openDebugWindow, useSharedWorkbench } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
@@ -14,13 +14,16 @@ import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
 vi.setConfig({ testTimeout: 3 * timeoutMs, hookTimeout: 3 * timeoutMs });
 
 let workbench: Workbench;
+let workspace: string;
+let window: DebugWindow;
 let timeline: Frame;
 useSharedWorkbench(async (shared) => {
-  workbench = shared;
+  window = await openDebugWindow(shared, { 'traceConcurrency.findings': 'never' });
+  ({ workbench, workspace } = window);
   copyFileSync(join(root, 'test/fixtures/debugged.ts'), join(workspace, 'debugged.ts'));
-  await configure(workbench, { 'traceConcurrency.findings': 'never' });
   await workbench.open('debugged.ts');
 });
+afterAll(() => window.close());
 
 const rowsOf = (view: string, hasText = ''): Locator => workbench.page.locator(`.${view} .monaco-list-row`, { hasText });
 const shown = (selector: string, hasText: string | RegExp): Promise<void> => timeline.locator(selector, { hasText }).waitFor();

@@ -1,6 +1,6 @@
 // The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
-import { copyFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
@@ -8,7 +8,7 @@ import { showOverview } from '../../support/showOverview.ts';
 import { measureRoom } from '../../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
-import { runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import { type DebugWindow, openDebugWindow, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
@@ -21,17 +21,22 @@ const namesWidth = 100;
 const functions = ['book', 'charge', 'confirm', 'render', 'send', 'close'];
 const firstStop = `.debug-bar li:first-child:has-text("book('Ann')")`;
 let workbench: Workbench;
+let sharedWindow: Workbench;
+let debugWindow: DebugWindow | undefined;
 let timeline: Frame;
 let viewport: { readonly width: number; readonly height: number };
 useSharedWorkbench(async (shared) => {
-  workbench = shared;
+  workbench = sharedWindow = shared;
   viewport = workbench.page.viewportSize()!;
   await workbench.page.setViewportSize({ width: 1440, height: 900 });
   copyFileSync(join(root, 'test/fixtures/room/shop.mjs'), join(workspace, 'shop.mjs'));
   writeFileSync(keepFile, '');
   await workbench.open('shop.mjs');
 });
-afterAll(() => workbench.page.setViewportSize(viewport));
+afterAll(async () => {
+  await debugWindow?.close();
+  await sharedWindow.page.setViewportSize(viewport);
+});
 
 const poll = <Value>(read: () => Promise<Value>) => expect.poll(read, { timeout: timeoutMs });
 const buttons = (): Promise<unknown> =>
@@ -64,10 +69,18 @@ async function runAgain(shown = '.status .counts'): Promise<void> {
   timeline = await workbench.timeline(shown);
 }
 
-async function debugFile(name: string): Promise<void> {
+/** In a new window of the same size, which the following tests use. */
+async function debugFile(name: string, source: string, breakpointLine?: number): Promise<void> {
+  await debugWindow?.close();
+  debugWindow = await openDebugWindow(sharedWindow);
+  workbench = debugWindow.workbench;
+  await workbench.page.setViewportSize(sharedWindow.page.viewportSize()!);
+  writeFileSync(join(debugWindow.workspace, name), source);
+  await workbench.open(name);
+  if (breakpointLine !== undefined) await toggleBreakpoint(workbench, breakpointLine);
   await workbench.evaluate(
     ({ commands, Uri }, path) => void commands.executeCommand('traceConcurrency.debugCurrentFile', Uri.file(path)),
-    join(workspace, name),
+    join(debugWindow.workspace, name),
   );
 }
 
@@ -88,7 +101,7 @@ it('shows the first finding with its line and six functions while the program ru
   expect(cutButtons).toEqual([]);
   await showOverview(timeline);
   await expectRoom();
-  await expect.poll(() => buttons()).toEqual(['Stop', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Stop', 'Restart', 'Record More…', 'Maximize or Restore']);
   await workbench.takeScreenshot('room-running');
 });
 
@@ -96,13 +109,14 @@ it('shows the same when it has ended, and offers to run it again', async () => {
   rmSync(keepFile);
   await timeline.locator('.status .counts').waitFor();
   await expectRoom();
-  await expect.poll(() => buttons()).toEqual(['Run Again', 'Run Again With…', 'Break…', 'Maximize or Restore']);
+  await expect.poll(() => buttons()).toEqual(['Run Again', 'Record More…', 'Find a Failure', 'Maximize or Restore']);
   await workbench.takeScreenshot('room-ended');
 });
 
 it('has the next step in sight, source code of 100 columns, and as much room for the messages', async () => {
   const next = await timeline
-    .getByRole('button', { name: 'Run Again with Variables' })
+    .locator('[data-page=run]')
+    .getByRole('button', { name: 'Record More…' })
     .evaluate((button) => button.getBoundingClientRect().bottom - innerHeight);
   expect(next).toBeLessThanOrEqual(0);
   const line = workbench.page.locator('.part.editor .view-line > span', { hasText: 'import' }).first();
@@ -163,8 +177,7 @@ it('keeps the zoom on the way to a tab and back, and has 500 × 220 pixels in bo
 });
 
 it('continues with F5 from the timeline, and leaves the time at the first stop out of the second one', async () => {
-  await toggleBreakpoint(workbench, 16);
-  await debugFile('shop.mjs');
+  await debugFile('shop.mjs', readFileSync(join(workspace, 'shop.mjs'), 'utf8'), 16);
   timeline = await workbench.timeline(firstStop);
   await timeline.locator('.labels [aria-selected=true] .name', { hasText: "book('Ann')" }).waitFor();
   await poll(placeOfNow).toBeGreaterThan(0.5);
@@ -217,11 +230,11 @@ it('gives the lanes their room at a stop, where the step buttons cover no label'
 it('shows the original JavaScript at a stop, and creates a new run at a restart', async () => {
   expect(await workbench.page.locator('.part.editor').innerText()).not.toContain('__tc$');
   await workbench.page.locator('.part.statusbar').press('Control+Shift+F5');
-  await poll(async () => tracesIn(workspace).length).toBe(4);
+  await poll(async () => tracesIn(debugWindow.workspace).length).toBe(1);
   await poll(async () => timeline.isDetached()).toBe(true);
   await workbench.timeline(firstStop);
   await workbench.page.locator('.part.statusbar').press('Shift+F5');
-  await poll(async () => tracesIn(workspace).length).toBe(5);
+  await poll(async () => tracesIn(debugWindow.workspace).length).toBe(2);
 });
 
 it('emphasizes only the paused call among too many for the swim-lanes, in real time', async () => {
@@ -230,18 +243,13 @@ it('emphasizes only the paused call among too many for the swim-lanes, in real t
     if (id === 1) debugger;
   }
   for (let id = 0; id < 200; id++) visit(id);`;
-  writeFileSync(join(workspace, 'crowd.mjs'), crowd);
-  await debugFile('crowd.mjs');
+  await debugFile('crowd.mjs', crowd);
   timeline = await workbench.timeline('.debug-bar li:first-child:has-text("visit #2")');
   await poll(() => timeline.locator('.starts-block[data-kind=tasks] .row-text').allTextContents()).toEqual(['visit #2 paused']);
   await poll(placeOfNow).toBeCloseTo(5 / 6, 2);
 });
 
-it('keeps the word "paused" beside a long name', async ({ onTestFinished }) => {
-  onTestFinished(async () => {
-    await workbench.execute('workbench.action.debug.stop');
-    await poll(async () => tracesIn(workspace).length).toBe(6);
-  });
+it('keeps the word "paused" beside a long name', async () => {
   const isOnFirstLine = await timeline.locator('.starts-block[data-kind=tasks] .row-text').evaluate((text) => {
     const [name, facts] = text.children as HTMLCollectionOf<HTMLElement>;
     name.style.setProperty('--letters', '60');

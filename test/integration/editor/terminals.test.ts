@@ -5,7 +5,15 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
-import { configure, resetWindow, runFile, useSharedWorkbench, withoutTimeline, workspace } from '../../support/vscode/sharedWorkbench.ts';
+import {
+  configure,
+  openDebugWindow,
+  resetWindow,
+  runFile,
+  useSharedWorkbench,
+  withoutTimeline,
+  workspace,
+} from '../../support/vscode/sharedWorkbench.ts';
 import { waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 
@@ -48,24 +56,27 @@ it('records the programs of a new terminal, also those of npm', async ({ onTestF
   await (await workbench.runs()).filter({ hasText: 'two words.ts' }).and(workbench.page.getByLabel('ended normally')).waitFor();
 });
 
-it('a JavaScript Debug Terminal is recorded if the setting is on, and the view shows the messages up to each stop', async () => {
-  await resetWindow(workbench);
-  cpSync(join(root, 'test/fixtures/election.mjs'), join(workspace, 'election.mjs'));
-  await workbench.open('election.mjs');
-  await toggleBreakpoint(workbench, 23);
-  await configure(workbench, { 'traceConcurrency.recordDebugSessions': true, 'traceConcurrency.findings': 'never' });
-  await workbench.execute('extension.js-debug.createDebuggerTerminal');
+it('a JavaScript Debug Terminal is recorded if the setting is on, and the view shows the messages up to each stop', async ({
+  onTestFinished,
+}) => {
+  const window = await openDebugWindow(workbench, { 'traceConcurrency.recordDebugSessions': true, 'traceConcurrency.findings': 'never' });
+  onTestFinished(window.close);
+  const own = window.workbench;
+  cpSync(join(root, 'test/fixtures/election.mjs'), join(window.workspace, 'election.mjs'));
+  await own.open('election.mjs');
+  await toggleBreakpoint(own, 23);
+  await own.execute('extension.js-debug.createDebuggerTerminal');
   const enter = () =>
-    workbench.evaluate(({ window }, command) => {
-      const terminal = window.terminals.find(({ name }) => name.includes('Debug Terminal'));
+    own.evaluate((vscode, command) => {
+      const terminal = vscode.window.terminals.find(({ name }) => name.includes('Debug Terminal'));
       terminal?.sendText(command);
       return terminal !== undefined;
     }, `"${process.execPath}" election.mjs`);
   await waitFor(enter, 'the terminal');
-  const view = await workbench.timeline('.diagram');
+  const view = await own.timeline('.diagram');
   await view.locator('.message-names li', { hasText: '✕ 1' }).waitFor({ state: 'attached' });
   await view.locator('.debug-bar').waitFor();
   expect(await view.locator('.message-names').textContent()).not.toContain('voteReply');
-  await workbench.execute('workbench.action.debug.stepOver');
+  await own.execute('workbench.action.debug.stepOver');
   await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor({ state: 'attached' });
 });

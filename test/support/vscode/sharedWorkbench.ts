@@ -79,6 +79,38 @@ export function useSharedWorkbench(prepare: (workbench: Workbench, firstSight: F
   hooks.afterAll(({ workbench }) => resetWorkbench(workbench));
 }
 
+export interface DebugWindow {
+  readonly workbench: Workbench;
+  /** Its own copy of test/fixtures/workspace. */
+  readonly workspace: string;
+  close(): Promise<void>;
+}
+
+/**
+ * Opens a new folder in a new window of the shared server, for one debug session. A window remembers the breakpoints, the chosen debugger,
+ * the expanded scopes and the focus of its earlier sessions, and ignores F5 while the last one ends.
+ */
+export async function openDebugWindow(shared: Workbench, settings: Readonly<Record<string, unknown>> = {}): Promise<DebugWindow> {
+  const folder = newProjectPath();
+  cpSync(join(root, 'test/fixtures/workspace'), folder, { recursive: true });
+  mkdirSync(join(folder, '.vscode'), { recursive: true });
+  writeFileSync(join(folder, '.vscode/settings.json'), JSON.stringify(settings));
+  const workbench = await shared.openWorkspace(folder);
+  await workbench.evaluate(
+    async ({ extensions }) => void (await extensions.getExtension('trace-concurrency.trace-concurrency')!.activate()),
+  );
+
+  async function close(): Promise<void> {
+    await workbench.evaluate(({ debug }) => debug.stopDebugging());
+    await workbench.execute('workbench.action.terminal.killAll');
+    await waitForRunsToEnd(workbench);
+    await workbench.page.close();
+    await shared.page.bringToFront();
+    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+  }
+  return { workbench, workspace: folder, close };
+}
+
 /** Replaces the settings of the workspace, and waits until they have reached the extensions. */
 export async function configure(workbench: Workbench, settings: Readonly<Record<string, unknown>>): Promise<void> {
   const title = randomUUID();
