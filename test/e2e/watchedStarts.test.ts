@@ -6,10 +6,11 @@ import { expect, it } from 'vitest';
 import { withoutPauses } from '../../src/analysis/pausable.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { defaultRowOptions } from '../../src/layout/rows/rowLayout.ts';
-import { layoutRows } from '../../src/layout/rows.ts';
+import { layoutRows, newViewOptions } from '../../src/layout/rows.ts';
 import { earlierStartsOf } from '../../src/layout/threads/earlierStarts.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { createFindings } from '../../src/viewmodel/findings.ts';
+import { layoutSwimLanes } from '../../src/viewmodel/own/ownLanes.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
@@ -35,12 +36,14 @@ it('shows the rows and findings of the latest start, and keeps the others one cl
   expect([rejected(findings.list()), rejected(findings.ofEarlierStarts())]).toEqual([['after'], ['before']]);
 
   const index = new TraceIndex(trace);
+  expect(layoutSwimLanes(index, { isPartial: false, damage: null, numbering: '' }, newViewOptions)).toBeNull();
   const { rows } = layoutRows(index, defaultRowOptions);
-  expect(rows.map(({ label }) => label).filter((label) => /^(before|after|Earlier starts)$/.test(label))).toEqual([
+  const ofFunctions = rows.filter(({ kind }) => kind !== 'thread');
+  expect(ofFunctions.map(({ label }) => label).filter((label) => /^(before|after|Earlier starts)$/.test(label))).toEqual([
     'after',
     'Earlier starts',
   ]);
-  const { key } = rows.find(({ label }) => label === 'Earlier starts');
+  const { key } = ofFunctions.find(({ label }) => label === 'Earlier starts');
   expect(layoutRows(index, { ...defaultRowOptions, toggled: [key] }).rows.length).toBeGreaterThan(rows.length);
 });
 

@@ -238,7 +238,6 @@ describe('a running program', () => {
     run.begin({ level });
     await w.execute('lookCloser');
     expect([existsSync(join(run.folder, lookFileName)), w.statusMessages]).toEqual([looks, [expect.stringContaining(message)]]);
-    await expect.poll(() => w.contexts.canLookCloser).toBe(looks);
   });
 
   it('runs again with --deep after the command lookDeeper, and shows which package is being prepared', async () => {

@@ -1,7 +1,6 @@
 // The active runs of this window. Notifies listeners of changes, and updates the context keys for menus.
 
 import * as vscode from 'vscode';
-import { readRunAt } from '../readRun.ts';
 import { settingsSection } from '../settings.ts';
 import type { ActiveRun } from './activeRun.ts';
 
@@ -41,7 +40,6 @@ export class ActiveRuns implements vscode.Disposable {
     this.#running.add(activeRun);
     this.#started.fire(activeRun);
     this.#notify();
-    void activeRun.visible.then(() => this.#updateLookCloser());
     void activeRun.ended.then(({ trace }) => {
       if (trace) this.#written.fire(activeRun.file);
       else this.#endedWithoutTrace.set(activeRun.file, activeRun);
@@ -70,12 +68,6 @@ export class ActiveRuns implements vscode.Disposable {
     void vscode.commands.executeCommand('setContext', `${settingsSection}.canPause`, hasRun(false));
     void vscode.commands.executeCommand('setContext', `${settingsSection}.canResume`, hasRun(true));
     if (this.#running.size > 0) void vscode.commands.executeCommand('setContext', `${settingsSection}.noTrace`, false);
-    this.#updateLookCloser();
     this.#changed.fire();
-  }
-
-  #updateLookCloser(): void {
-    const canLook = this.running.some(({ file }) => (readRunAt(file)?.manifest?.level ?? 'full') !== 'full');
-    void vscode.commands.executeCommand('setContext', `${settingsSection}.canLookCloser`, canLook);
   }
 }

@@ -11,6 +11,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { formatPercent } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import type { Row } from '../geometry.ts';
+import { earlierStartsOf } from '../threads/earlierStarts.ts';
 import { foldThreads } from '../threads/foldThreads.ts';
 import { launchersOf } from '../threads/launchers.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -55,7 +56,7 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
     threadId === 0 ? translateCount(threads.length, 'process', 'processes') : translateCount(threads.length, 'worker', 'workers');
   const families = names.length > 2 ? `${names[0]}, ${names[1]}, …` : names.join(', ');
   const texts = {
-    label: isOneNode ? threadName(trace, threads[0]) : threads.every((each) => launchersOf(trace).has(each)) ? t('Launchers') : count,
+    label: isOneNode ? threadName(trace, threads[0]) : (roleOfBand(trace, threads) ?? count),
     subtitle: isOneNode ? translateCount(threads.length - 1, 'restart', 'restarts') : families,
     facts: busyShare(index, threads),
   };
@@ -63,6 +64,11 @@ function addBand(builder: RowBuilder, index: TraceIndex, threads: readonly Threa
   const ownSize = builder.isCollapsed(key, true) ? size : memberSize;
   builder.add({ kind: 'thread', lane, key, collapsible: true, collapsed: true, ...texts, ...ownSize }, 'nothing');
   for (const thread of threads) builder.add({ ...threadRow(index, thread), level: 1, ...memberSize }, 'nothing');
+}
+
+function roleOfBand(trace: Trace, threads: readonly ThreadIndex[]): string | null {
+  if (threads.every((thread) => launchersOf(trace).has(thread))) return t('Launchers');
+  return threads.every((thread) => earlierStartsOf(trace).has(thread)) ? t('Earlier starts') : null;
 }
 
 /** A low strip, for lists that are about calls. */

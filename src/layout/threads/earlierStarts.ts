@@ -8,6 +8,7 @@ import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyName } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
 
 /** In the command of a process. Other supervisors restart the same code after a crash, which must stay in sight. */
@@ -21,13 +22,26 @@ export const earlierStartsOf: (trace: Trace) => ReadonlySet<ThreadIndex> = onceP
   const inOrder = [...threads.keys()].sort((a, b) => threads[a].startNs - threads[b].startNs);
   const earlier = new Set<ThreadIndex>();
   for (const starts of Map.groupBy(inOrder.filter(createStartCheck(trace)), (thread) => commandOf(trace, thread)).values()) {
-    const latestNs = threads[starts.at(-1)!].startNs;
-    for (const thread of starts.slice(0, -1)) if (threads[thread].endNs <= latestNs) earlier.add(thread);
+    const latest = starts.at(-1)!;
+    for (const thread of starts.slice(0, -1)) if (isReplacedBy(trace, thread, latest)) earlier.add(thread);
   }
 
   for (const thread of inOrder) if (earlier.has(threads[thread].creator)) earlier.add(thread);
   return earlier;
 });
+
+/** A copy that has got another value in an environment variable runs beside the latest one, even if it is idle. */
+function isReplacedBy(trace: Trace, thread: ThreadIndex, latest: ThreadIndex): boolean {
+  const [own = {}, ofLatest = {}] = [thread, latest].map((each) => trace.threads[each].node?.traits);
+  const differs = (key: string): boolean => key.startsWith('variable') && key in ofLatest && own[key] !== ofLatest[key];
+  return !Object.keys(own).some(differs) && lastEventTime(trace, thread) <= trace.threads[latest].startNs;
+}
+
+/** The end of a process that its watcher has killed is not recorded. */
+function lastEventTime({ threads, events }: Trace, thread: ThreadIndex): Nanoseconds {
+  const last = threads[thread].eventRanges.at(-1);
+  return last === undefined ? threads[thread].startNs : events.timeNs.at(last.end - 1);
+}
 
 function isWatched(trace: Trace): boolean {
   const processNames = trace.lanes.filter(({ kind }) => kind === 'process').map(({ name }) => name);

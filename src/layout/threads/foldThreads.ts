@@ -4,6 +4,7 @@ import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { familyKey, inOrderOfCreation, livesOf } from '../../analysis/threadNames.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { earlierStartsOf } from './earlierStarts.ts';
 import { launchersOf } from './launchers.ts';
 
 type Band = readonly ThreadIndex[];
@@ -12,7 +13,8 @@ const maxStrips = 12;
 const minBandSize = 3;
 
 /**
- * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers of a server. Folds threads that run the same file; if that
+ * Returns every thread once, alone or in a band. A node and its restarts are always one band, and so are the launchers of a server, and the other starts that a watcher has replaced.
+ * Folds threads that run the same file; if that
  * is not enough, those that the same code started, such as the processes of a test runner; finally all workers and all child processes.
  */
 export const foldThreads: (trace: Trace) => readonly Band[] = oncePerTrace((trace) => {
@@ -20,7 +22,12 @@ export const foldThreads: (trace: Trace) => readonly Band[] = oncePerTrace((trac
   const byFamily = (thread: ThreadIndex): string => (threads[thread] === undefined ? '' : familyKey(trace, thread));
   const byKind = (thread: ThreadIndex): string => (thread === 0 ? '' : String(threads[thread].threadId === 0));
   const byCreator = (thread: ThreadIndex): string => `${byKind(thread)} ${byFamily(threads[thread].creator)}`;
-  const bandOf = (thread: ThreadIndex): number => (launchersOf(trace).has(thread) ? -1 : livesOf(trace)[thread].first);
+  const lives = livesOf(trace);
+  const continued = new Set(lives.filter((_, thread) => !earlierStartsOf(trace).has(thread)).map(({ first }) => first));
+  const bandOf = (thread: ThreadIndex): number | string => {
+    if (launchersOf(trace).has(thread)) return 'launchers';
+    return continued.has(lives[thread].first) ? lives[thread].first : 'earlier starts';
+  };
   let bands: readonly Band[] = [...Map.groupBy(inOrderOfCreation(trace), bandOf).values()];
   for (const keyOf of [byFamily, byCreator, byKind]) {
     if (bands.length <= maxStrips) break;

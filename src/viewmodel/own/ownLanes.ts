@@ -2,6 +2,7 @@
 
 import { layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import { layoutRows, type RowLayout, type RowOptions } from '../../layout/rows.ts';
+import { earlierStartsOf } from '../../layout/threads/earlierStarts.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TraceOrigin } from '../overview.ts';
 import { statisticsScopeOf, wholeScope } from '../statistics/scope.ts';
@@ -31,6 +32,8 @@ export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options:
     return layoutOnAxis(index, swimLaneRows(index, scope), options, earlier);
   }
   const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
-  const rows = origin.isPartial || hasOutgrown ? null : rowsOfSmallRun(index);
+  // Only the overview folds the starts that a watcher has replaced.
+  const hasEarlierStarts = earlierStartsOf(index.trace).size > 0;
+  const rows = origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index);
   return rows && layoutOnAxis(index, rows, options, earlier);
 }

@@ -70,7 +70,7 @@ port1.postMessage({ type: 'vote', term: 2 });`,
     ['Restart', 'came back'],
   ]) {
     await press('Kill or restart peer 2');
-    await press(action);
+    await page.locator('.menu:popover-open').getByRole('button', { name: action }).click();
     await page.getByRole('button', { name: `peer 2 ${result}` }).waitFor();
   }
   await press('Stop');

@@ -50,7 +50,7 @@ it.for([
   ['before the extension is active', 20, file],
   ['in a timeline', 20, { ...folder, ...results, activeCustomEditorId: 'timeline' }],
   ['in a test file, with all results open', 22, { ...file, ...results }],
-  ['while a test file runs', 23, { ...file, timelineOpen: true, recording: true, canPause: true, canLookCloser: true }],
+  ['while a test file runs', 23, { ...file, timelineOpen: true, recording: true, canPause: true }],
 ] as const)('%s, the palette has at most %i commands, with different names', ([, most, context]) => {
   const shown = commands.filter(({ command, enablement }) => holds(enablement, context) && holds(paletteClauseOf(command), context));
   expect(shown.length).toBeGreaterThan(10);

@@ -35,9 +35,9 @@ export function findingsPage(
     sinceLastRun,
     story.hasValues ? wrongResult : null,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
-    earlierStartsSection(story, actions),
     story.hasValues ? null : wrongResult,
   ];
 }
