@@ -51,6 +51,7 @@ it.each([
   ['SELECT pg_sleep($1)', 'no data'],
   ['BEGIN', 'no data'],
   ['WITH gone AS (DELETE FROM items RETURNING *) SELECT * FROM gone', 'not understood'],
+  ['SELECT t.n FROM tasks t LEFT JOIN users u ON u.id = t.owner WHERE u.id = $1', 'read tasks owner==1; read users join(id) id==1'],
   ['SELECT ((', 'not understood'],
   ['SELECT n FROM users WHERE id = ANY(ARRAY[$1]::int[]) AND org <> ANY(ARRAY[$2, $3])', 'read users id==1 other(org)'],
   ['SELECT n FROM (SELECT * FROM users WHERE org = $1) u WHERE u.id = $2', 'read users org==1 subquery()'],

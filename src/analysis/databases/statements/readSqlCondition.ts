@@ -29,8 +29,11 @@ export function readCondition(
   source: Source,
 ): { readonly condition: readonly Term[] } & Pick<Statement, 'tested' | 'isConditional'> {
   const { name } = source;
-  const direct = [...source.on, ...(where ? [where] : [])].flatMap(conjunctsOf);
-  const ofOtherJoins = sources.flatMap((other) => (other === source || other.isOuter ? [] : other.on.flatMap(conjunctsOf)));
+  const ofWhere = where ? conjunctsOf(where) : [];
+  const direct = [...source.on.flatMap(conjunctsOf), ...ofWhere];
+  const ofOtherJoins = sources
+    .filter((other) => other !== source && isRequired(other, ofWhere))
+    .flatMap(({ on }) => on.flatMap(conjunctsOf));
   const all = [...direct, ...ofOtherJoins];
   const about = (parts: readonly Expression[]): readonly Expression[] =>
     parts.map((part) => withJoinedValue(part, all, name)).filter((part) => isAbout(part, name));
@@ -48,6 +51,13 @@ export function readCondition(
     tested: new Set(own.flatMap((part) => ownColumnsIn(part, name))),
     isConditional: direct.some(hasSubquery),
   };
+}
+
+/** Whether each row of the result has a row of this source. A `LEFT JOIN` has one if `WHERE` asks for a value in it. */
+function isRequired({ name, isOuter }: Source, ofWhere: readonly Expression[]): boolean {
+  const hasValue = (part: Expression): boolean =>
+    columnsIn(part).some((each) => each.table === name && valueOfColumn(each, part) !== undefined);
+  return !isOuter || ofWhere.some(hasValue);
 }
 
 function conjunctsOf(condition: Expression): readonly Expression[] {
