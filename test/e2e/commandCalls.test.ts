@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { callsOf, sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf } from '../../src/analysis/attribution/commandFacts.ts';
+import { unitsOf } from '../../src/analysis/databases/races/units.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { startFakeRedis } from '../support/fakeRedis.ts';
@@ -40,6 +41,11 @@ exports.lazy = (key) => ({ then: (resolve) => get(key).then(resolve) });
 exports.afterTicks = (key) => new Promise((resolve) => send(key, () => afterTicks(6, resolve)));
 exports.afterImmediate = (key) => new Promise((resolve) => send(key, () => setImmediate(afterTicks, 2, resolve)));
 exports.compiled = (key) => new Promise((resolve) => compiledAwait(get(key), () => void compiledAwait(Promise.resolve(), resolve)));
+exports.transaction = async (callback) => {
+  await get('begin');
+  await get('again');
+  await callback();
+};
 exports.close = () => sockets.forEach((socket) => socket.destroy());
 `;
 
@@ -55,11 +61,24 @@ async function handle(key) {
 Promise.all(Array.from({ length: 12 }, (_, id) => handle('key' + id))).then(store.close);
 `;
 
-async function recordProgram(): Promise<Trace> {
+const server = `const store = require('store');
+async function count() {
+  await store.get('before');
+  await store.transaction(async () => await store.get('within'));
+}
+const server = require('node:http').createServer((request, response) => {
+  response.end();
+  count().then(store.close);
+  server.close();
+});
+server.listen(0, '127.0.0.1', () => require('node:http').get({ host: '127.0.0.1', port: server.address().port, agent: false }, (answer) => answer.resume()));
+`;
+
+async function recordProgram(source: string): Promise<Trace> {
   const cwd = makeFolder();
   mkdirSync(join(cwd, 'node_modules/store'), { recursive: true });
   writeFileSync(join(cwd, 'node_modules/store/index.js'), library);
-  writeFileSync(join(cwd, 'main.cjs'), program);
+  writeFileSync(join(cwd, 'main.cjs'), source);
   const port = await startFakeRedis();
   const ended = await record(['--level=full', 'main.cjs', String(port)], { node: process.execPath, cwd });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
@@ -67,7 +86,7 @@ async function recordProgram(): Promise<Trace> {
 }
 
 it('a command gets its call and its line from a returned thenable, a deferred answer and a compiled await', async () => {
-  const trace = await recordProgram();
+  const trace = await recordProgram(program);
   const { byCommand } = callsOf(trace);
   const byKey = Map.groupBy(commandsOf(trace), ({ content }) => content?.inputs[0]);
   expect(byKey.size).toBe(12);
@@ -81,4 +100,12 @@ it('a command gets its call and its line from a returned thenable, a deferred an
     });
     expect(lines).toEqual([4, 2, 6, 7, 8]);
   }
+});
+
+it('a callback of a library belongs to the call that a request has left running, and to that request', async () => {
+  const { accesses } = unitsOf(await recordProgram(server));
+  const [before, within] = [accesses[0], accesses.at(-1)!];
+  expect(before.request).toBeGreaterThanOrEqual(0);
+  expect(within.request).toBe(before.request);
+  expect(within.callers[1]?.task).toBe(before.callers[0].task);
 });

@@ -1,6 +1,6 @@
 // Finds the calls of the user for which a command was sent, and what their source does with the result of a read.
 
-import { functionCodes, spanCode } from '../../../model/codes.ts';
+import { functionCodes, spanCode, taskCode } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import { decodeUses, endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller } from '../../../model/facts/resultUses.ts';
@@ -40,6 +40,8 @@ export interface Use extends ResultUse {
 
 const maxCallers = 8;
 const maxUses = 64;
+/** Of the reactions between a function and the callback that a library calls for it. */
+const maxLibrarySteps = 64;
 const knownUses = new WeakMap<CalledAccess, readonly Use[]>();
 const decodedOf = oncePerTrace(() => new Map<SourceIndex, readonly ResultUse[]>());
 
@@ -55,8 +57,24 @@ export function withCallers(trace: Trace, access: RowAccess): readonly CalledAcc
 
 /** −1 if the task works for no request. */
 function requestAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
-  const owner = ownerAt(trace, task, atNs);
-  return owner !== null && trace.spans.kind[owner.span] === spanCode.request ? owner.span : -1;
+  const span = activityAt(trace, task, atNs);
+  return span >= 0 && trace.spans.kind[span] === spanCode.request ? span : -1;
+}
+
+/**
+ * After its end, a request still owns the functions that it has left running, but not what a library calls for them, such as the callback
+ * of a transaction. That works for the request too, as long as such a function has not ended. −1 if there is no request or test.
+ */
+function activityAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
+  const { tasks } = trace;
+  for (let at = task, step = 0; at >= 0 && step < maxLibrarySteps; at = tasks.parent[at], step++) {
+    const isFunction = functionCodes.has(tasks.kind[at]);
+    const hasEnded = tasks.settledNs.at(at) < atNs;
+    const owner = ownerAt(trace, at, atNs);
+    if (owner !== null) return at === task || !hasEnded ? owner.span : -1;
+    if (!isFunction && tasks.kind[at] !== taskCode.promise) break;
+  }
+  return -1;
 }
 
 export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {
@@ -64,14 +82,14 @@ export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly 
   const callers: Caller[] = [
     { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: call.wait >= 0 },
   ];
-  const owner = ownerAt(trace, call.task, atNs)?.span;
+  const activity = activityAt(trace, call.task, atNs);
   const isInRequest = requestAt(trace, call.task, atNs) >= 0;
   findAncestor(trace, tasks.parent[call.task], (task) => {
     if (!isUserTask(trace, task)) return false;
     // A pool runs a callback in the context of the call that has released its connection.
     const hasEnded = functionCodes.has(tasks.kind[task]) && tasks.settledNs.at(task) < atNs && callers.length > 1;
     // Within a request, that is a middleware that has called the next one.
-    if ((hasEnded && !isInRequest) || ownerAt(trace, task, atNs)?.span !== owner) return true;
+    if ((hasEnded && !isInRequest) || activityAt(trace, task, atNs) !== activity) return true;
     const wait = waitFrom(trace, task, atNs);
     return callers.push({ task, wait, isWaiting: wait >= 0 }) === maxCallers;
   });
