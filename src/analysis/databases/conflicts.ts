@@ -13,7 +13,16 @@ import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { tableOf } from '../attribution/commandFacts.ts';
 import { type Answer, anyOf, type Knowledge, meets, type Row } from './conditions.ts';
-import { accessesByCommand, canInsert, hasWritten, isWrite, type RowAccess, resultOf, writtenRowsOf } from './rowAccesses.ts';
+import {
+  accessesByCommand,
+  canInsert,
+  hasWholeResult,
+  hasWritten,
+  isWrite,
+  type RowAccess,
+  resultOf,
+  writtenRowsOf,
+} from './rowAccesses.ts';
 import { hasColumn } from './statements/statement.ts';
 
 export type Conflict = 'same row' | 'perhaps' | 'none';
@@ -90,11 +99,6 @@ function isAmongFound(access: RowAccess, answers: readonly Answer[]): boolean {
   const found = canInsert(access) && hasWritten(access) ? answers.length : access.content.count;
   const others = answers.filter((answer) => answer !== 'yes').length;
   return !access.statement.isAggregate && Math.min(found, answers.length) > others;
-}
-
-/** The reply of Redis is no list of rows. */
-function hasWholeResult({ statement, content, command }: RowAccess): boolean {
-  return !statement.isAggregate && command.service !== 'Redis' && content.cells.length === content.count;
 }
 
 /** A result that lacks a row proves nothing if this write can have taken that row out of it. */

@@ -92,6 +92,11 @@ export const resultOf: (access: RowAccess) => readonly Row[] = oncePerAccess(({ 
   });
 });
 
+/** The reply of Redis is no list of rows. */
+export function hasWholeResult({ statement, content, command }: RowAccess): boolean {
+  return !statement.isAggregate && command.service !== 'Redis' && content.cells.length === content.count;
+}
+
 /** The rows as an insert or an update has left them. */
 export const writtenRowsOf: (access: RowAccess) => readonly Row[] = oncePerAccess((access) => {
   const { statement, content, named, assigned, command } = access;

@@ -47,8 +47,9 @@ export class CycleFinder {
       for (const rival of this.#rivalsOf(stretch, untilNs)) {
         const outward = dependencyOf(units, stretch.first, rival);
         if (outward === undefined) continue;
-        const others = units.unitAround(rival, last).filter((each) => each.table === last.table && each.sentNs <= untilNs);
-        const returns = others.flatMap((each) => (units.isRival(stretch, each) ? (returnOf(each) ?? []) : []));
+        const isCandidate = (each: CalledAccess): boolean =>
+          each.table === last.table && each.sentNs <= untilNs && units.isRival(stretch, each);
+        const returns = units.unitAround(rival, last, isCandidate).flatMap((each) => returnOf(each) ?? []);
         if (returns.length > 0) yield { ...stretch, outward, returns };
       }
   }

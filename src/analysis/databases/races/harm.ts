@@ -65,7 +65,7 @@ function judgeLostWrite(units: Units, contest: Contest): Verdict | undefined {
 /** What adds up, and both calls have done after their reads. Empty if the source tests the answer to the write, which is the remedy. */
 function repeatedEffectsOf(units: Units, { read, write, other, call }: Contest): readonly CalledAccess[] {
   if (usesOf(units.trace, write).some(isCondition)) return [];
-  const shapes = new Set(units.unitAround(other, write).flatMap((each) => (hasChanged(each) ? each.content.shape : [])));
+  const shapes = new Set(units.unitAround(other, write, hasChanged).map(({ content }) => content.shape));
   return units
     .changesAfter(call, read)
     .filter((each) => addsUp(each) && shapes.has(each.content.shape) && each.content.shape !== write.content.shape);

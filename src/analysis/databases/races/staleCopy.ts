@@ -18,7 +18,7 @@ export function storesStaleCopy(units: Units, contest: Contest): boolean {
   if (!isCopy || read.command.service === 'Redis' || !copiesChange(contest) || hasWriteBeside(units, write)) return false;
 
   // A later clearing by either unit would remove the old value again.
-  const clearings = units.unitAround(other, write).filter((each) => clears(each, write));
+  const clearings = units.unitAround(other, write, (each) => clears(each, write));
   const isClearedAgain = units.changesAfter(write.callers[0].task, write).some((each) => clears(each, write));
   return clearings.length > 0 && clearings.every((each) => returns.some(({ earlier }) => earlier === each)) && !isClearedAgain;
 }

@@ -27,6 +27,8 @@ export interface Stretch {
 
 /** Only so many accesses of its unit are compared with an access, which keeps the search linear. */
 const maxOwnAccesses = 32;
+/** The same for the rival's unit, of which only some accesses matter, such as those of one table. */
+const maxRivalAccesses = 6;
 
 export class Units {
   readonly trace: Trace;
@@ -36,6 +38,7 @@ export class Units {
   readonly refusedShapes: Set<string> = new Set();
   readonly #byCall = new Map<TaskIndex, CalledAccess[]>();
   readonly #byRequest = new Map<SpanIndex, CalledAccess[]>();
+  readonly #stretches = new Map<CalledAccess, readonly Stretch[]>();
   /** Equal for the same statement with the same values from the same lines. */
   readonly #identities = new Map<CalledAccess, number>();
   readonly #identitiesByText = new Map<string, number>();
@@ -52,23 +55,27 @@ export class Units {
 
   /** Those that end with an access, the shortest first. Of a statement that was repeated, as in a loop, only the last one counts. */
   stretchesTo(last: CalledAccess): readonly Stretch[] {
-    const scopes = last.request >= 0 ? [this.#byRequest.get(last.request)!] : [];
-    scopes.push(...last.callers.map(({ task }) => this.#byCall.get(task)!));
-    const earlier = new Set<CalledAccess>();
-    for (const scope of scopes) {
-      const end = countUpTo(scope, last.sentNs);
-      for (let at = end - 1; at >= 0 && at >= end - maxOwnAccesses; at--) if (precedesInUnit(scope[at], last)) earlier.add(scope[at]);
-    }
+    return entryOf(this.#stretches, last, () => {
+      const seen = new Set<number>();
+      const isLatest = ({ first }: Stretch): boolean => seen.size < seen.add(this.#identityOf(first)).size;
+      const all = this.#findStretches(last).sort((a, b) => b.first.sentNs - a.first.sentNs);
+      return all.length > 1 ? all.filter(isLatest) : all;
+    });
+  }
 
+  #findStretches(last: CalledAccess): Stretch[] {
     const stretches: Stretch[] = [];
-    const seen = new Set<number>();
-    for (const first of [...earlier].sort((a, b) => b.sentNs - a.sentNs)) {
-      const call = commonCallOf(first, last);
-      const hasCommonRequest = last.request >= 0 && first.request === last.request;
-      if ((call < 0 && !hasCommonRequest) || seen.has(this.#identityOf(first))) continue;
-      seen.add(this.#identityOf(first));
-      stretches.push({ first, last, call });
-    }
+    const add = (scope: readonly CalledAccess[], callOf: (first: CalledAccess) => TaskIndex | undefined): void => {
+      const end = countUpTo(scope, last.sentNs);
+      for (let at = end - 1; at >= 0 && at >= end - maxOwnAccesses; at--) {
+        const first = scope[at];
+        const call = precedesInUnit(first, last) ? callOf(first) : undefined;
+        if (call !== undefined) stretches.push({ first, last, call });
+      }
+    };
+    for (const { task } of last.callers)
+      add(this.#byCall.get(task)!, (first) => (commonCallOf(this.trace, first, last) === task ? task : undefined));
+    if (last.request >= 0) add(this.#byRequest.get(last.request)!, (first) => (commonCallOf(this.trace, first, last) < 0 ? -1 : undefined));
     return stretches;
   }
 
@@ -80,12 +87,14 @@ export class Units {
     return other.request === last.request || !isSentBy(this.trace, other.request, -1, call);
   }
 
-  /** The accesses of the unit of `own` that are near it. */
-  unitAround(own: CalledAccess, rival: CalledAccess): readonly CalledAccess[] {
-    if (own.request >= 0 && own.request !== rival.request) return around(this.#byRequest.get(own.request)!, own);
+  /** Of the accesses of the unit of `own`, the nearest ones that are `isWanted`. */
+  unitAround(own: CalledAccess, rival: CalledAccess, isWanted: (access: CalledAccess) => boolean): readonly CalledAccess[] {
+    const hasOwnRequest = own.request >= 0 && own.request !== rival.request;
     const call = outermostCall(own, rival);
-    const near = this.accessesAround(call, own);
-    return isMadeBy(rival, call) ? near.filter(({ callers }) => callers[0].task === call) : near;
+    const near = around(hasOwnRequest ? this.#byRequest.get(own.request)! : this.#byCall.get(call)!, own);
+    const hasCalledRival = !hasOwnRequest && isMadeBy(rival, call);
+    const wanted = near.filter((each) => (!hasCalledRival || each.callers[0].task === call) && isWanted(each));
+    return around(wanted, own, maxRivalAccesses);
   }
 
   accessesAround(call: TaskIndex, access: CalledAccess): readonly CalledAccess[] {
@@ -131,20 +140,25 @@ function precedesInUnit(first: CalledAccess, last: CalledAccess): boolean {
   return first.command !== last.command && first.endedNs <= last.sentNs && !isGivenUp;
 }
 
-/** −1 if there is none, or if it has waited for both at one `await`, as for the calls of a `Promise.all` or the jobs of a worker. */
-function commonCallOf(first: CalledAccess, last: CalledAccess): TaskIndex {
-  for (const { task, wait } of last.callers) {
-    const depth = first.callers.findIndex((each) => each.task === task);
-    if (depth < 0) continue;
-    const isBeside = depth > 0 && first.callers[depth].wait === wait;
-    return isBeside ? -1 : task;
-  }
+/**
+ * −1 if there is none, or if it has waited for both at one `await` of its source. They then belong to different jobs, as the calls of a
+ * `Promise.all` do, or those of a worker's loop.
+ */
+function commonCallOf({ waits }: Trace, first: CalledAccess, last: CalledAccess): TaskIndex {
+  for (const { task, wait } of last.callers)
+    for (let depth = 0; depth < first.callers.length; depth++) {
+      const caller = first.callers[depth];
+      if (caller.task !== task) continue;
+      const isSameAwait = caller.wait === wait || (waits.source[wait] > 0 && waits.source[caller.wait] === waits.source[wait]);
+      const isOneTransaction = first.session.block !== undefined && first.session.block === last.session.block;
+      return depth > 0 && isSameAwait && !isOneTransaction ? -1 : task;
+    }
   return -1;
 }
 
-function around(accesses: readonly CalledAccess[], { sentNs }: CalledAccess): readonly CalledAccess[] {
+function around(accesses: readonly CalledAccess[], { sentNs }: CalledAccess, count: number = maxOwnAccesses): readonly CalledAccess[] {
   const middle = countUpTo(accesses, sentNs);
-  return accesses.slice(Math.max(0, middle - maxOwnAccesses), middle + maxOwnAccesses);
+  return accesses.slice(Math.max(0, middle - count), middle + count);
 }
 
 /** How many of them were sent until a time. */
