@@ -77,8 +77,8 @@ export async function checkFindings(program: string, names: readonly string[], o
   const announced = readFileSync(join(serviceFolder, `${program}.mjs`), 'utf8')
     .split('\n')
     .flatMap((line, at) => {
-      const [, name = '', rule] = /\/\/ (\w+): ([a-z-]+)$/.exec(line) ?? [];
-      return names.includes(name) ? [`${at + 1}: ${rule}`] : [];
+      const [, cases = '', rule] = /\/\/ ([\w ]+): ([a-z-]+)$/.exec(line) ?? [];
+      return cases.split(' ').some((name) => names.includes(name)) ? [`${at + 1}: ${rule}`] : [];
     });
   assert.deepEqual(specificFindings(trace), announced.sort());
 }

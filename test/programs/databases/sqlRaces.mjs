@@ -157,6 +157,16 @@ export async function runRaces(query) {
       await both().then(() => paid.promise);
       await query('UPDATE accounts SET balance = balance - 80 WHERE id = 1');
     },
+    async resetToken(n, both) {
+      const [row] = await query("SELECT id FROM accounts WHERE balance > 50 AND note = 'old' AND id = 1");
+      await both();
+      if (row) await query('UPDATE accounts SET balance = NULL, note = NULL, guest = ? WHERE id = 1', [`guest ${n}`]); // warning: A check of accounts.
+    },
+    async computedCheck(_, both) {
+      const rows = await query('SELECT * FROM (SELECT room, abs(ends) AS night FROM stays WHERE room = 4) AS own WHERE night = 2');
+      await both();
+      if (rows.length === 0) await query('INSERT INTO stays (room, ends) VALUES (4, 2)'); // warning: Two calls passed the check
+    },
     async otherRows(n, both) {
       const old = await balanceOf(n);
       await both();

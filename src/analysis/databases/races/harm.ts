@@ -115,25 +115,28 @@ function judgeWholeRow({ write, change, overwritten, uses, call }: Contest): Ver
 }
 
 function judgeStaleCheck(units: Units, contest: Contest): Verdict | undefined {
-  const { read, write, other, overwritten } = contest;
+  const { write, overwritten } = contest;
   if (overwritten.some((column) => hasColumn(write.statement.tested, column))) return undefined;
   // The answer to a write can be the real check, as that of `INCR` is.
   const hasAnswer =
     write.command.service === 'Redis' || write.content.columns.some((name) => hasColumn(overwritten, columnOf(write.statement, name)));
   if ((hasAnswer && usesOf(units.trace, write).some(isCondition)) || units.refusedShapes.has(write.content.shape)) return undefined;
 
-  for (const column of overwritten) {
-    const checks = turnedChecksOf({ ...contest, change: { ...contest.change, columns: [column] } });
-    if (checks.length === 0) continue;
-    if (hasFurtherEffect(units, contest, checks)) return harmful('staleCheck', column);
-    if (read.command.service === 'Redis')
-      return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
-    // Setting a flag twice does no harm.
-    const isExact = read.named[0].has(column) || checks.some((use) => use.kind !== 'compared' && isOf(read, use, column));
-    const differs = [...write.assigned].some(([name, hash]) => !isDateHash(hash) && (other.assigned.get(name) ?? hash) !== hash);
-    return { kind: 'staleCheck', column, isHarmful: isExact && differs };
-  }
-  return undefined;
+  const verdicts = overwritten.flatMap((column) => judgeCheckOf(units, contest, column) ?? []);
+  return verdicts.find(({ isHarmful }) => isHarmful) ?? verdicts.at(0);
+}
+
+function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict | undefined {
+  const { read, write, other } = contest;
+  const checks = turnedChecksOf({ ...contest, change: { ...contest.change, columns: [column] } });
+  if (checks.length === 0) return undefined;
+  if (hasFurtherEffect(units, contest, checks)) return harmful('staleCheck', column);
+  if (read.command.service === 'Redis') return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
+
+  // Setting a flag twice does no harm.
+  const isExact = read.named[0].has(column) || checks.some((use) => use.kind !== 'compared' && isOf(read, use, column));
+  const differs = [...write.assigned].some(([name, hash]) => !isDateHash(hash) && (other.assigned.get(name) ?? hash) !== hash);
+  return { kind: 'staleCheck', column, isHarmful: isExact && differs };
 }
 
 /** Whether the check has led to something that adds up, such as a new row, or to the release of the key as a lock. */

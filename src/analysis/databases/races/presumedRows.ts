@@ -24,8 +24,8 @@ function fitsNewRow(term: Term<ValueHash>, row: Row): boolean {
   const answer = meetsTerm(row, term, { met: [], changing: [] });
   if (answer !== 'perhaps') return answer === 'yes';
   if (term.kind === 'either') return term.branches.some((branch) => branch.every((each) => fitsNewRow(each, row)));
-  // The server gives such a column its default.
-  if (isValueTerm(term) || term.kind === 'join') return true;
+  // These depend on the default of a column, or on other rows.
+  if (isValueTerm(term) || term.kind === 'join' || term.kind === 'subquery') return true;
 
   const isTime = (column: string): boolean => !row.has(column) || isDateHash(row.get(column)!);
   const isAboutRecentRows = term.kind === 'lower bound' && term.columns.every(isTime);

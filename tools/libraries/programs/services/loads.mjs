@@ -21,7 +21,7 @@ async function itemsOf(pool, order) {
 async function register(pool, table, between) {
   const { rowCount } = await pool.query(`select * from ${table}`);
   await between();
-  if (rowCount < 2) await pool.query(`insert into ${table} values (1)`);
+  if (rowCount < 2) await pool.query(`insert into ${table} values (1)`); // registersAtOnce registersInTransactions: read-await-write
 }
 
 async function createUsers(pool) {

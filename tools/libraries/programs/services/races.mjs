@@ -211,7 +211,7 @@ await runCases({
     await overlap(async (_, both) => {
       if ((await posts.findOne({ slug: 'a' })).tags.includes('red')) return;
       await both();
-      await posts.updateOne({ slug: 'a' }, { $addToSet: { tags: 'red' } }); // mongodb overlap
+      await posts.updateOne({ slug: 'a' }, { $addToSet: { tags: 'red' } }); // mongodb information: A check of posts.tags
     });
     await posts.insertOne({ slug: 'c', fans: [], turnout: 0, wallet: { coins: 0 } });
     await overlap(async (n, both) => {
