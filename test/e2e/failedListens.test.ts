@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { translateText } from '../../src/text/translate.ts';
 import { record } from './support/record.ts';
 import { makeFolder, root } from './support/runs.ts';
 
@@ -21,6 +22,7 @@ async function findingsOf(code: string, ...options: string[]) {
   writeFileSync(join(cwd, 'main.mjs'), `${takePort}\n${code}`);
   const { trace } = await record([...options, 'main.mjs'], { node: process.execPath, cwd });
   const findings = collectFindings(loadTrace(trace).trace).filter(({ rule }) => rule !== 'slow-await');
+  for (const { message } of findings) expect(translateText(message)).toContain('could not listen');
   return findings.map(({ severity, rule, location }) => `${severity} ${rule} ${location?.line}`);
 }
 
@@ -32,8 +34,13 @@ const beside = `${serverOf('https')}server.on('error', () => {}).listen(port, ${
   const metrics = net.createServer().listen(0, ${host}, () => metrics.close());`;
 
 it.each([
-  ['an uncaught error', 'error', `${serverOf('http2')}server.listen(port, ${host});`, []],
-  ['a rejection without its message', 'error', `${serverOf('net')}await once(server.listen(port, ${host}), 'listening');`, ['--no-output']],
+  ['an uncaught error', 'uncaught-exception', `${serverOf('http2')}server.listen(port, ${host});`, []],
+  ['a rejection without its message', 'unhandled-rejection', `${serverOf('net')}await once(server.listen(port, ${host}), 'listening');`, ['--no-output']],
+])('%s is one finding, and keeps the rule %s', async (_, rule, code, options) => {
+  expect(await findingsOf(code, '--level=full', ...options)).toEqual([`error ${rule} 6`]);
+});
+
+it.each([
   ['a server that then listens elsewhere', 'information', retry, []],
   ['a server beside one that listens', 'warning', beside, []],
   ['the callback of Express', 'warning', `const app = (await import('express')).default();\napp.listen(port, ${host}, () => {});`, []],

@@ -48,6 +48,8 @@ export type Occasion = 'abort' | 'hang' | 'stop' | 'wait' | 'result';
 
 /** A finding as its rule returns it. */
 export interface Found extends Omit<Finding, 'rule' | 'suggestion'> {
+  /** Replaces the rule's name, for a finding that explains one of another rule in its place. Users select findings by that name. */
+  readonly rule?: string;
   /** Replaces the rule's suggestion. */
   readonly suggestion?: TranslatableText | null;
   /** Rows that are symptoms of this problem; a task includes its waits. Less important findings that have no other evidence are folded in. */

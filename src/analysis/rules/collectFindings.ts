@@ -52,7 +52,7 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
       const finding = {
         suggestion: isReduced ? null : rule.suggestion,
         ...atUserLine(trace, withPresumedCall(trace, each)),
-        rule: rule.name,
+        rule: each.rule ?? rule.name,
       };
       found.push(isExpectedFailure(trace, each) ? { ...finding, severity: 'information', suggestion: null } : finding);
     }

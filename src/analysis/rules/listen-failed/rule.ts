@@ -17,6 +17,8 @@ import { sourceBehind } from '../../things/sourceBehind.ts';
 
 type FailedListen = Observation<'listenFailed'>;
 
+const rulesOfFailures = { uncaughtException: 'uncaught-exception', unhandledRejection: 'unhandled-rejection' } as const;
+
 const headline = (): TranslatableText => translatableText('A server could not listen');
 
 export const listenFailed: Rule = {
@@ -24,7 +26,7 @@ export const listenFailed: Rule = {
   question: 'Which server could not listen?',
   help: [
     'A call of `listen` has failed, usually because another process has its port. That is often an earlier copy of the same program, which goes on answering with the old code. The failure can go unnoticed: Express 5 passes the error to the callback of `listen`, and a callback that ignores its argument reports a success.',
-    'The rule covers the servers of `node:net`, `node:http`, `node:https` and `node:http2`, and frameworks that use them, such as Express and Fastify. If the error is not caught, this finding replaces that of `uncaught-exception` or `unhandled-rejection`.',
+    'The rule covers the servers of `node:net`, `node:http`, `node:https` and `node:http2`, and frameworks that use them, such as Express and Fastify. If the error is not caught, the finding has the same text, but belongs to `uncaught-exception` or `unhandled-rejection`.',
     'The finding is an error if the run has failed with an exit code, and otherwise a warning. It is information if the thread calls `listen` with success after it has got the error, or if a passing test provoked it. Nothing is reported if a package fails on a further address of a port that the thread serves, as Fastify does for `localhost` without IPv6.',
     'A host name that cannot be resolved, and the line of a worker of `node:cluster`, are seen only at level `full` and without a debugger. UDP sockets are not covered.',
   ].join('\n\n'),
@@ -98,6 +100,7 @@ function describeListen(trace: Trace, row: FailedListen, thrown: Failure | undef
     count: 1,
     evidence: [{ kind: 'task', index: task }],
     explains: thrown?.evidence ?? [],
+    ...(thrown && { rule: rulesOfFailures[thrown.kind] }),
     message: retry === undefined ? failure : translatableText('{0} A later call of listen succeeded.', failure),
     related: retry === undefined || retry.source === source ? [] : relatedAt(trace, retry.source, translatableText('This call succeeded')),
     ...(isTaken &&
