@@ -1,5 +1,7 @@
 // The races of SQL, and their correct look-alikes, in a plain run on SQLite.
 
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
@@ -8,7 +10,7 @@ import { seed } from '../support/seed.ts';
 import { byEffort } from '../support/thorough.ts';
 import { falseAmong, judgeGenerated } from '../support/transactionPrograms.ts';
 import { lazily } from './support/inTurn.ts';
-import { recordSource } from './support/record.ts';
+import { record, recordSource } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { makeFolder } from './support/runs.ts';
 
@@ -52,4 +54,14 @@ it('warns of no generated run that is serializable', async () => {
   const results = await judgeGenerated('sqlite', seed, byEffort(60, 250), { services: {}, folder: makeFolder() });
   expect(falseAmong(results)).toEqual([]);
   expect(results.filter(({ told }) => told === 'warning')).not.toEqual([]);
+});
+
+it('says that a driver whose statements are not recorded was not checked', async () => {
+  const cwd = makeFolder();
+  mkdirSync(join(cwd, 'node_modules/sqlite3'), { recursive: true });
+  writeFileSync(join(cwd, 'node_modules/sqlite3/index.js'), 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);');
+  writeFileSync(join(cwd, 'main.cjs'), "require('sqlite3');");
+  const { trace } = await record(['--level=full', 'main.cjs'], { node: process.execPath, cwd });
+  const { missing } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  expect(missing).toEqual([expect.stringContaining('package sqlite3 are not recorded')]);
 });

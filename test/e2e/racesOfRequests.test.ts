@@ -16,6 +16,7 @@ const database = new DatabaseSync(':memory:');
 database.exec('CREATE TABLE seats (id int PRIMARY KEY, guest text); INSERT INTO seats (id) VALUES (1), (2), (3), (4), (5)');
 const query = async (sql, ...values) => database.prepare(sql)[sql.startsWith('SELECT') ? 'get' : 'run'](...values);
 const gates = new Map();
+const failure = Promise.withResolvers();
 async function both(id) {
   if (gates.has(id)) return gates.get(id)();
   await new Promise((resolve) => gates.set(id, resolve));
@@ -44,6 +45,16 @@ const routes = {
     const { changes } = await query('UPDATE seats SET guest = ? WHERE id = ? AND guest IS NULL', guest, id); // refused
     assert.equal(changes, 1);
   },
+  async halves(id, guest) {
+    if (guest === 'bob') {
+      await both(id);
+      return assert.ok((await query('SELECT guest FROM seats WHERE id = ?', id)).guest);
+    }
+    await query('INSERT INTO seats (id) VALUES (?)', id);
+    await both(id);
+    await failure.promise;
+    await query('UPDATE seats SET guest = ? WHERE id = ? ', guest, id); // halves
+  },
   alone: async (id, guest) => void (await query('UPDATE seats SET guest = ? WHERE (id = ?)', guest, id)),
 };
 const server = createServer(async (request, response) => {
@@ -58,6 +69,7 @@ test('passes', async () => {
   await twice('/next/1');
   await twice('/quiet/2');
   await twice('/refused/3');
+  await Promise.all([send('/halves/6/ann'), send('/halves/6/bob').then(failure.resolve)]);
   await query('SELECT guest FROM seats WHERE id = 4');
   await send('/alone/4/ann');
   await query('SELECT * FROM seats WHERE id = 4');
@@ -80,8 +92,8 @@ it('warns of a check in a middleware that calls the handler', async () =>
 it('only informs of a cycle if nothing shows that the write has relied on the read', async () =>
   expect(await raceOf('quiet')).toMatchObject({ severity: 'information', isUnproven: true }));
 
-it('names a cycle as the likely cause of a request that has failed', async () => {
-  const race = await raceOf('refused');
+it.each(['refused', 'halves'])('names the cycle of %s as the likely cause of a request that has failed', async (route) => {
+  const race = await raceOf(route);
   expect(race.message).toContain('likely cause of a request that has failed');
   expect(race.isUnproven).toBeUndefined();
 });
@@ -94,7 +106,7 @@ it('names a cycle as the likely cause of the test that has sent its requests, an
   expect(causes).toEqual([[lineOf('tested')], []]);
 });
 
-it('finds no race between a test and a request that it has sent', async () => expect((await run()).races).toHaveLength(4));
+it('finds no race between a test and a request that it has sent', async () => expect((await run()).races).toHaveLength(5));
 
 it('gives the cycles without a sign of harm one line in the summary', async () => {
   const stream = new PassThrough();

@@ -60,7 +60,7 @@ function isExclusive({ statement }: RowAccess): boolean {
 }
 
 function isSameSchema(a: string, b: string): Answer {
-  if (a === b) return 'yes';
+  if (a === b || a === `?${b}` || b === `?${a}`) return 'yes';
   return a.startsWith('?') || b.startsWith('?') ? 'perhaps' : 'no';
 }
 

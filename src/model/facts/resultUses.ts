@@ -35,6 +35,13 @@ export function isCondition({ kind }: Pick<ResultUse, 'kind'>): boolean {
   return kind === 'matched' || kind === 'compared' || kind === 'tested';
 }
 
+/** As the last of the fields of a condition: a callback has picked among the items, as in `rows.some((row) => …)`. */
+export const someItem = '*';
+
+export function isSearch({ fields }: Pick<ResultUse, 'fields'>): boolean {
+  return fields.at(-1) === someItem;
+}
+
 export function encodeUses(uses: readonly ResultUse[]): string {
   const texts = uses.map((use) => [
     useKinds.indexOf(use.kind),

@@ -5,7 +5,15 @@
 //     await save({ stock: next });          a call gets it: that is a use
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller, type UseKind } from '../../model/facts/resultUses.ts';
+import {
+  endOfCallers,
+  endOfFunction,
+  isCondition,
+  type ResultUse,
+  someItem,
+  toCaller,
+  type UseKind,
+} from '../../model/facts/resultUses.ts';
 import { changingMethods } from '../../model/facts/spots.ts';
 import { closest, contains, exitOf } from '../paths.ts';
 import { keyOf } from '../state/writes.ts';
@@ -25,6 +33,8 @@ type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
 interface Flow extends Pick<Use, 'kind' | 'fields'> {
   /** Set once the value is within a literal, whose fields are not those of the result. */
   readonly isWrapped?: boolean;
+  /** Set once a callback has picked among its items. */
+  readonly isSearched?: boolean;
   /** Of a `matched` value: whether the expression is true if the two differ, and whether the other one is a literal. */
   readonly isNegated?: boolean;
   readonly isWithLiteral?: boolean;
@@ -76,6 +86,8 @@ class Follower {
     if (isOverwritten) this.#store(outer, { ...flow, kind: 'merged' });
     else if (isMethod && changing.has(name)) this.#store(outer, { ...flow, kind: 'merged' });
     else if (isMethod && path.parent!.parent!.type === 'ExpressionStatement') this.#store(outer, computed(flow));
+    else if (isMethod && is(outer.arguments[0], 'ArrowFunctionExpression', 'FunctionExpression'))
+      this.follow(path, { ...flow, isSearched: true });
     else this.follow(path, isMethod ? flow : withField(flow, name));
   }
 
@@ -133,7 +145,8 @@ class Follower {
     // `if (row.name !== name) save(name)` only spares a write.
     if (isIfDifferent && !flow.isWithLiteral) return;
     const kind: UseKind = isCondition(flow) && !isIfDifferent ? flow.kind : 'tested';
-    this.#add({ ...flow, kind }, this.#body.positionAfter(start), last);
+    const fields = kind === 'tested' && flow.isSearched ? [...flow.fields, someItem] : flow.fields;
+    this.#add({ kind, fields }, this.#body.positionAfter(start), last);
   }
 
   #add({ kind, fields }: Flow, first: number, last: number): void {

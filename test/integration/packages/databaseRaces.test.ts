@@ -9,6 +9,7 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { translateText } from '../../../src/text/translate.ts';
 import { makeFolder } from '../../e2e/support/runs.ts';
 import { checkRaces } from '../../support/databaseRaces.ts';
+import { recordCases } from '../../support/serviceCases.ts';
 import { findProgram, host, startPostgres, startRedis } from '../../support/serviceServers.ts';
 import { judgeAnomalies } from '../../support/transactionPrograms.ts';
 
@@ -32,6 +33,13 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const results = await judgeAnomalies('postgres', 'REPEATABLE READ', options);
     expect(results.filter(({ truth }) => truth === 'anomaly').length).toBeGreaterThan(5);
     expect(results.filter(({ truth, told }) => (truth === 'anomaly') === (told === 'nothing'))).toEqual([]);
+  });
+
+  it('warns neither of an upsert that adds, nor of a queue that skips locked rows', async () => {
+    const { trace } = await recordCases('races', ['remedies'], options);
+    const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
+    expect(races.map(({ severity }) => severity)).toContain('information');
+    expect(races.filter(({ severity }) => severity === 'warning')).toEqual([]);
   });
 
   it('knows the retry of a deadlock by its call, and not by its values', async () => {

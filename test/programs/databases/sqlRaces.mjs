@@ -167,6 +167,32 @@ export async function runRaces(query) {
       await both();
       if (rows.length === 0) await query('INSERT INTO stays (room, ends) VALUES (4, 2)'); // warning: Two calls passed the check
     },
+    async ownItems(n, both) {
+      const rows = await query('SELECT id FROM accounts WHERE done = 0');
+      await both();
+      if (rows.find(({ id }) => id === n)) await query('DELETE FROM accounts WHERE done = 0 AND id = ?', [n]); // overlap
+    },
+    async anyLeft(n, both) {
+      const [{ open }] = await query('SELECT count(*) AS open FROM accounts WHERE done = 0 AND id IN (1, 2)');
+      await both();
+      if (open) await query('UPDATE accounts SET done = 2 WHERE done = 0 AND id = ?', [n]); // overlap
+    },
+    async loggedAnyway(_, both) {
+      const account = await find(2);
+      await both();
+      if (account) await query('DELETE FROM accounts WHERE id IN (2)'); // overlap
+      await query('INSERT INTO bills (number) VALUES (0)');
+    },
+    async otherItem(n, both) {
+      const rows = await query('SELECT name FROM tags WHERE post = 11');
+      await both();
+      if (!rows.some(({ name }) => name === `item ${n}`)) await query('INSERT INTO tags (post, name) VALUES (11, ?)', [`item ${n}`]); // overlap
+    },
+    async sameItem(_, both) {
+      const rows = await query('SELECT name FROM tags WHERE post = 12');
+      await both();
+      if (!rows.some(({ name }) => name === 'lamp')) await query("INSERT INTO tags (post, name) VALUES (12, 'lamp')"); // warning: Two calls passed
+    },
     async otherRows(n, both) {
       const old = await balanceOf(n);
       await both();

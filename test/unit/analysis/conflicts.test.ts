@@ -47,6 +47,7 @@ it.each([
   ['upserts that agree in all that they keep', 'same row', upsert("7, 'a', 1"), upsert("7, 'a', 2")],
   ['tables of two schemas', 'none', update('id = 1', 'a.t'), update('id = 1', 'b.t')],
   ['the default schema with and without its name', 'same row', update('id = 1', 'public.t'), update('id = 1')],
+  ['a table with a schema, and one of the default of its connection', 'perhaps', update('id = 1', 'a.t'), update('id = 1')],
   ['a statement that is not understood', 'perhaps', 'UPDATE t SET ((', update('id = 1')],
   ['such a statement and another table', 'none', 'UPDATE t SET ((', update('id = 1', 'other')],
 ])('finds for %s: %s', (_, expected, a, b) => expect(conflictOf(a, b)).toBe(expected));
@@ -56,6 +57,7 @@ it.each([
   ['SET search_path = a', 'SET SESSION search_path TO "a"', 'same row'],
   ['SET search_path = a, public', 'SET search_path = b, public', 'perhaps'],
   ["SELECT set_config('search_path', 'a', false)", "SELECT set_config('search_path', 'b', false)", 'perhaps'],
+  ["SELECT set_config('app.user', 'a', true)", "SELECT set_config('app.user', 'b', true)", 'same row'],
   ['SET search_path = a; RESET search_path', "SET timezone = 'UTC'", 'same row'],
 ])('finds for one key after %s and %s: %s', (first, second, expected) => {
   const ofSecond = [second, update('id = 1')].map((sql) => ({ sql, connection: 2 }));

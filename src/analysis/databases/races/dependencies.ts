@@ -1,7 +1,7 @@
 // Finds why one access must come before one of another unit in any order that explains the run. These are the edges of Adya's
 // serialization graph, with one more for a write that a constraint has refused.
 
-import { hasFailed } from '../../attribution/commandFacts.ts';
+import { hasFailed, sentAt } from '../../attribution/commandFacts.ts';
 import { conflictOf } from '../conflicts.ts';
 import { canInsert, hasChanged, hasWritten, isWrite, type RowAccess } from '../rowAccesses.ts';
 import type { IsolationLevel } from '../sessions/settings.ts';
@@ -41,7 +41,7 @@ function findReason(units: Units, earlier: CalledAccess, later: CalledAccess): P
   if (hasChanged(earlier) && hasChanged(later) && overwrites(units, later, earlier)) return { kind: 'overwritten' };
   if (hasChanged(earlier) && isRefused(units, later)) return earlier.sentNs < later.endedNs ? { kind: 'refused' } : undefined;
 
-  if (hasChanged(later) && isReading(units, earlier) && changeOf(earlier, later) !== undefined) {
+  if (hasChanged(later) && isReading(units, earlier) && changesResult(units, earlier, later)) {
     const { verdict, presumedLevel } = visibilityOf(units, earlier, later);
     if (verdict === 'missed') return { kind: 'missed', presumedLevel };
   }
@@ -57,6 +57,14 @@ function isReading({ trace }: Units, access: RowAccess): boolean {
   const isUndone = hasWritten(access) && !hasChanged(access);
   const hasAnswer = access.command.isAnswered && !hasFailed(trace, access.command);
   return access.statement.verb !== 'lock' && !canInsert(access) && hasAnswer && !isUndone;
+}
+
+/** While a read holds its locks, another unit can only write rows that it has not returned, such as those that it has skipped. */
+function changesResult({ trace }: Units, read: RowAccess, write: RowAccess): boolean {
+  const change = changeOf(read, write);
+  const { block, commit } = read.session;
+  const holdsLocks = read.statement.lock !== 'none' && block !== undefined && (commit === null || write.endedNs < sentAt(trace, commit));
+  return change !== undefined && (change.addsRow || !holdsLocks);
 }
 
 function affects(write: RowAccess, read: RowAccess): boolean {

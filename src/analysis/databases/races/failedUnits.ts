@@ -11,8 +11,8 @@ import { type Sender, senderOfRequest } from './senders.ts';
 import { outermostCall } from './units.ts';
 
 export function hasFailedRequest({ spans }: Trace, { write, other }: RowRace): boolean {
-  const isFailed = ({ request }: CalledAccess): boolean =>
-    request >= 0 && activityOutcomes[spans.outcome[request]] === 'failed' && spans.endNs.at(request) >= write.sentNs;
+  const isFailed = ({ request, sentNs }: CalledAccess): boolean =>
+    request >= 0 && activityOutcomes[spans.outcome[request]] === 'failed' && spans.endNs.at(request) >= sentNs;
   return isFailed(write) || isFailed(other);
 }
 

@@ -1,6 +1,6 @@
 // Finds the races in databases: the cycles between two units, each with the evidence of its harm, if there is any.
 
-import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { isWrite } from '../rowAccesses.ts';
@@ -60,7 +60,16 @@ function judge(units: Units, cycle: Cycle): RowRace | undefined {
   const verdict = contest && judgeHarm(units, contest);
   if (verdict !== undefined && (verdict.isHarmful || contest!.rows !== 'perhaps')) return { ...overlap, ...verdict, rows: contest!.rows };
   const isCertain = contest?.rows === 'same' || (outward.isCertain && certain.length > 0);
-  return isCertain ? overlap : undefined;
+  return isCertain && !isOfNextPass(units.trace, cycle) ? overlap : undefined;
+}
+
+/** Whether a loop has gone back in its source between the two accesses. Unless the first has led to the last, they are of two jobs. */
+function isOfNextPass({ waits, sources }: Trace, { first, last, call }: Cycle): boolean {
+  if (first.session.block !== undefined && first.session.block === last.session.block) return false;
+  const [before, after] = [first, last].map(({ callers }) => callers.find(({ task, isWaiting }) => task === call && isWaiting)?.wait);
+  if (before === undefined || after === undefined || before === after) return false;
+  const lineOf = (wait: WaitIndex): number => sources.line[waits.source[wait]];
+  return waits.source[before] === waits.source[after] || (lineOf(after) > 0 && lineOf(after) < lineOf(before));
 }
 
 /** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level. */

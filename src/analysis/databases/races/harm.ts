@@ -7,7 +7,7 @@
 //
 // There is none if the unit has read the rows again, or if the server decides again when it writes.
 
-import { isCondition } from '../../../model/facts/resultUses.ts';
+import { isCondition, isSearch } from '../../../model/facts/resultUses.ts';
 import { isDateHash } from '../../../model/trace/commandContent.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
@@ -52,23 +52,24 @@ function judgeLostWrite(units: Units, contest: Contest): Verdict | undefined {
     // Two calls that read through a cache and then clear it send the same commands as two that redeem one token.
     const mayBeCache = write.command.service === 'Redis';
     if (!hasLostRow || !contest.isSameRow || mayBeCache) return undefined;
-    return repeatedEffectsOf(units, contest).length > 0 ? harmful('usedTwice') : undefined;
+    return repeatsEffect(units, contest, usesOf(units.trace, read)) ? harmful('usedTwice') : undefined;
   }
 
   const checks = turnedChecksOf(contest);
-  const isBecauseOfCheck = (effect: CalledAccess): boolean => checks.some((use) => reaches(units.trace, use, effect));
-  if (repeatedEffectsOf(units, contest).some(isBecauseOfCheck)) return harmful('usedTwice');
+  if (repeatsEffect(units, contest, checks)) return harmful('usedTwice');
   const isChecked = contest.change.addsRow && (checks.length > 0 || write.request >= 0) && conflictOf(read, write) !== 'none';
   return isChecked && hasFailedItsOwner(units, write) ? harmful('refusedInsert') : undefined;
 }
 
-/** What adds up, and both calls have done after their reads. Empty if the source tests the answer to the write, which is the remedy. */
-function repeatedEffectsOf(units: Units, { read, write, other, call }: Contest): readonly CalledAccess[] {
-  if (usesOf(units.trace, write).some(isCondition)) return [];
-  const shapes = new Set(units.unitAround(other, write, hasChanged).map(({ content }) => content.shape));
-  return units
-    .changesAfter(call, read)
-    .filter((each) => addsUp(each) && shapes.has(each.content.shape) && each.content.shape !== write.content.shape);
+/**
+ * Whether one of these uses of the read has led to something that adds up, and that the other unit has done too. It has not if the
+ * source tests the answer to the write, which is the remedy.
+ */
+function repeatsEffect(units: Units, { read, write, other, call }: Contest, uses: readonly Use[]): boolean {
+  if (usesOf(units.trace, write).some(isCondition)) return false;
+  const shapes = new Set(units.unitAround(other, write, addsUp).flatMap((each) => (hasChanged(each) ? each.content.shape : [])));
+  const isRepeated = ({ content }: CalledAccess): boolean => shapes.has(content.shape) && content.shape !== write.content.shape;
+  return units.changesAfter(call, read).some((effect) => isRepeated(effect) && uses.some((use) => reaches(units.trace, use, effect)));
 }
 
 function hasFailedItsOwner({ trace }: Units, { command, callers, sentNs }: CalledAccess): boolean {
@@ -127,8 +128,12 @@ function judgeStaleCheck(units: Units, contest: Contest): Verdict | undefined {
 }
 
 function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict | undefined {
-  const { read, write, other } = contest;
-  const checks = turnedChecksOf({ ...contest, change: { ...contest.change, columns: [column] } });
+  const { read, write, other, change } = contest;
+  // An upsert that adds to a value is right whether or not its row exists.
+  const addsRow = change.addsRow && !write.statement.relative.has(column);
+  const ofColumn = { ...contest, change: { ...change, columns: [column], addsRow } };
+  // The condition of a read that claims a row is a check too, and any use of the result relies on that.
+  const checks = isClaim(ofColumn) ? contest.uses : turnedChecksOf(ofColumn);
   if (checks.length === 0) return undefined;
   if (hasFurtherEffect(units, contest, checks)) return harmful('staleCheck', column);
   if (read.command.service === 'Redis') return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
@@ -158,13 +163,24 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   const areInserts = canInsert(write) && canInsert(other) && change.addsRow;
   // Which row of a longer result the source has used is unknown.
   const isOfChangedRow = read.statement.isAggregate || read.content.count <= 1;
-  const checks = turnedChecksOf(contest).filter((use) => isOfChangedRow || use.column === undefined);
+  const findsOtherRow = areInserts && agreeInResult(contest);
+  const isTurned = (use: Use): boolean => (isSearch(use) ? findsOtherRow : isOfChangedRow || use.column === undefined);
+  const checks = turnedChecksOf(contest).filter(isTurned);
   if (checks.length > 0) return harmful(areInserts ? 'insertedTwice' : 'writeSkew');
 
   const computed = staleValuesOf(contest).filter(({ kind }) => kind === 'computed');
   if (areInserts) return computed.some((use) => isSameNumber(contest, use)) ? harmful('nextNumber') : undefined;
   const isStored = computed.length > 0 && !canInsert(write) && !hasWriteBeside(units, write);
   return isOfChangedRow && isStored ? harmful('writeSkew') : undefined;
+}
+
+/** Whether both new rows look the same to the read, so that a search of its result for one of them would find the other. */
+function agreeInResult({ read, write, other }: Contest): boolean {
+  const [row] = writtenRowsOf(write);
+  const [otherRow] = writtenRowsOf(other);
+  const returned = [...read.statement.aliases.values()];
+  const isReturned = (column: string): boolean => read.statement.returnsAll || returned.includes('*') || returned.includes(column);
+  return [...row].every(([column, hash]) => !isReturned(column) || isDateHash(hash) || otherRow.get(column) === hash);
 }
 
 /** Whether both rows have got the value that the use computes. A count has no column, so it can be any that is no key of the read. */

@@ -49,8 +49,6 @@ export function hasWriteBeside(units: Units, write: CalledAccess): boolean {
 
 /** The conditions that the other write can have turned. */
 export function turnedChecksOf(stale: StaleRead): readonly Use[] {
-  // The condition of the read is a check too, and any use of the result relies on that.
-  if (isClaim(stale)) return stale.uses;
   const isTurned = (use: Use): boolean =>
     isTurnedByRows(stale, use) || stale.change.columns.some((each) => isTurnedByValue(stale, use, each));
   return stale.uses.filter((use) => isCondition(use) && isTurned(use));
@@ -64,13 +62,14 @@ export function isClaim({ read, write, change }: StaleRead): boolean {
   return change.row !== undefined && change.removesRow && change.columns.some(isTaken);
 }
 
-function isTurnedByRows({ read, other, change }: StaleRead, use: Use): boolean {
+function isTurnedByRows({ read, change }: StaleRead, use: Use): boolean {
   if (!change.addsRow && !change.removesRow) return false;
-  if (read.statement.isAggregate) return true;
+  // That a count is not zero can still hold with one row less.
+  if (read.statement.isAggregate) return change.addsRow || use.kind !== 'tested';
   if (use.column !== undefined) return change.addsRow && read.content.count === 0;
   const isAboutCount = use.kind === 'compared';
   if (change.addsRow) return isAboutCount || read.content.count === 0;
-  return isAboutCount || read.content.count === 1 || other.statement.verb === 'delete';
+  return isAboutCount || read.content.count === 1;
 }
 
 function isTurnedByValue({ read, other, write, change }: StaleRead, use: Use, column: string): boolean {

@@ -5,19 +5,21 @@ import type { Command } from '../../../model/trace/commands.ts';
 export type IsolationLevel = 'read uncommitted' | 'read committed' | 'repeatable read' | 'serializable';
 
 export interface Settings {
-  /** Of a table that is named without one. It starts with `?` if it is unknown, and is then equal only after equal commands. */
+  /**
+   * Of a table that is named without one. It starts with `?` if it is unknown, and is then equal only after equal commands. `?public` is
+   * the default of the connection, which is presumed to include `public`.
+   */
   readonly schema: string;
   /** Undefined if no command has set one. */
   readonly isolation: IsolationLevel | undefined;
 }
 
-const defaultSchemas: Partial<Record<Command['service'], string>> = { Postgres: 'public', SQLite: 'main', MySQL: '?' };
+const defaultSchemas: Partial<Record<Command['service'], string>> = { Postgres: '?public', SQLite: '?main', MySQL: '?' };
 
-const setsAnything = /\b(?:ISOLATION|search_path|SCHEMA|set_config|RESET|DISCARD)\b/i;
+const setsAnything = /\b(?:ISOLATION|search_path|SCHEMA|RESET|DISCARD)\b/i;
 const isolationLevel = /^(?:SET (?!GLOBAL)|BEGIN|START).*\bISOLATION LEVEL (READ UNCOMMITTED|READ COMMITTED|REPEATABLE READ|SERIALIZABLE)/i;
 const searchPath = /^SET (?:SESSION |LOCAL )?(?:search_path ?(?:=|TO )|SCHEMA ) ?(.+)/i;
-/** Its name is an input, so it may be the search path, or the tenant of a policy for rows. */
-const anySetting = /^SELECT (?:pg_catalog\.)?set_config ?\(/i;
+const searchPathByFunction = /\bset_config ?\( ?search_path,/i;
 const endsWithTransaction = /^(?:SET LOCAL|SET TRANSACTION|BEGIN|START)\b/i;
 
 export class ConnectionSettings {
@@ -54,7 +56,7 @@ export class ConnectionSettings {
     if (level !== undefined) return { isolation: level.toLowerCase() as IsolationLevel };
     if (/^(?:RESET|DISCARD) ALL\b/i.test(statement)) return this.#defaults;
     if (/^(?:RESET search_path|SET search_path.*\bDEFAULT)$/i.test(statement)) return { schema: this.#defaults.schema };
-    if (anySetting.test(statement)) return { schema: `?${inputs}` };
+    if (searchPathByFunction.test(statement)) return { schema: `?${inputs}` };
 
     const path = searchPath.exec(statement)?.[1].replaceAll('"', '').toLowerCase();
     if (path === undefined) return {};

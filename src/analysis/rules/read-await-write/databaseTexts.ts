@@ -7,7 +7,7 @@ import type { RowRace } from '../../databases/races/rowRace.ts';
 import { isWrite } from '../../databases/rowAccesses.ts';
 
 /** What has happened, and then what is not certain about it. */
-export function messageOf(trace: Trace, race: RowRace): TranslatableText {
+export function messageOf(trace: Trace, race: RowRace, isCauseOfFailure: boolean): TranslatableText {
   let message = describeKind(trace, race);
   if (race.rows === 'perhaps')
     return translatableText(
@@ -17,6 +17,7 @@ export function messageOf(trace: Trace, race: RowRace): TranslatableText {
   if (race.rows === 'presumed') message = translatableText('{0} The check is presumed to cover those rows.', message);
   if (race.presumedLevel !== undefined)
     message = translatableText('{0} The isolation level is presumed to be {1}.', message, race.presumedLevel.toUpperCase());
+  if (isCauseOfFailure) return translatableText('{0} It is the likely cause of a request that has failed.', message);
   return race.isHarmful ? message : translatableText('{0} That order can be intended.', message);
 }
 

@@ -17,7 +17,7 @@ import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
-import { isOnlyNoted, noteUncheckedCommands } from './uncheckedCommands.ts';
+import { isOnlyNoted, noteUncheckedCommands, noteUnrecordedDrivers } from './uncheckedCommands.ts';
 
 const overlapLabels = {
   read: translatableText('The earlier statement is here.'),
@@ -25,6 +25,7 @@ const overlapLabels = {
 };
 
 export function racesInDatabases(trace: Trace): readonly Race[] {
+  noteUnrecordedDrivers(trace);
   if (trace.commands === undefined) return [];
   noteUncheckedCommands(trace);
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
@@ -67,11 +68,10 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
   const ofRival = before.filter((each) => each !== other).map((each) => accessIn(trace, each, rival));
   const ofWrite = accessIn(trace, write, call);
-  const message = messageOf(trace, race);
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   return {
     severity: isWarning(race) ? 'warning' : 'information',
-    message: isCauseOfFailure ? translatableText('{0} It is the likely cause of a request that has failed.', message) : message,
+    message: messageOf(trace, race, isCauseOfFailure),
     suggestion: adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
     subject: read.statement.table,

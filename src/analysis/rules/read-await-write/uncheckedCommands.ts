@@ -10,6 +10,7 @@ import { findRowRaces } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
 import { readingOf } from '../../databases/statements/readings.ts';
+import { observationsOf } from '../../observations.ts';
 
 const maxNamed = 3;
 
@@ -21,12 +22,21 @@ export function isOnlyNoted({ rows, column }: RowRace): boolean {
   return rows === 'perhaps' && column !== '';
 }
 
+/** These run SQLite in an addon whose statements the tracer does not record. */
+const unrecordedDrivers: ReadonlySet<string> = new Set(['sqlite3', 'libsql']);
+
+export function noteUnrecordedDrivers(trace: Trace): void {
+  for (const { name, isPackage } of observationsOf(trace, 'loading'))
+    if (isPackage && unrecordedDrivers.has(name))
+      noteUnchecked(trace, `The statements of the package ${name} are not recorded, and so not checked for races.`);
+}
+
 export function noteUncheckedCommands(trace: Trace): void {
   const unread = commandsOf(trace).filter((command) => readingOf(trace, command) === 'not understood');
   note(trace, 'These statements were not understood, and so not checked for races', unread);
 
   const withUnknownKey = findRowRaces(trace).flatMap((race) => (isOnlyNoted(race) ? race.write.command : []));
-  note(trace, 'These writes were not checked for races, because a part of their key is unknown', withUnknownKey);
+  note(trace, 'These writes were not checked for races, because their schema or a part of their key is unknown', withUnknownKey);
 
   // A read of a table that nothing changes is in no race.
   const accesses = rowAccessesOf(trace);

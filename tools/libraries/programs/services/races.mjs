@@ -69,6 +69,27 @@ await runCases({
     await waiting;
   },
 
+  async remedies() {
+    const pool = await pgPool();
+    await pool.query('CREATE TABLE hits (page text PRIMARY KEY, n int); CREATE TABLE outbox AS SELECT generate_series(1, 24) AS id');
+    await overlap(async (_, both) => {
+      const { rows } = await pool.query("SELECT n FROM hits WHERE page = 'a'");
+      await both();
+      if (rows.length === 0) await pool.query("INSERT INTO hits (page, n) VALUES ('a', 1) ON CONFLICT (page) DO UPDATE SET n = hits.n + 1");
+    });
+    await overlap(async (_, both) => {
+      const client = await pool.connect();
+      for (let batch = 0; batch < 2; batch++) {
+        await client.query('BEGIN');
+        const { rows } = await client.query('SELECT id FROM outbox ORDER BY id LIMIT 6 FOR UPDATE SKIP LOCKED');
+        await both();
+        if (rows.length > 0) for (const { id } of rows) await client.query('DELETE FROM outbox WHERE id = $1', [id]);
+        await client.query('COMMIT');
+      }
+      client.release();
+    });
+  },
+
   async retries() {
     const pool = await pgPool();
     await pool.query('CREATE TABLE shelves AS SELECT generate_series(1, 2) AS id, 0 AS n');

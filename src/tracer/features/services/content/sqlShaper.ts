@@ -131,12 +131,17 @@ class ShapeBuilder {
   }
 
   #add(token: Token, text: string): void {
-    if (token === 'word') this.#addWord(text);
+    if (token === 'word' || (token === 'literal' && this.#namesSearchPath(text))) this.#addWord(text);
     else if (token === 'symbol' || token === 'name') this.#append(text);
     else if (token === 'parameter') this.#addParameter(text);
     else if (token === 'number') this.#addNumber(text);
     else if (token === 'bytes') this.#addLiteral(this.#hasher.ofHexadecimal(text));
     else this.#addLiteral(token === 'literal' ? this.#hasher.ofValue(text) : unknownHash);
+  }
+
+  /** In `set_config('search_path', …)`, this literal is a name. */
+  #namesSearchPath(text: string): boolean {
+    return text === 'search_path' && this.#last === '(' && this.#beforeLast.toLowerCase() === 'set_config';
   }
 
   #addWord(text: string): void {
