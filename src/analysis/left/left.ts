@@ -38,6 +38,8 @@ export interface Left {
   readonly isUnusual: boolean;
   /** Set for the handle of a server that listens. */
   readonly isServer?: true;
+  /** Set if it was there when a signal to stop arrived, and the program has cleaned it up since then. */
+  readonly isCleanedUp?: true;
   /** Set for a wait if a heap snapshot has shown what can still end it. `holders` is the sentence that says so. */
   readonly hasHolder?: true;
   readonly holders?: TranslatableText;

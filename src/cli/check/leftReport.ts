@@ -22,13 +22,15 @@ export interface ReportedLeft {
   readonly isUnusual: boolean;
   /** Set for the handle of a server that listens. */
   readonly isServer?: true;
+  /** Set if it was there when a signal to stop arrived, and the program has cleaned it up since then. */
+  readonly isCleanedUp?: true;
   /** Set for a wait if the message says what can still end it. */
   readonly hasHolder?: true;
   readonly holders?: string;
 }
 
 export function reportLeft(trace: Trace): readonly ReportedLeft[] {
-  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, isServer, holders }) => ({
+  return findLeft(trace).map(({ kind, count, message, location, related, isUnusual, isServer, isCleanedUp, holders }) => ({
     kind,
     count,
     message: translateText(message),
@@ -36,6 +38,7 @@ export function reportLeft(trace: Trace): readonly ReportedLeft[] {
     related: related.map((each) => ({ message: translateText(each.message), place: each.location })),
     isUnusual,
     ...(isServer && { isServer }),
+    ...(isCleanedUp && { isCleanedUp }),
     ...(holders && { hasHolder: true, holders: translateText(holders) }),
   }));
 }

@@ -37,14 +37,16 @@ export function leftSection(report: CheckReport, style: TextStyle): readonly str
   return [...textSection(lines, style, title), ...(overlap === undefined ? [] : ['', ...indented(overlap.message, style)])];
 }
 
-/** What no finding has said. Unless a program without a server was stopped, only the unusual entries have lines of their own. */
+/** What no finding has said. Unless a program without a server was stopped, only the telling entries have lines of their own. */
 export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: string, style: TextStyle): readonly string[] {
   const said = linesOfFindings(report);
   const isNew = ({ kind, place, hasHolder }: ReportedLeft): boolean =>
     hasHolder || addsToFindings.has(kind) || !said.has(`${place.file}:${place.line}`);
   // A server is meant to run until it is stopped, with its sockets, pools and timers.
   const hasNotEnded = wasStopped && !report.left.some(({ isServer }) => isServer);
-  const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || entry.isUnusual) && isNew(entry));
+  // The handler of a stop can hide a hang, by ending its wait.
+  const isTelling = ({ kind, isUnusual, isCleanedUp }: ReportedLeft): boolean => isUnusual || (kind === 'wait' && isCleanedUp === true);
+  const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || isTelling(entry)) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
   // An error cuts off the work in progress, and must stay on the screen.
   const isCutOff = wasStopped || report.findings.some(({ severity }) => severity === 'error');
