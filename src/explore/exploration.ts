@@ -63,6 +63,8 @@ export const canceledAfterFailure: TranslatableText = translatableText(
 /** Its results are valid at all times, also after the runner has rejected a call. */
 export class Exploration {
   runs = 0;
+  /** Of each of those runs that has passed. */
+  readonly waitingLines: ScheduledRun['waitingLines'][] = [];
   failure: ExplainedFailure | undefined;
   /** The run without delays. */
   baseline: Run | undefined;
@@ -296,6 +298,7 @@ export class Exploration {
     this.hasPassed ||= run.failure === null;
     this.#hasFailed ||= run.failure !== null;
     this.#orders.add(hashText(run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join()));
+    if (run.failure === null) this.waitingLines.push(run.waitingLines);
     this.#options.onProgress({ phase: 'exploring', runs: ++this.runs, maxRuns: this.#options.maxRuns });
     return run;
   }

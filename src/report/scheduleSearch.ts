@@ -1,11 +1,13 @@
 // The report of a search for a failing schedule.
 
 import { services } from '../model/kinds/serviceKinds.ts';
-import type { DecidingEvent, ExplorationReport, FailureExplanation } from '../model/schedule/report.ts';
+import type { DecidingEvent, ExplorationReport, FailureExplanation, LeftWaiting } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
 import { mayHaveWritten, serverLines, usedDataLine } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
+
+const maxWaitingPlaces = 8;
 
 export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
   const schedules = translateCount(report.runs, 'schedule', 'schedules');
@@ -22,7 +24,7 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
     }
     case 'alwaysFails': {
       const text = t('It failed every time, in {0} ({1}).', schedules, duration);
-      const reason = report.isCanceled ? [{ text: t('The search was canceled.') }] : [unscheduledLine(report.passesUnscheduled, report)];
+      const reason = report.isCanceled ? [{ text: t('The search was canceled.') }] : [unscheduledLine(report)];
       return [[{ text, emphasis: 'bad' }, { text: report.error, kind: 'error' }, ...caveats], reason];
     }
     case 'noFailure': {
@@ -35,14 +37,21 @@ export function scheduleSearchReport(report: ExplorationReport): readonly Paragr
         '{0} of them failed, but replays of the same orders had other results. The reason is unknown. Look for a shared port, another process or node:crypto.',
         formatCount(report.unconfirmed),
       );
+      const waiting = report.leftWaiting === undefined ? [] : [leftWaitingLine(report.leftWaiting)];
       return [
-        [noFailureLine(report, doubts, schedules, effort), ...caveats],
+        [noFailureLine(report, [...waiting, ...doubts], schedules, effort), ...waiting, ...caveats],
         report.error === null
           ? [{ text: '', editorText: t('An order that was not tried can still fail.') }]
           : [report.hasFailedOnUsedData ? usedDataLine(report) : { text: unconfirmed }, { text: report.error, kind: 'error' }],
       ];
     }
   }
+}
+
+function leftWaitingLine({ runs, places }: LeftWaiting): Line {
+  const listed = places.length > maxWaitingPlaces ? [...places.slice(0, maxWaitingPlaces), '…'] : places;
+  const schedules = translateCount(runs, 'schedule', 'schedules');
+  return { text: t('In {0}, the program ended with calls still waiting, which can be intended: {1}.', schedules, listed.join(', ')) };
 }
 
 export function canceledLine(duration: string, commandLineAdvice = ''): Line {
@@ -59,8 +68,8 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
   return { text: canceled + t('No failure in {0} ({1}).', runs, effort), emphasis: isClear ? 'good' : 'heading' };
 }
 
-function unscheduledLine(passes: boolean, { servers = [], hasReset }: ExplorationReport): Line {
-  if (passes) {
+function unscheduledLine({ passesUnscheduled, hasDeadlock, servers = [], hasReset }: ExplorationReport & { kind: 'alwaysFails' }): Line {
+  if (passesUnscheduled) {
     const text = t(
       'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
     );
@@ -70,6 +79,7 @@ function unscheduledLine(passes: boolean, { servers = [], hasReset }: Exploratio
     };
   }
   const editorText = t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
+  if (hasDeadlock) return { text: editorText };
   if (!hasReset && mayHaveWritten(servers)) return { text: `${editorText} ${t('An earlier run may have left data behind.')}` };
   return { text: `${editorText} If it needs Git or its own folder, use --in-place.`, editorText };
 }

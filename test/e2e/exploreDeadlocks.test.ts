@@ -50,7 +50,12 @@ it('finds the order in which a program deadlocks and exits with 0, and replays i
 
 it('does not say that a program which always deadlocks passes without the scheduler', async () => {
   const { report } = await explore('cross(0, 0); cross(1, 0);', '--runs=2');
-  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock), passesUnscheduled: false });
+  expect(report).toMatchObject({
+    kind: 'alwaysFails',
+    error: expect.stringMatching(deadlock),
+    passesUnscheduled: false,
+    hasDeadlock: true,
+  });
 });
 
 it('names the deadlock behind an assertion at the exit', async () => {
@@ -66,13 +71,31 @@ it('finds a deadlock that a timer ends with process.exit(0) @variant', async () 
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
+it('finds such a deadlock if the start of the program takes longer than its timer', async () => {
+  const slowStart = "require('node:crypto').pbkdf2Sync('', '', 4e6, 32, 'sha256');";
+  const { report } = await explore(`${slowStart} cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 700);`, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
+});
+
+it('does not pass a run without a doubt if it exits as soon as its calls wait for each other', async () => {
+  const { report } = await explore('cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 30);', '--runs=1');
+  // On a busy machine, the calls wait long enough for the rule.
+  expect(report.error ?? JSON.stringify(report.doubts)).toMatch(/^Deadlock: 2 calls|may be a deadlock.*app\.cjs:14/);
+});
+
 it.each([
-  ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 4],
-  ['one further run if a call is left waiting without a deadlock', 'cross(0, 0); (async () => { await new Promise(() => {}); })();', 5],
-])('passes with %s', async (_, code, starts) => {
+  ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 4, undefined],
+  [
+    'one further run if a call is left waiting without a deadlock',
+    'cross(0, 0); (async () => { await new Promise(() => {}); })();',
+    5,
+    { runs: 4, places: ['app.cjs:19'] },
+  ],
+])('passes with %s', async (_, code, starts, leftWaiting) => {
   const log = join(makeFolder(), 'starts');
   const { exitCode, report } = await explore(`${code} require('node:fs').appendFileSync(${JSON.stringify(log)}, '.');`, '--runs=4');
   expect([exitCode, report.kind]).toEqual([0, 'noFailure']);
+  expect(report.leftWaiting).toEqual(leftWaiting);
   expect(readFileSync(log, 'utf8')).toHaveLength(starts);
 });
 

@@ -3,6 +3,7 @@
 // The scheduler only knows at which lines calls still wait. A run without such lines is not traced. Neither is one that leaves as many
 // calls at the same lines as an earlier run without a deadlock, so a consumer that always waits for more work costs one replay.
 
+import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
@@ -10,6 +11,7 @@ import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
 import { entryOf } from '../../model/entryOf.ts';
+import type { LeftWaiting } from '../../model/schedule/report.ts';
 import { type Deadlock, type Schedule, type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
@@ -17,12 +19,18 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { translateText } from '../../text/translate.ts';
 
+interface Verdict {
+  readonly deadlock: Deadlock | undefined;
+  /** Such as `bank.js:12`. */
+  readonly waitingPlaces: readonly string[];
+}
+
 export class Deadlocks {
   readonly #command: ScheduledCommand;
-  /** The waiting lines of runs without a deadlock. */
-  readonly #harmless = new Set<string>();
+  /** By the waiting lines of runs without a deadlock: where the trace shows calls of the user waiting. */
+  readonly #harmless = new Map<string, readonly string[]>();
   /** By the waiting lines and the order of a run. */
-  readonly #verdicts = new Map<string, Promise<Deadlock | undefined>>();
+  readonly #verdicts = new Map<string, Promise<Verdict>>();
 
   constructor(command: ScheduledCommand) {
     this.#command = command;
@@ -35,13 +43,19 @@ export class Deadlocks {
 
   /** Adds the deadlock also to a run that has failed anyway, unless that would take the whole time limit again. */
   async explain<Run extends ScheduledRun>(run: Run): Promise<Run> {
-    const lines = run.waitingLines?.join() ?? '';
+    const lines = keyOf(run.waitingLines);
     if (lines === '' || run.ended === 'timeLimit' || this.#harmless.has(lines)) return run;
 
     const order = run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join();
     const found = await entryOf(this.#verdicts, `${lines} ${order}`, () => this.#findInReplay(run));
-    if (found === undefined) this.#harmless.add(lines);
-    return { ...run, deadlock: found };
+    if (found.deadlock === undefined) this.#harmless.set(lines, found.waitingPlaces);
+    return { ...run, deadlock: found.deadlock };
+  }
+
+  /** Takes the waiting lines of each run that has passed. Undefined if no trace of them has a call that waits. */
+  describeLeftWaiting(passed: readonly ScheduledRun['waitingLines'][]): LeftWaiting | undefined {
+    const byRun = passed.map((lines) => this.#harmless.get(keyOf(lines)) ?? []).filter((places) => places.length > 0);
+    return byRun.length === 0 ? undefined : { runs: byRun.length, places: [...new Set(byRun.flat())] };
   }
 
   /** Whether the command passes without the scheduler. Only a trace shows that, if it has had a deadlock with the scheduler. */
@@ -52,20 +66,31 @@ export class Deadlocks {
     return run.ended === 0 && run.deadlock === undefined;
   }
 
-  async #findInReplay(run: ScheduledRun): Promise<Deadlock | undefined> {
+  async #findInReplay(run: ScheduledRun): Promise<Verdict> {
     const hurried = await this.#trace(run, false);
-    const found = hurried && deadlockIn(hurried);
-    if (hurried === undefined || found !== undefined || !this.#needsRealTime(hurried, run.schedule)) return found;
-    const paced = await this.#trace(run, true);
-    return paced && deadlockIn(paced);
+    const needsRealTime = hurried !== undefined && deadlockIn(hurried) === undefined && this.#needsRealTime(hurried, run.schedule);
+    const trace = needsRealTime ? await this.#trace(run, true) : hurried;
+    if (trace === undefined) return { deadlock: undefined, waitingPlaces: [] };
+
+    const found = deadlockIn(trace);
+    if (found === undefined && run.ended === 0) this.#doubtYoungCycle(trace);
+    const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');
+    return { deadlock: found, waitingPlaces: waits.map(({ location }) => shortLocation(location)) };
   }
 
   /** If a thread was ended before it had run out of work, the rule asks how long its calls had waited, and skipped time does not count. */
-  #needsRealTime({ threads, header }: Trace, schedule: Schedule): boolean {
+  #needsRealTime(trace: Trace, schedule: Schedule): boolean {
     const scheduledMs = Math.max(...schedule.threads.map((thread) => userSteps(thread).at(-1)?.atMs ?? 0));
-    const hasSkippedTime = scheduledMs * 1e6 > header.durationNs;
     const fitsLimit = scheduledMs < (this.#command.limitMs ?? Number.POSITIVE_INFINITY);
-    return hasSkippedTime && fitsLimit && threads.some(({ isFinished }) => !isFinished);
+    return scheduledMs > 0 && fitsLimit && isCutOff(trace);
+  }
+
+  /** The rule does not judge calls that have only begun to wait for each other when their thread is ended. */
+  #doubtYoungCycle(trace: Trace): void {
+    if (!isCutOff(trace)) return;
+    const threads = trace.threads.map((thread) => ({ ...thread, isFinished: true }));
+    const ifNothingFollowed = deadlockIn({ ...trace, threads });
+    if (ifNothingFollowed !== undefined) this.#command.limits.add([['youngCycle', ifNothingFollowed.place ?? 'an unknown line']]);
   }
 
   /** Undefined if the trace does not show this run. If the run seems to have passed, that is a doubt. */
@@ -83,6 +108,14 @@ export class Deadlocks {
 export function withDeadlockOfTrace(run: ScheduledRun, path: string): ScheduledRun {
   const trace = loadTrace(path);
   return { ...run, deadlock: trace && deadlockIn(trace) };
+}
+
+function keyOf(lines: ScheduledRun['waitingLines']): string {
+  return lines?.join() ?? '';
+}
+
+function isCutOff({ threads }: Trace): boolean {
+  return threads.some(({ isFinished }) => !isFinished);
 }
 
 function loadTrace(path: string): Trace | undefined {

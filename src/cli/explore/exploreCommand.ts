@@ -84,13 +84,13 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   });
   try {
     await unlessCanceled(exploration.explore(), request.signal);
-    const { usualErrors, hasPassed, unconfirmed } = exploration;
+    const { usualErrors, hasPassed, unconfirmed, waitingLines } = exploration;
     if (exploration.failure === undefined) {
       restoreFile?.();
       const baseline =
         exploration.baseline && !hasPassed ? await withDeadlock(exploration.baseline, usualErrors, session) : exploration.baseline;
       const file = keepBaseline({ baseline, hasPassed, usualErrors }, session);
-      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed }, session)), file };
+      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)), file };
     }
     const found = { ...exploration.failure, failing: await withDeadlock(exploration.failure.failing, usualErrors, session) };
     const failure = keepFailure(found, usualErrors, session);
@@ -149,17 +149,23 @@ async function withDeadlock(failing: Run, usualErrors: readonly string[], { dead
 }
 
 async function describeWithoutFailure(
-  { baseline, hasPassed, unconfirmed }: Pick<Exploration, 'baseline' | 'hasPassed' | 'unconfirmed'>,
+  { baseline, hasPassed, unconfirmed, waitingLines }: Pick<Exploration, 'baseline' | 'hasPassed' | 'unconfirmed' | 'waitingLines'>,
   { deadlocks, request }: Session,
 ): Promise<ExplorationOutcome> {
   if (hasPassed || !baseline?.failure)
-    return { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0]?.failure?.error ?? null };
+    return {
+      kind: 'noFailure',
+      unconfirmed: unconfirmed.length,
+      error: unconfirmed[0]?.failure?.error ?? null,
+      leftWaiting: deadlocks.describeLeftWaiting(waitingLines),
+    };
   const passes = await unlessCanceled(deadlocks.passesUnscheduled(baseline), request.signal);
   return {
     kind: 'alwaysFails',
     error: baseline.failure.error,
     output: baseline.output.slice(-keptOutput),
     passesUnscheduled: passes === true,
+    hasDeadlock: baseline.deadlock !== undefined,
   };
 }
 

@@ -12,6 +12,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `manyReadings`: this file has read `Date` last before the limit up to which the clock can tick.
  * - `cutVariables`: this signal or the time limit has ended the run that records variables.
  * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
+ * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
  */
 export type LimitKind =
   | 'realFile'
@@ -22,6 +23,7 @@ export type LimitKind =
   | 'realClock'
   | 'cutVariables'
   | 'uncheckedWait'
+  | 'youngCycle'
   | 'manyReadings'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
@@ -97,6 +99,11 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   uncheckedWait: (names) =>
     translatableText(
       'A run has left calls waiting ({0}), and its traced replay ended in another way. It is not known whether that is a deadlock.',
+      names,
+    ),
+  youngCycle: (names) =>
+    translatableText(
+      'A run has ended while calls waited for each other. That may be a deadlock, but they had not waited long enough to be sure: {0}.',
       names,
     ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),

@@ -104,11 +104,29 @@ export interface FoundFailure {
   readonly timelines: { readonly failing: string; readonly passing: string | null; readonly html: string } | null;
 }
 
+/** The runs that have passed although calls of the user were still waiting at their end. */
+export interface LeftWaiting {
+  readonly runs: number;
+  /** Such as `bank.js:12`. */
+  readonly places: readonly string[];
+}
+
 export type ExplorationOutcome =
   | { readonly kind: 'failure'; readonly failure: FoundFailure }
   /** `unconfirmed`: runs that failed, but not again with the same delays. */
-  | { readonly kind: 'noFailure'; readonly unconfirmed: number; readonly error: string | null }
-  | { readonly kind: 'alwaysFails'; readonly error: string; readonly output: string; readonly passesUnscheduled: boolean };
+  | {
+      readonly kind: 'noFailure';
+      readonly unconfirmed: number;
+      readonly error: string | null;
+      readonly leftWaiting?: LeftWaiting | undefined;
+    }
+  | {
+      readonly kind: 'alwaysFails';
+      readonly error: string;
+      readonly output: string;
+      readonly passesUnscheduled: boolean;
+      readonly hasDeadlock?: boolean;
+    };
 
 export type ExplorationReport = ExplorationOutcome & {
   readonly version: 1;
