@@ -1,11 +1,15 @@
 // What the reports of the command line say about the values of `--variables`.
 
+import type { PrivateData } from '../model/stored/withoutValues.ts';
 import type { Trace } from '../model/trace/trace.ts';
 
 export const holdsValuesText = 'This trace holds the values of variables.';
 
-/** The editor offers to include the values when a notice of an export ends with this. */
-export const valuesLeftOutText = 'were left out; to include them, add --variables';
+/** The editor offers to include the values when a notice of an export ends with one of these. */
+export const leftOutTexts: Readonly<Record<PrivateData, string>> = {
+  values: 'the values of variables were left out; to include them, add --variables',
+  arguments: 'the arguments of calls were left out; to include them, add --variables',
+};
 
 /** Null without `--variables`. */
 export function describeValues({ header, values }: Trace): string | null {

@@ -5,14 +5,12 @@ import type { Observation } from '../../model/facts/observations.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { findPrivateData, hasArguments, type PrivateData, withoutValues } from '../../model/stored/withoutValues.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { valuesLeftOutText } from '../../report/valueTexts.ts';
+import { leftOutTexts } from '../../report/valueTexts.ts';
 import { printNotice } from '../terminal/warnings.ts';
-
-const descriptions: Readonly<Record<PrivateData, string>> = { values: 'the values of variables', arguments: 'the arguments of calls' };
 
 /** `shown`: what the format could show. */
 function noteLeftOut(found: PrivateData, shown: readonly PrivateData[]): void {
-  if (shown.includes(found)) printNotice(`${descriptions[found]} ${valuesLeftOutText}`);
+  if (shown.includes(found)) printNotice(leftOutTexts[found]);
 }
 
 /** For output that is made from records. It only says what it has left out if the format would have `shown` that. */

@@ -7,8 +7,9 @@ import { createFolders } from '../../host/files/createFolders.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
+import type { PrivateData } from '../../model/stored/withoutValues.ts';
 import { viewElement } from '../../protocol/pageElements.ts';
-import { valuesLeftOutText } from '../../report/valueTexts.ts';
+import { leftOutTexts } from '../../report/valueTexts.ts';
 import { t } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { pathOf } from '../pathOf.ts';
@@ -22,6 +23,16 @@ interface ExportRequest {
   readonly dist: string;
   readonly view?: string;
   readonly includesValues?: boolean;
+}
+
+interface WrittenExport {
+  readonly leftOut: PrivateData | undefined;
+}
+
+interface Omission {
+  readonly leftOut: PrivateData;
+  /** Exports again, with what was left out. */
+  include(): Promise<void>;
 }
 
 /** Asks for a format and a file, then exports the trace. */
@@ -48,7 +59,8 @@ async function exportAndShow(request: ExportRequest): Promise<void> {
   const written = await writeExport(request);
   if (written === null) return;
   if (view !== undefined) appendFileSync(pathOf(out), viewElement(view));
-  await showExported(out, written.lacksValues ? () => exportAndShow({ ...request, includesValues: true }) : undefined);
+  const { leftOut } = written;
+  await showExported(out, leftOut && { leftOut, include: () => exportAndShow({ ...request, includesValues: true }) });
 }
 
 /** Asks for a file, then writes a picture that a view has made. Never rejects. */
@@ -81,7 +93,7 @@ export async function openInBrowser(trace: vscode.Uri, dist: string, storage: st
 }
 
 /** Returns null if the user cancels, or after showing an error. */
-async function writeExport({ trace, format, out, dist, includesValues }: ExportRequest): Promise<{ readonly lacksValues: boolean } | null> {
+async function writeExport({ trace, format, out, dist, includesValues }: ExportRequest): Promise<WrittenExport | null> {
   const input = existsSync(pathOf(trace)) ? pathOf(trace) : runFolderOf(pathOf(trace));
   const args = ['export', input, '--format', format, '--overwrite', '-o', pathOf(out), ...(includesValues ? ['--variables'] : [])];
   const notices: string[] = [];
@@ -89,7 +101,8 @@ async function writeExport({ trace, format, out, dist, includesValues }: ExportR
     runCommandLine(dist, args, signal, (line) => notices.push(line)),
   );
   if (error !== null && error !== 'cancelled') void vscode.window.showErrorMessage(error);
-  return error === null ? { lacksValues: notices.some((line) => line.includes(valuesLeftOutText)) } : null;
+  const leftOut = (['values', 'arguments'] as const).find((data) => notices.some((line) => line.includes(leftOutTexts[data])));
+  return error === null ? { leftOut } : null;
 }
 
 /** Describes what the exported file reveals. A quick pick has no other place for two sentences, and cuts off long ones. */
@@ -103,14 +116,20 @@ function contentNotice(): readonly vscode.QuickPickItem[] {
   ];
 }
 
-async function showExported(out: vscode.Uri, includeValues?: () => Promise<void>): Promise<void> {
+async function showExported(out: vscode.Uri, omission?: Omission): Promise<void> {
   const reveal = vscode.l10n.t('Show in Folder');
   const include = vscode.l10n.t('Include Values');
   const path = vscode.workspace.asRelativePath(out);
-  const answer = await (includeValues === undefined
+  const answer = await (omission === undefined
     ? vscode.window.showInformationMessage(vscode.l10n.t('Exported to {0}.', path), reveal)
-    : vscode.window.showInformationMessage(vscode.l10n.t('Exported to {0}, without the values of variables.', path), reveal, include));
-  if (answer === include) await includeValues?.();
+    : vscode.window.showInformationMessage(describeOmission(path, omission), reveal, include));
+  if (answer === include) await omission?.include();
   // The file manager can't show files of a remote machine.
   if (answer === reveal) await vscode.commands.executeCommand(vscode.env.remoteName ? 'revealInExplorer' : 'revealFileInOS', out);
+}
+
+function describeOmission(path: string, { leftOut }: Omission): string {
+  return leftOut === 'values'
+    ? vscode.l10n.t('Exported to {0}, without the values of variables.', path)
+    : vscode.l10n.t('Exported to {0}, without the arguments of calls.', path);
 }

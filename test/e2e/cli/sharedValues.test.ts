@@ -102,13 +102,15 @@ it('the bytes after an unreadable record are left out with the values', () => {
   expect([...withoutValues(run).threads[0]!.frames[0]!.payload]).toEqual([255]);
 });
 
-it('the editor shares a view without values, and offers to include them', async () => {
+it('the editor shares a view without values or arguments, says which, and offers to include them', async () => {
+  const messages: string[] = [];
   const uri = (path: string): object => ({ path, fsPath: path });
   const seen: boolean[] = [];
   const window = {
     showSaveDialog: async () => uri(join(cwd, 'view.html')),
     withProgress: (_: object, work: (...args: object[]) => unknown) => work({}, { onCancellationRequested() {} }),
     async showInformationMessage(...texts: string[]) {
+      messages.push(texts[0]!);
       seen.push(recordsOfPage('view.html').includes(marker));
       return texts.find((text) => text === 'Include Values');
     },
@@ -118,6 +120,13 @@ it('the editor shares a view without values, and offers to include them', async 
   const { shareView } = await importWithEditor(api, () => import('../../../src/extension/editor/exportTrace.ts'));
   await shareView(uri(join(cwd, 'run.ctrace')) as never, '{}', dirname(commandLine));
   expect(seen).toEqual([false, true]);
+
+  await here('run --quiet --level full --out arguments.ctrace literal.mjs');
+  await shareView(uri(join(cwd, 'arguments.ctrace')) as never, '{}', dirname(commandLine));
+  expect([messages[0], messages[2]]).toEqual([
+    'Exported to {0}, without the values of variables.',
+    'Exported to {0}, without the arguments of calls.',
+  ]);
 });
 
 it('a store gets values only on request', async () => {
