@@ -272,6 +272,8 @@ export interface Overview {
   readonly failed: boolean;
   /** Whether a signal such as SIGTERM ended the program, which is how users stop it, or the tracer was detached. */
   readonly stopped: boolean;
+  /** The number of threads of the starts that a watcher has replaced. Absent if there are none. */
+  readonly replacedThreads?: number;
   /** Descriptions of missing data, one sentence each. */
   readonly gaps: readonly string[];
   /** How many of the gaps only say that an option has matched nothing. */

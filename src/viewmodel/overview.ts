@@ -4,6 +4,7 @@ import { openingOf } from '../analysis/declared.ts';
 import { isAboutMessages, opensInMessages } from '../analysis/nodes/aboutMessages.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import type { RowLayout } from '../layout/rows.ts';
+import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
 import { isRoleName } from '../model/source/factProbes.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
@@ -41,6 +42,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.sourceHints && { presumed: header.sourceHints.changed.filter((name) => !header.changedFields?.includes(name)) }),
   };
   const activities = countActivities(trace.spans);
+  const replacedThreads = earlierStartsOf(trace).size;
   return {
     title: opening?.title ?? titleOfRun(header),
     ...(opening && {
@@ -77,6 +79,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.hasVariables && { hasVariables: true }),
     failed: ending === 'failed',
     stopped: ending === 'stopped' || ending === 'detached',
+    ...(replacedThreads > 0 && { replacedThreads }),
     gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps.map(reword)],
     ...(header.unmatchedOptions !== undefined && { unmatchedOptions: header.unmatchedOptions }),
   };

@@ -10,6 +10,7 @@ import { layoutRows, newViewOptions } from '../../src/layout/rows.ts';
 import { earlierStartsOf } from '../../src/layout/threads/earlierStarts.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import { createFindings } from '../../src/viewmodel/findings.ts';
+import { overviewOf } from '../../src/viewmodel/overview.ts';
 import { layoutSwimLanes } from '../../src/viewmodel/own/ownLanes.ts';
 import { record } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
@@ -34,6 +35,8 @@ it('shows the rows and findings of the latest start, and keeps the others one cl
   const findings = withoutPauses(createFindings(trace));
   const rejected = (list) => list.filter(({ rule }) => rule === 'unhandled-rejection').map(({ name }) => name);
   expect([rejected(findings.list()), rejected(findings.ofEarlierStarts())]).toEqual([['after'], ['before']]);
+
+  expect(overviewOf(trace, { isPartial: false, damage: null, numbering: '' }).replacedThreads).toBeGreaterThan(0);
 
   const index = new TraceIndex(trace);
   expect(layoutSwimLanes(index, { isPartial: false, damage: null, numbering: '' }, newViewOptions)).toBeNull();

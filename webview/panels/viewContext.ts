@@ -24,8 +24,8 @@ export interface ViewContext {
   readonly asking: Asking;
   readonly ownLanes: OwnLanes;
   readonly showTargets: ShowTargets;
-  /** Call it after each change of the trace. `live`: more changes may follow. */
-  readonly loadStory: (live: boolean) => void;
+  /** Call it after each change of the trace. `live`: more changes may follow. `replacedThreads`: as in the overview. */
+  readonly loadStory: (live: boolean, replacedThreads?: number) => void;
   readonly announcer: Announcer;
   /** For links to items and source locations. */
   readonly links: LinkActions;

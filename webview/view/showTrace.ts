@@ -128,7 +128,7 @@ function startLiveUpdates({ context, area, panels, trace, live, painter, frame }
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
       panels.summaries.refresh(isLive);
-      context.loadStory(isLive);
+      context.loadStory(isLive, overview.replacedThreads ?? 0);
       // Not `paintAll`: resizing the canvases would leave the lanes blank until the next frame.
       painter.paintMinimap();
       frames.request(painter.paintScene);
