@@ -104,7 +104,6 @@ export function activate(context: vscode.ExtensionContext): void {
     registerFileContexts(),
     registerDebugging(debugRuns, autoRuns, context.extensionPath),
     registerQuickFixes(problems, context.extensionUri),
-    registerRunLenses(),
     registerOutputLinks(timelines),
     registerImportEditor(context),
     registerAgentTools(context),
@@ -112,6 +111,8 @@ export function activate(context: vscode.ExtensionContext): void {
       new LastTimings(activeRuns, current, traces, (error) => log().warn(`Could not read the timings: ${error}`)),
       timelines,
     ),
+    // On one line, VS Code shows the lenses of the newest provider first.
+    registerRunLenses(),
     registerStatusItem(activeRuns),
     registerTerminalRecording(context, autoRuns),
     vscode.window.registerCustomEditorProvider(timelineViewType, new TimelineEditor(traces, connectTab), {

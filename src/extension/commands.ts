@@ -26,6 +26,7 @@ import { importedExtensions, openAnyTrace } from './runs/importTrace.ts';
 import { mergeTraces } from './runs/mergeTraces.ts';
 import { pullFromStore } from './runs/pullFromStore.ts';
 import { newestTrace, runCommands, traceOfTarget } from './runs/runCommands.ts';
+import { runOrRestart } from './runs/runOrRestart.ts';
 import type { RunsView } from './runs/runsView.ts';
 import { type RunDependencies, startRun } from './runs/startRun.ts';
 import { appOf } from './subproject.ts';
@@ -110,14 +111,14 @@ function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
 async function runCurrentFile(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
   const file = await currentFile(uri);
   const program = file && (await programOfSource(dependencies.context.asAbsolutePath('dist'), file));
-  if (program) await startRun(program, dependencies);
+  if (program) await runOrRestart(program, dependencies);
 }
 
 async function runApp(dependencies: RunDependencies, uri?: vscode.Uri): Promise<void> {
   const file = uri ?? vscode.window.activeTextEditor?.document.uri;
   const app = appOf(file);
   const runsFile = app === undefined || needsRunner(await vscode.workspace.openTextDocument(file!));
-  await (runsFile ? runCurrentFile(dependencies, uri) : startRun(programOfApp(app), dependencies));
+  await (runsFile ? runCurrentFile(dependencies, uri) : runOrRestart(programOfApp(app), dependencies));
 }
 
 async function openTrace(context: vscode.ExtensionContext): Promise<void> {

@@ -8,6 +8,7 @@ import { isNodeCommand } from '../model/contract/nodeCommand.ts';
 import { outlineCommand } from '../model/texts/commandOutline.ts';
 import { maskCommand } from '../model/texts/secrets.ts';
 import { titleOfProgram, titleOfSeveral } from '../text/runTitle.ts';
+import { titleOfTests } from '../text/testTitle.ts';
 import { pathOf } from './pathOf.ts';
 import { type ListedRun, readRunAt } from './readRun.ts';
 import { saveBeforeRun } from './saveBeforeRun.ts';
@@ -40,12 +41,24 @@ export function programOf(manifest: RunManifest): Program {
   };
 }
 
-/** Equal for the runs of one program. A file is the same program with or without `node`, and from any folder. */
+/**
+ * Equal for the runs of one program. A file is the same program with or without `node` and its switches, and from any folder.
+ * Tests are the same with any options of their runner.
+ */
 export function identityOf({ args, cwd }: Pick<Program, 'args' | 'cwd'>): string {
   const command = outlineCommand(maskCommand(args));
-  const [first = '', ...rest] = isNodeCommand(command[0] ?? '') ? command.slice(1) : command;
+  const tests = titleOfTests(command);
+  if (tests !== null) return JSON.stringify([resolve(cwd, command.at(-1)!), tests]);
+
+  const [first = '', ...rest] = isNodeCommand(command[0] ?? '') ? withoutSwitches(command.slice(1)) : command;
   const isFile = sourceName.test(first) && !first.startsWith('-') && !first.includes('node_modules');
   return JSON.stringify(isFile ? [resolve(cwd, first), ...rest] : [cwd, first, ...rest]);
+}
+
+/** An option with a value stays, because it can select a test, or the port of one of two servers. */
+function withoutSwitches(argsOfNode: readonly string[]): readonly string[] {
+  const operandAt = argsOfNode.findIndex((word) => !word.startsWith('-'));
+  return argsOfNode.filter((word, at) => at >= operandAt || word.includes('='));
 }
 
 /** Undefined if the run or its command is unknown. */

@@ -8,6 +8,9 @@ import { type Program, programOfRun } from './program.ts';
 import { nameOfProject } from './project.ts';
 import type { ListedRun } from './readRun.ts';
 
+/** Keeps the files of two searches apart. */
+const randomPart = /-[\da-f]{6}(?=-(?:failing|passing)$)/;
+
 export function nameOfProgram(program: Program): string {
   return withProject(nameOfProject(program), program.name);
 }
@@ -19,7 +22,7 @@ export function nameOfRun(run: ListedRun, title?: string): string {
   if (program === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
   const project = nameOfProject(program);
   // The two runs of an exploration have the same command.
-  if (isOfSearch(run)) return withProject(project, name.replace(timePrefix, ''));
+  if (isOfSearch(run)) return withProject(project, name.replace(timePrefix, '').replace(randomPart, ''));
   const merged = run.manifest?.merged?.runs.map(({ manifest }) => manifest.command);
   return withProject(project, title ?? titleOfSeveral(program.args, merged) ?? program.name);
 }

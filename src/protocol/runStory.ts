@@ -146,3 +146,8 @@ export interface TrafficLink {
   readonly forward: number;
   readonly back: number;
 }
+
+/** No view says that a run with such a finding has ended normally, whatever its exit code. */
+export function hasErrors(findings: readonly Pick<Finding, 'severity'>[]): boolean {
+  return findings.some(({ severity }) => severity === 'error');
+}

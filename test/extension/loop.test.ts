@@ -1,7 +1,7 @@
 // Run, edit, run again: what the run button starts, restarts, what has changed since the last run, and which search fits.
 
-import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { existsSync, readFileSync } from 'node:fs';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 import { addStoredRun } from '../support/vscode/stored.ts';
@@ -37,6 +37,47 @@ describe('the run button', () => {
     await first.end('words');
     expect((await w.nextRun()).args).toEqual([w.path('slow.ts')]);
     expect([readFileSync(w.path('slow.ts'), 'utf8').split('\n')[0], other.isStopped()]).toEqual(['// edited', false]);
+  });
+
+  it('restarts the run that has loaded the file, and runs another file beside it', async () => {
+    const files = {
+      'server.cjs': "require('fs').appendFileSync('starts', require('./answer.cjs'));\nsetTimeout(() => {}, 120_000);",
+      'answer.cjs': "module.exports = 'a';",
+      'other.cjs': "require('fs').writeFileSync('other', '');",
+    };
+    const w = openWindow({ settings: quiet, files, isLive: true });
+    const starts = () => readFileSync(w.path('starts'), 'utf8');
+    await w.execute('runCurrentFile', w.uri('server.cjs'));
+    await until(starts);
+    await w.execute('showTimeline');
+    const page = await w.timeline();
+    const source = await page.read();
+    await until(async () => {
+      await source.advance();
+      return (await source.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
+    });
+
+    await w.execute('runCurrentFile', w.uri('other.cjs'));
+    await until(() => existsSync(w.path('other')));
+    const { document } = await w.edit('answer.cjs');
+    document.edit({ range: new w.vscode.Range(0, 18, 0, 19), text: 'b' });
+    await w.execute('runCurrentFile');
+    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe('server.cjs (traced)');
+    await until(() => starts() === 'ab');
+  });
+
+  it('does not wait for a run that has no records', async () => {
+    const w = openWindow({ settings: quiet });
+    (await w.startRun('slow.ts')).begin();
+    expect((await w.startRun('report.ts')).args).toEqual([w.path('report.ts')]);
+  });
+
+  it('is the first lens of a line that has times too', async () => {
+    const w = openWindow({ settings: quiet });
+    await (await w.startRun('wrong.ts')).end('wrong', { startedAt: '2100-01-01T00:00:00Z' });
+    const lenses = () => w.vscode.commands.executeCommand('vscode.executeCodeLensProvider', w.uri('wrong.ts'));
+    await until(async () => (await lenses()).some(({ command }) => command.title.includes('1 call')));
+    expect((await lenses())[0].command.title).toContain('Run with Timeline');
   });
 
   it('never has two copies after two clicks', async () => {
@@ -91,6 +132,26 @@ describe('Runs', () => {
     expect([id, w.rows('runs', node)]).toMatchObject([latest, [{ id: first, iconPath: { id: 'pass' } }]]);
   });
 
+  it.each([
+    ['Jest', ['node_modules/jest/bin/jest.js', '--runTestsByPath'], ['node_modules/jest/bin/jest.js', '--ci', '--runTestsByPath']],
+    ['node:test', [], []],
+  ])('keeps one row for a test file of %s when its options change, and another for one of its tests', (runner, before, after) => {
+    const w = openWindow({ settings: quiet });
+    const filter = runner === 'Jest' ? '--testNamePattern=^adds$' : '--test-name-pattern=^adds$';
+    addStoredRun(w.folder, 'words', { ...startedOn(1), command: ['node', ...before, './a.test.js'] });
+    addStoredRun(w.folder, 'report', { ...startedOn(2), command: ['node', '--experimental-vm-modules', ...after, './a.test.js'] });
+    addStoredRun(w.folder, 'invalid', { ...startedOn(3), command: ['node', ...before, filter, './a.test.js'] });
+    expect(w.rows().map(({ node }) => node.earlier.length)).toEqual([0, 1]);
+  });
+
+  it('does not say that a run with an error among its findings has ended normally', async () => {
+    const w = openWindow({ settings: { openTimeline: 'never' } });
+    const file = addStoredRun(w.folder, 'words', startedOn(1));
+    const state = { ...w.state, workspace: new Map([['runFindings', [[`run1 ${file}`, [{ rule: 'deadlock', severity: 'error' }]]]]]) };
+    const [{ iconPath, accessibilityInformation }] = openWindow({ folders: w.folders, state }).rows();
+    expect([iconPath.id, accessibilityInformation.label]).toEqual(['error', expect.stringContaining('ended with errors')]);
+  });
+
   it('selects a new run, but waits until the user shows the view', async () => {
     const w = openWindow({ settings: quiet });
     const tree = w.trees.get('traceConcurrency.runs');
@@ -126,6 +187,21 @@ describe('Find a Failure', () => {
     expect(await searchedArguments(w)).toMatch(/run \.\/cart\.test\.js$/);
   });
 
+  it('gives the searches of two windows different files in the same second', async () => {
+    vi.useFakeTimers({ toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const first = openWindow({ settings: quiet });
+    const outs = new Set();
+    for (const w of [first, openWindow({ settings: quiet, folders: first.folders })]) {
+      void w.execute('findFailure', w.uri('report.ts'));
+      const search = await w.nextProcess();
+      outs.add(search.args[search.args.indexOf('--out') + 1]);
+      search.end(undefined, 2);
+      await w.prompt('explore ended with 2');
+    }
+    expect(outs.size).toBe(2);
+  });
+
   it('says why a server cannot be searched', async () => {
     const w = openWindow({ settings: quiet, files: { 'server.js': 'app.listen(80);' } });
     await w.execute('findFailure', w.uri('server.js'));
@@ -140,4 +216,20 @@ it('Record More… replaces the level of the settings by full detail', async () 
   await w.answer('may come from another machine', 'Run');
   await w.answer('Record More: two words.ts', ['Full detail']);
   expect((await w.nextRun()).args).toEqual(['--level', 'full', 'two words.ts']);
+});
+
+it('Record More… takes the highlighted item if nothing is ticked', async () => {
+  const w = openWindow({ settings: quiet });
+  void w.execute('runAgainWith', w.uri(addStoredRun(w.folder, 'words')));
+  await w.answer('may come from another machine', 'Run');
+  await w.answer('Record More: two words.ts', []);
+  expect((await w.nextRun()).args).toEqual(['--variables', 'two words.ts']);
+});
+
+it('Record More… turns off the only choice when its tick is removed', async () => {
+  const w = openWindow({ settings: { ...quiet, profile: true } });
+  void w.execute('runAgainWith', w.uri(addStoredRun(w.folder, 'words')));
+  await w.answer('may come from another machine', 'Run');
+  await w.answer('Record More: two words.ts', []);
+  expect((await w.nextRun()).args).toEqual(['two words.ts']);
 });

@@ -135,3 +135,12 @@ it('a deadlock is drawn as its cycle, whose lines the finding does not list agai
   expect(await card.innerText()).not.toContain('holds what it got');
   await opened.page.close();
 });
+
+it('the header of a deadlock with the exit code 0 has no check mark', async () => {
+  const file = join(fixture.folder, 'stuck.mjs');
+  writeFileSync(file, 'const a = (async () => { await null; await b; })();\nconst b = (async () => { await null; await a; })();');
+  const opened = await fixture.openTrace((await record([file], { node: process.execPath })).trace);
+  await opened.page.getByRole('heading', { name: 'The program ran into a deadlock' }).waitFor();
+  expect(await opened.page.locator('.status .outcome').textContent()).toBe('ended with errors');
+  expect(await opened.page.locator('.status .icon-error').count()).toBe(1);
+});

@@ -96,6 +96,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     if (now.window !== before.window) loadVisibleExcerpt();
     if (now.rowOptions !== before.rowOptions) frame.element.classList.toggle('own-lanes', now.rowOptions.subject !== undefined);
     if (now.swimLanes !== before.swimLanes) frame.element.classList.toggle('swim-lanes', now.swimLanes !== null);
+    if (now.story !== before.story) panels.status.showStory(now.story);
     if (now.story !== before.story || now.highlightedAction !== before.highlightedAction) painter.paintMinimap();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });

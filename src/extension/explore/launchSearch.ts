@@ -1,5 +1,6 @@
 // Runs `explore` and `replay` with the user's settings. A search has a notification that shows its progress and can cancel it.
 
+import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
@@ -51,7 +52,8 @@ export async function prepareLauncher(program: Program, context: vscode.Extensio
 
 /** Unused paths for a run. */
 export function newPaths({ program, context }: Launcher): { readonly trace: string; readonly schedule: string } {
-  const trace = tracePathInWorkspace(program, context);
+  // The files are written much later, so their absence does not show that no other window has chosen the name.
+  const trace = tracePathInWorkspace(program, context).replace(/\.ctrace$/, `-${randomBytes(3).toString('hex')}.ctrace`);
   return { trace, schedule: trace.replace(/\.ctrace$/, scheduleExtension) };
 }
 

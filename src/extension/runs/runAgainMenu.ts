@@ -31,8 +31,8 @@ const meanings = (): Readonly<Record<string, string>> => ({
   'variables-in': vscode.l10n.t('variables only in these files'),
   instances: vscode.l10n.t('instances are nodes'),
   'node-state': vscode.l10n.t('state of a node'),
-  'message-fields': vscode.l10n.t('value of a message'),
-  'name-field': vscode.l10n.t('name of a message'),
+  'message-fields': vscode.l10n.t('field whose value is shown on each message'),
+  'name-field': vscode.l10n.t('field that names each message'),
   include: vscode.l10n.t('package that counts as your code'),
 });
 
@@ -71,13 +71,22 @@ export async function showRunAgainMenu(
   const items = Object.keys(meanings())
     .flatMap((option) => choose(option, valuesOf(all, option)))
     .map((choice) => withOrigin(itemOf(choice, program, isAmong([...chosen, ...suggested], choice)), overview));
-  const picked = await vscode.window.showQuickPick(items, {
+  let highlighted: ChoiceItem | undefined;
+  const ticked = await vscode.window.showQuickPick(items, {
+    onDidSelectItem(item) {
+      highlighted = item as ChoiceItem;
+    },
     canPickMany: true,
     matchOnDescription: true,
     title: vscode.l10n.t('Record More: {0}', nameOfProgram(program)),
     placeHolder: vscode.l10n.t('Select what to record. The program then runs again.'),
   });
-  if (picked === undefined) return undefined;
+  if (ticked === undefined) return undefined;
+
+  // Removing the last tick is a choice too.
+  const isUntouched = ticked.length === 0 && !items.some((item) => item.picked);
+  const picked = isUntouched ? items.filter((item) => item === highlighted) : ticked;
+  if (isUntouched && picked.length === 0) return undefined;
   return changeOf(
     chosen,
     items.map(({ choice }) => choice),

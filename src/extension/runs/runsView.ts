@@ -7,6 +7,7 @@ import { liveWriters } from '../../host/runFolder/writers.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { hasGeneratedName } from '../../host/traces/tracesFolder.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import { hasErrors } from '../../protocol/runStory.ts';
 import { describeStatus, endingOf } from '../../report/ending.ts';
 import { describeTrigger } from '../../text/describeTrigger.ts';
 import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
@@ -35,8 +36,8 @@ export type RunNode =
       readonly parent?: RunNode | undefined;
     };
 
-/** `elsewhere`: being recorded by another window or by the command line. */
-type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'stopped' | 'failed' | 'unfinished';
+/** `elsewhere`: being recorded by another window or by the command line. `withErrors`: its exit code is 0, but a finding is an error. */
+type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'withErrors' | 'stopped' | 'failed' | 'unfinished';
 
 /** The icons and colors are those of the Testing view. */
 const runStates: Readonly<Record<RunState, { readonly text: string; readonly icon: string; readonly color?: string }>> = {
@@ -44,6 +45,7 @@ const runStates: Readonly<Record<RunState, { readonly text: string; readonly ico
   elsewhere: { text: translatable('recording'), icon: 'loading~spin' },
   paused: { text: translatable('paused'), icon: 'debug-pause', color: 'testing.iconQueued' },
   ended: { text: translatable('ended normally'), icon: 'pass', color: 'testing.iconPassed' },
+  withErrors: { text: translatable('ended with errors'), icon: 'error', color: 'testing.iconFailed' },
   stopped: { text: translatable('stopped'), icon: 'stop-circle', color: 'testing.iconSkipped' },
   failed: { text: translatable('failed'), icon: 'error', color: 'testing.iconFailed' },
   unfinished: { text: translatable('unfinished'), icon: 'issues', color: 'testing.iconErrored' },
@@ -178,7 +180,8 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
     if (ended === undefined) return run.manifest?.trigger === undefined ? 'unfinished' : 'stopped';
     const ending = endingOf(ended);
-    return ending === 'succeeded' ? 'ended' : ending === 'failed' ? 'failed' : 'stopped';
+    if (ending === 'succeeded') return hasErrors(this.#findings.of(run)) ? 'withErrors' : 'ended';
+    return ending === 'failed' ? 'failed' : 'stopped';
   }
 
   /** Called when the view is first shown, because the watchers are not needed before. */
@@ -221,7 +224,7 @@ function runItem(
   const isEarlier = node.parent?.kind === 'run';
   const item = new vscode.TreeItem(isEarlier ? startText(run) : name, node.earlier?.length ? Collapsed : None);
   item.id = run.file;
-  item.contextValue = `run ${state}`;
+  item.contextValue = `run ${state === 'withErrors' ? 'ended' : state}`;
   item.iconPath = (state === 'ended' || state === 'stopped' ? iconOfFindings(findings) : null) ?? iconOf(state);
   item.description = [
     ...countText(findings.length),
@@ -238,7 +241,7 @@ function runItem(
 function iconOfFindings(findings: readonly FindingKind[]): vscode.ThemeIcon | null {
   if (findings.length === 0) return null;
   const has = (severity: FindingKind['severity']): boolean => findings.some((finding) => finding.severity === severity);
-  if (has('error')) return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsErrorIcon.foreground'));
+  if (hasErrors(findings)) return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsErrorIcon.foreground'));
   if (has('warning')) return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsWarningIcon.foreground'));
   return new vscode.ThemeIcon('info', new vscode.ThemeColor('problemsInfoIcon.foreground'));
 }

@@ -1,5 +1,6 @@
 // Answers the requests of Debug This Recording.
 
+import { observationsOf } from '../../analysis/observations.ts';
 import { spotsByFile } from '../../analysis/stepping/breakpoints.ts';
 import { type Moment, momentAt } from '../../analysis/stepping/moment.ts';
 import { recordsOf } from '../../analysis/stepping/objectRecords.ts';
@@ -48,7 +49,10 @@ export function createSteppingSource(current: () => OpenTrace): SteppingSource {
 
 function filesOf(trace: Trace): RecordedFiles {
   const keys = new Map([...loadedKeysOf(trace), ...(valueLogOf(trace)?.recorded.files ?? [])]);
-  const paths = new Set([...Array.from(new Set(trace.sources.file), (file) => trace.strings[file]), ...keys.keys()]);
+  const withSites = Array.from(new Set(trace.sources.file), (file) => trace.strings[file]);
+  // A module without asynchronous code has no sites.
+  const modules = observationsOf(trace, 'moduleRead').map(({ path }) => path);
+  const paths = new Set([...withSites, ...keys.keys(), ...modules]);
   return { cwd: trace.header.cwd, files: Array.from(paths, (path) => ({ path, key: keys.get(path) ?? null })) };
 }
 

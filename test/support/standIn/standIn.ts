@@ -44,7 +44,10 @@ function createLanguages(workspace) {
   const provide = (providers, method: string) => async (uri, range) => {
     const document = await workspace.openTextDocument(uri);
     const matches = ({ scheme, language = document.languageId }) => scheme === uri.scheme && language === document.languageId;
-    return [...providers].flatMap(([selector, provider]) => ([selector].flat().some(matches) ? provider[method](document, range) : []));
+    // VS Code asks the newest provider first.
+    return [...providers]
+      .reverse()
+      .flatMap(([selector, provider]) => ([selector].flat().some(matches) ? provider[method](document, range) : []));
   };
   const commands = {
     'vscode.executeCodeLensProvider': provide(lenses, 'provideCodeLenses'),

@@ -12,7 +12,7 @@ B:                   enter(f)  await(f)                      resume(f)          
 C:                   enter(f)  await(f)`);
   expect(siteTimings(trace).map(timingText)).toEqual([
     '2× waited 40.0 µs in total (max 30.0 µs) · 1 still waiting',
-    '3 calls · ran 20.0 µs and 30.0 µs · waited 10.0 µs and 30.0 µs · 1 still waiting',
+    '3 calls · ran 20.0 µs and 30.0 µs · waited 10.0 µs and 30.0 µs · 1 did not finish',
   ]);
 });
 
@@ -28,7 +28,7 @@ it('shows the 99th percentile instead from a hundred calls on', () => {
     waiting,
   } as const;
   const texts = [99, 100].map((ended) => timingText({ ...timing, ended }).replace(/\s/g, ' '));
-  expect(texts).toEqual(['99 calls · waited 1.00 ms (max 3.00 ms)', '100 calls · waited 1.00 ms (p99 2.00 ms)']);
+  expect(texts).toEqual(['99 calls · waited a median of 1.00 ms (max 3.00 ms)', '100 calls · waited a median of 1.00 ms (p99 2.00 ms)']);
 });
 
 it('marks the await that took the time, and neither a short one nor one that only waits for it', () => {

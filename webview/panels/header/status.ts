@@ -3,6 +3,7 @@
 import type { RunExcerpt } from '../../../src/model/contract/launch.ts';
 import { runDuration } from '../../../src/model/trace/excerpt.ts';
 import { stoodStillNs } from '../../../src/model/trace/standstills.ts';
+import { hasErrors, type RunStory } from '../../../src/protocol/runStory.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { describeTrigger } from '../../../src/text/describeTrigger.ts';
 import { formatCount, formatDuration, formatInstant } from '../../../src/text/format.ts';
@@ -17,6 +18,8 @@ export interface RunStatus {
   readonly element: HTMLElement;
   readonly notice: HTMLElement;
   show(overview: Overview): void;
+  /** @param story - null while the findings are unknown */
+  showStory(story: RunStory | null): void;
   /** @param state - null if the trace is not live */
   showRecordingState(state: LiveState | null): void;
 }
@@ -25,7 +28,8 @@ const maxListedGaps = 100;
 
 export function createRunStatus(project: string): RunStatus {
   let shown: Overview | null = null;
-  const openDetails = (): void => void (shown !== null && showDialog(t('About this run'), ...details(shown)));
+  let story: RunStory | null = null;
+  const openDetails = (): void => void (shown !== null && showDialog(t('About this run'), ...details(withVerdict(shown, story))));
   const title = element('h1', { class: 'run-title' });
   const recording = element('span', { class: 'recording', hidden: true });
   const summary = element('span', { class: 'summary' });
@@ -33,6 +37,9 @@ export function createRunStatus(project: string): RunStatus {
   const values = element('span', { class: 'holds-values', title: valuesText(), hidden: true }, t('values'));
   const noticeText = element('span', { role: 'status' });
   const notice = button({ class: 'notice', title: t('About this run'), hidden: true }, openDetails, icon('information'), noticeText);
+  const showSummary = (): void => {
+    if (shown !== null) replaceChildren(summary, ...summaryOf(withVerdict(shown, story), story?.isFinal === true));
+  };
   return {
     element: element('div', { class: 'run-status' }, title, values, status),
     notice,
@@ -41,12 +48,16 @@ export function createRunStatus(project: string): RunStatus {
       title.textContent = withProject(project, overview.title);
       values.hidden = overview.values === undefined;
       title.title = title.textContent;
-      replaceChildren(summary, ...summaryOf(overview));
+      showSummary();
       const missing = missingDataTexts(overview);
       const text = missing.length > 1 ? `(1/${formatCount(missing.length)}) ${missing[0]}` : (missing[0] ?? '');
       notice.hidden = text === '';
       notice.dataset['state'] = overview.isPartial ? 'part' : 'incomplete';
       if (noticeText.textContent !== text) noticeText.textContent = text;
+    },
+    showStory(newest) {
+      story = newest;
+      showSummary();
     },
     showRecordingState(state) {
       recording.hidden = state === null;
@@ -61,12 +72,22 @@ export function valuesText(): string {
   return t('This trace holds the values of variables, which can be private data.');
 }
 
-function iconOf({ ended, failed, stopped }: Overview): IconName {
-  if (ended === null) return 'information';
-  return failed ? 'error' : stopped ? 'stop' : 'check';
+/** The overview knows only how the program has exited, and a deadlock can exit with the code 0. */
+function withVerdict(overview: Overview, story: RunStory | null): Overview {
+  const hasSucceeded = overview.ended !== null && !overview.failed && !overview.stopped;
+  if (!hasSucceeded || !story?.isFinal || !hasErrors(story.findings)) return overview;
+  return { ...overview, failed: true, ended: overview.isSimulated ? overview.ended : t('ended with errors') };
 }
 
-function summaryOf(overview: Overview): Child[] {
+/** `isChecked`: whether the findings are known. */
+function iconOf({ ended, failed, stopped }: Overview, isChecked: boolean): IconName {
+  if (ended === null) return 'information';
+  if (failed) return 'error';
+  if (stopped) return 'stop';
+  return isChecked ? 'check' : 'information';
+}
+
+function summaryOf(overview: Overview, isChecked: boolean): Child[] {
   const unended = overview.trigger === null ? t('end not recorded') : t('saved while the program ran');
   const [firstLine] = (overview.ended ?? (overview.isImported ? t('imported') : unended)).split('\n', 1);
   const lacksRecords = overview.gaps.length > (overview.unmatchedOptions ?? 0);
@@ -79,7 +100,7 @@ function summaryOf(overview: Overview): Child[] {
     ...(overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview)),
   ];
   return [
-    icon(iconOf(overview)),
+    icon(iconOf(overview, isChecked)),
     element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine),
     // That a run is simulated must be readable in a narrow header, too.
     ...(overview.isSimulated && !lacksRecords ? [] : [' · ', element('span', { class: 'counts' }, facts.join(' · '))]),
