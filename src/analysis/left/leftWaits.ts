@@ -59,6 +59,8 @@ function haveDifferentHolders(trace: Trace, wait: WaitIndex, other: WaitIndex): 
 
 function holdersOf(trace: Trace, { oldest, count, hasMixedHolders }: Alike): HeldBy | null {
   const holders = describeHolders(trace, oldest);
+  if (holders?.isAbandoned && count > 1 && !hasMixedHolders)
+    return { ...holders, message: translatableText('Nothing can settle their promises any more.') };
   if (holders === null || !hasMixedHolders) return holders;
   return {
     ...holders,
