@@ -16,14 +16,18 @@ await once(taken, 'listening');
 const { port } = taken.address();`;
 
 /** The code starts in line 5. */
-async function findingsOf(code: string, ...options: string[]) {
+async function recordFindings(code: string, ...options: string[]) {
   const cwd = makeFolder();
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
   writeFileSync(join(cwd, 'main.mjs'), `${takePort}\n${code}`);
   const { trace } = await record([...options, 'main.mjs'], { node: process.execPath, cwd });
   const findings = collectFindings(loadTrace(trace).trace).filter(({ rule }) => rule !== 'slow-await');
   for (const { message } of findings) expect(translateText(message)).toContain('could not listen');
-  return findings.map(({ severity, rule, location }) => `${severity} ${rule} ${location?.line}`);
+  return findings;
+}
+
+async function findingsOf(code: string, ...options: string[]) {
+  return (await recordFindings(code, ...options)).map(({ severity, rule, location }) => `${severity} ${rule} ${location?.line}`);
 }
 
 const serverOf = (module: string): string => `const server = (await import('node:${module}')).createServer();\n`;
@@ -32,10 +36,40 @@ const retry = `${serverOf('http')}server.listen(port, ${host});
   server.on('error', () => server.listen(0, ${host}, () => server.close()));`;
 const beside = `${serverOf('https')}server.on('error', () => {}).listen(port, ${host});
   const metrics = net.createServer().listen(0, ${host}, () => metrics.close());`;
+const listenElsewhere = `const next = net.createServer().listen(0, ${host}, () => next.close());`;
+const failThen = (listener: string): string => `${serverOf('net')}server.listen(port, ${host}).on('error', ${listener});`;
+const unrelated = `${failThen('() => {}')} setTimeout(() => { ${listenElsewhere} }, 50);`;
+const newServer = failThen(`() => { ${listenElsewhere} }`);
+const thirdServer = `const ports = [port, port, 0];
+  function attempt() { const next = net.createServer().on('error', attempt).listen(ports.shift(), ${host}, () => next.close()); }
+  attempt();`;
+const afterWork = failThen(`async () => { await (await import('node:fs/promises')).stat('.'); setTimeout(() => { ${listenElsewhere} }); }`);
+const sameServerLater = `${failThen('() => {}')} setTimeout(() => server.listen(0, ${host}, () => server.close()), 50);`;
+
+it.each([
+  ['an unrelated server', 'full', 'warning', unrelated],
+  ['an unrelated server', 'watch', 'warning', unrelated],
+  ['a server that the listener of the error starts', 'watch', 'information', newServer],
+  ['a server that the error leads to', 'full', 'information', afterWork],
+  ['the third server of a chain', 'watch', 'information', thirdServer],
+  ['the same server', 'full', 'information', sameServerLater],
+])('if %s listens later at level %s, the severity is %s', async (_, level, severity, code) => {
+  expect(await findingsOf(code, `--level=${level}`)).toEqual([`${severity} listen-failed 6`]);
+});
+
+it.each(['async function', 'function'])('names the %s that has called listen', async (kind) => {
+  const code = `${kind} start() { net.createServer().on('error', () => {}).listen(port, ${host}); }\nstart();`;
+  expect(await recordFindings(code, '--level=full')).toMatchObject([{ name: 'start' }]);
+});
 
 it.each([
   ['an uncaught error', 'uncaught-exception', `${serverOf('http2')}server.listen(port, ${host});`, []],
-  ['a rejection without its message', 'unhandled-rejection', `${serverOf('net')}await once(server.listen(port, ${host}), 'listening');`, ['--no-output']],
+  [
+    'a rejection without its message',
+    'unhandled-rejection',
+    `${serverOf('net')}await once(server.listen(port, ${host}), 'listening');`,
+    ['--no-output'],
+  ],
 ])('%s is one finding, and keeps the rule %s', async (_, rule, code, options) => {
   expect(await findingsOf(code, '--level=full', ...options)).toEqual([`error ${rule} 6`]);
 });

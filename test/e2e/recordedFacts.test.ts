@@ -76,7 +76,8 @@ const inOtherFacts = [
 const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
   'e2e/exploreDeadlocks.test.ts': ['ranOutOfWork'],
-  'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure'],
+  'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure', 'listenErrorEmitted'],
+  'e2e/library.test.ts': ['childOfOtherRun'],
   'e2e/databaseRaces.test.ts': ['commandsOmitted'],
   'e2e/inProgressAtError.test.ts': ['moduleRead'],
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],

@@ -513,12 +513,20 @@ const rows = {
   commandsOmitted: {},
   /** The thread had run out of work before an `exit` listener threw the error that follows. */
   ranOutOfWork: {},
-  /** The `listen` at the site has failed. `address`: a host with a port, or a path. `failure` counts them within the thread. */
-  listenFailed: { failure: 'number', errorCode: 'text', address: 'text' },
+  /** The `listen` at the site has failed. `address`: a host with a port, or a path. `failure` counts them within the thread. `retried`: see below. */
+  listenFailed: { failure: 'number', errorCode: 'text', address: 'text', retried: 'number' },
   /** The error of that failure is the uncaught error or the unhandled rejection before this record. */
   listenErrorThrown: { failure: 'number' },
   /** The `listen` at the site, which was called at `calledNs`, has succeeded after a `listenFailed` of its thread. */
-  listenedAfterFailure: { calledNs: 'time' },
+  listenedAfterFailure: {
+    calledNs: 'time',
+    /** The last failure of the same server, or else the one whose `error` listener has made the call; 0 if there is none. */
+    retried: 'number',
+  },
+  /** The server emits the error of that failure. */
+  listenErrorEmitted: { failure: 'number' },
+  /** The child process has the launch variable of another run, so the tracer has left it alone. */
+  childOfOtherRun: { pid: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

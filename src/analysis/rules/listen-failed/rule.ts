@@ -2,12 +2,13 @@
 
 import type { Observation } from '../../../model/facts/observations.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { SliceIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { pointOfTask } from '../../blocks/blocks.ts';
+import { type Point, pointOfTask, pointOfThread } from '../../blocks/blocks.ts';
 import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
-import { threadHas } from '../../coverage.ts';
+import { decidingHop } from '../../causes/hops.ts';
 import { type Failure, findFailures } from '../../failures/findFailures.ts';
 import { findingId, relatedAt, type Severity } from '../../findings/finding.ts';
 import { hasSucceeded, isProvokedByTest } from '../../findings/provoked.ts';
@@ -19,6 +20,9 @@ type FailedListen = Observation<'listenFailed'>;
 
 const rulesOfFailures = { uncaughtException: 'uncaught-exception', unhandledRejection: 'unhandled-rejection' } as const;
 
+/** How far the causes of a later `listen` are followed. */
+const maxHops = 200;
+
 const headline = (): TranslatableText => translatableText('A server could not listen');
 
 export const listenFailed: Rule = {
@@ -27,7 +31,7 @@ export const listenFailed: Rule = {
   help: [
     'A call of `listen` has failed, usually because another process has its port. That is often an earlier copy of the same program, which goes on answering with the old code. The failure can go unnoticed: Express 5 passes the error to the callback of `listen`, and a callback that ignores its argument reports a success.',
     'The rule covers the servers of `node:net`, `node:http`, `node:https` and `node:http2`, and frameworks that use them, such as Express and Fastify. If the error is not caught, the finding has the same text, but belongs to `uncaught-exception` or `unhandled-rejection`.',
-    'The finding is an error if the run has failed with an exit code, and otherwise a warning. It is information if the thread calls `listen` with success after it has got the error, or if a passing test provoked it. Nothing is reported if a package fails on a further address of a port that the thread serves, as Fastify does for `localhost` without IPv6.',
+    'The finding is an error if the run has failed with an exit code, and otherwise a warning. It is information if a retry succeeds, or if a passing test provoked it. A retry is a `listen` of the same server, or one that the error has caused. At level `watch` and under a debugger, a new server counts only if the `error` listener itself starts it. Nothing is reported if a package fails on a further address of a port that the thread serves, as Fastify does for `localhost` without IPv6.',
     'A host name that cannot be resolved, and the line of a worker of `node:cluster`, are seen only at level `full` and without a debugger. UDP sockets are not covered.',
   ].join('\n\n'),
   severity: 'error',
@@ -84,8 +88,9 @@ function portOf(address: string): string | undefined {
 
 function describeListen(trace: Trace, row: FailedListen, thrown: Failure | undefined): Found {
   const { task, source, timeNs, address, errorCode } = row;
+  const nearest = nearestUserCode(trace, task, timeNs);
   // Fastify calls `listen` later, when its plugins are ready.
-  const location = sourceLocation(trace, source || sourceBehind(trace, task, timeNs)) ?? nearestUserCode(trace, task, timeNs).location;
+  const location = sourceLocation(trace, source || sourceBehind(trace, task, timeNs)) ?? nearest.location;
   const retry = thrown === undefined ? findRetry(trace, row) : undefined;
   const severity = retry === undefined ? (thrown?.severity ?? severityOf(trace, row)) : 'information';
   const isTaken = errorCode === 'EADDRINUSE';
@@ -95,7 +100,7 @@ function describeListen(trace: Trace, row: FailedListen, thrown: Failure | undef
   return {
     id: findingId('listenFailed', location, `${errorCode} ${severity}`),
     severity,
-    name: trace.strings[trace.tasks.name[task]],
+    name: trace.strings[trace.sources.name[source]] || nearest.name || trace.strings[trace.tasks.name[task]],
     location,
     count: 1,
     evidence: [{ kind: 'task', index: task }],
@@ -112,14 +117,35 @@ function describeListen(trace: Trace, row: FailedListen, thrown: Failure | undef
   };
 }
 
-/** The error is emitted after the block that has failed. A server that was started by then is no answer to it. Level `watch` has no exact blocks. */
-function findRetry(trace: Trace, { task, timeNs }: FailedListen): Observation<'listenedAfterFailure'> | undefined {
-  const { tasks, slices } = trace;
-  const block = threadHas(trace, tasks.thread[task], 'level full') ? pointOfTask(trace, task, timeNs)?.block : undefined;
-  const emittedNs = Math.max(timeNs, block === undefined ? 0 : slices.endNs.at(block));
-  return observationsOf(trace, 'listenedAfterFailure').find(
-    (row) => tasks.thread[row.task] === tasks.thread[task] && row.calledNs > emittedNs,
-  );
+/** A successful `listen` of the same server, or one that the error has caused. Each attempt of a chain is answered by its last one. */
+function findRetry(trace: Trace, row: FailedListen): Observation<'listenedAfterFailure'> | undefined {
+  const { thread } = trace.tasks;
+  const isOfThread = ({ task }: Observation): boolean => thread[task] === thread[row.task];
+  const attempts = attemptsFrom(row, observationsOf(trace, 'listenFailed').filter(isOfThread));
+  const emitted = observationsOf(trace, 'listenErrorEmitted').filter((each) => isOfThread(each) && attempts.has(each.failure));
+  const emittingBlocks = new Set(emitted.map(({ task, timeNs }) => pointOfTask(trace, task, timeNs)?.block));
+  return observationsOf(trace, 'listenedAfterFailure')
+    .filter(isOfThread)
+    .find(
+      ({ retried, calledNs }) =>
+        attempts.has(retried) || isCausedBy(trace, pointOfThread(trace, thread[row.task], calledNs), emittingBlocks),
+    );
+}
+
+/** The numbers of a failure, and of the retries of it that have failed too. */
+function attemptsFrom(first: FailedListen, ofThread: readonly FailedListen[]): ReadonlySet<number> {
+  const attempts = new Set([first.failure]);
+  for (const { failure, retried } of ofThread) if (attempts.has(retried)) attempts.add(failure);
+  return attempts;
+}
+
+function isCausedBy(trace: Trace, start: Point | null, blocks: ReadonlySet<SliceIndex | undefined>): boolean {
+  let point = start ?? undefined;
+  for (let hops = 0; point !== undefined && blocks.size > 0 && hops < maxHops; hops++) {
+    if (blocks.has(point.block)) return true;
+    point = decidingHop(trace, point);
+  }
+  return false;
 }
 
 function severityOf(trace: Trace, { task, timeNs }: FailedListen): Severity {

@@ -1,5 +1,6 @@
 // Records each `listen` that fails, whether its error is thrown in the end, and the servers that listen afterwards.
 
+import type { FieldsOf } from '../../../model/facts/observations.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, isObject } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
@@ -11,37 +12,52 @@ const maxRecords = 1000;
 
 export const failedListens: Feature = { name: 'failed servers', level: 'watch', start: followListens };
 
-function followListens({ recorder, registry, stacks }: Tracer): Listening {
-  /** By server: when its `listen` was called, until that has succeeded or failed. */
-  const pending = new SafeWeakMap<object, number>();
-  /** By error: the number of its failure. */
+function followListens({ recorder, registry, resources, stacks }: Tracer): Listening {
+  /** By server: its call of `listen`, until that has succeeded or failed. */
+  const pending = new SafeWeakMap<object, FieldsOf<'listenedAfterFailure'>>();
+  /** By error, and by server: the number of its last failure. */
   const failures = new SafeWeakMap<object, number>();
   const counts = { failures: 0, successes: 0 };
   const siteOf = (server: object): number => stacks.siteOf(registry.of(server)?.origin?.[0]);
 
   function onFailure(server: object, error: unknown): void {
     const errorCode = dataProperty(error, 'code');
+    const retried = pending.get(server)?.retried ?? 0;
     if (!isObject(error) || typeof errorCode !== 'string' || !pending.delete(server)) return;
     if (counts.failures === maxRecords) return void refuse('details');
     failures.set(error, ++counts.failures);
-    recorder.observe('listenFailed', siteOf(server), { failure: counts.failures, errorCode, address: addressOf(error) });
+    failures.set(server, counts.failures);
+    recorder.observe('listenFailed', siteOf(server), { failure: counts.failures, errorCode, address: addressOf(error), retried });
+  }
+
+  const failureOf = (value: unknown): number | undefined => (isObject(value) ? failures.get(value) : undefined);
+
+  /** Node.js emits the error in a tick whose arguments are the server and the error. Level `watch` has no other sign of that. */
+  function failureOfTick(): number | undefined {
+    return counts.failures === 0 ? undefined : failureOf(dataProperty(dataProperty(resources.current(), 'args'), '1'));
+  }
+
+  function onErrorEvent(emitter: object, error: unknown): void {
+    // Node.js publishes neither a host name that can't be resolved, nor the failure of a cluster's worker.
+    onFailure(emitter, error);
+    const failure = failureOf(error);
+    if (failure !== undefined && failure === failureOf(emitter)) recorder.observe('listenErrorEmitted', 0, { failure });
   }
 
   function onThrown(error: unknown): void {
-    const failure = isObject(error) ? failures.get(error) : undefined;
+    const failure = failureOf(error);
     if (failure !== undefined) recorder.observe('listenErrorThrown', 0, { failure });
   }
 
   return {
-    listenCalled: (server) => pending.set(server, recorder.now()),
+    listenCalled: (server) => pending.set(server, { calledNs: recorder.now(), retried: failureOf(server) ?? failureOfTick() ?? 0 }),
     listenFailed: onFailure,
-    // Node.js publishes neither a host name that can't be resolved, nor the failure of a cluster's worker.
-    emitting: (_resource, emitter, event, args) => event === 'error' && onFailure(emitter, args[1]),
+    emitting: (_resource, emitter, event, args) => event === 'error' && onErrorEvent(emitter, args[1]),
     serverListening(server) {
-      const calledNs = pending.get(server);
+      const call = pending.get(server);
       pending.delete(server);
-      if (calledNs === undefined || counts.failures === 0) return;
-      if (counts.successes++ < maxRecords) recorder.observe('listenedAfterFailure', siteOf(server), { calledNs });
+      if (call === undefined || counts.failures === 0) return;
+      if (counts.successes++ < maxRecords) recorder.observe('listenedAfterFailure', siteOf(server), call);
     },
     uncaughtException: onThrown,
     unhandledRejection: onThrown,
