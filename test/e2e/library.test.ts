@@ -99,6 +99,12 @@ it('has the calls of the program under coverage, and within a traced caller', as
   expect([...(await openTrace(trace)).tasks()].map(({ name }) => name)).not.toContain('inner');
 });
 
+it('is listed in the trace of its caller as one process with a run of its own', async () => {
+  const source = `require('node:fs').writeFileSync('app.cjs', 'setTimeout(() => {}, 2500);'); require(${library}).record(['app.cjs']);`;
+  const { trace } = await recordSource('caller.cjs', source);
+  expect((await openTrace(trace)).missing()).toEqual([expect.stringMatching(/cli\.cjs run .* belongs to another recording/)]);
+});
+
 it('returns arrays and objects of the realm that has loaded it, as a test in Jest needs', async () => {
   const context = createContext({ process, Buffer, structuredClone, TextDecoder, TextEncoder, performance });
   const module = { exports: {} as { openTrace: typeof openTrace } };

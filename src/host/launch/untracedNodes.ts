@@ -5,7 +5,7 @@ import { reportSuffix } from '../../model/contract/holders.ts';
 import type { UntracedNode } from '../../model/contract/launch.ts';
 import { isNodeCommand } from '../../model/contract/nodeCommand.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import { isPartOfRun } from '../runFolder/writers.ts';
+import { isPartOfOtherRun, isPartOfRun } from '../runFolder/writers.ts';
 import { listPids, readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
@@ -84,7 +84,8 @@ export class UntracedNodes {
     const count = this.#sightings.get(pid)?.count ?? 0;
     if (count >= minSightings || (count === 0 && this.#sightings.size >= maxListed)) return;
     const node = describeNode(pid);
-    if (node !== null) this.#sightings.set(pid, { ...node, count: count + 1 });
+    // The tracer records the child with which another run begins.
+    if (node !== null && !isPartOfOtherRun(pid, this.#runId)) this.#sightings.set(pid, { ...node, count: count + 1 });
   }
 
   #forget(writers: ReadonlySet<number>): void {

@@ -50,6 +50,12 @@ export function isPartOfRun(pid: number, runId: string): boolean | null {
   );
 }
 
+/** Whether the environment of a process names another run. False if it can't be read. */
+export function isPartOfOtherRun(pid: number, runId: string): boolean {
+  const launch = readEnvironment(pid)?.find((variable) => variable.startsWith(`${launchVariable}=`));
+  return launch !== undefined && !launch.includes(JSON.stringify(runId));
+}
+
 export function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);

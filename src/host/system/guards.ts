@@ -43,7 +43,7 @@ export interface ScriptGuard {
 
 /** As {@link guardWithScript}. */
 export function startScriptGuard(script: string, argument: string): ScriptGuard {
-  const pipe = hasProcessGroups ? startGuard('read -r line || exec "$@"', [process.execPath, script, argument]).stdin : null;
+  const pipe = hasProcessGroups ? startGuard('read -r line || exec "$GUARD_NODE" "$@"', [script, argument]).stdin : null;
   return { pipe, release: () => void pipe?.end('\n') };
 }
 
@@ -51,7 +51,8 @@ export function startScriptGuard(script: string, argument: string): ScriptGuard 
 function startGuard(script: string, args: readonly string[]): ChildProcess {
   const guard = spawn('/bin/sh', ['-c', script, 'trace-concurrency', ...args], {
     cwd: '/',
-    env: { PATH: process.env.PATH, ELECTRON_RUN_AS_NODE: '1' },
+    // With Node.js among its arguments, a trace of this process would take the shell for an untraced Node.js process.
+    env: { PATH: process.env.PATH, ELECTRON_RUN_AS_NODE: '1', GUARD_NODE: process.execPath },
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
   });

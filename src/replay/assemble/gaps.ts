@@ -71,7 +71,8 @@ function describeSilence(silence: SilentEnd | null): string {
   return silence === null ? '' : ` Its event loop may have been blocked since ${seconds(silence.startNs)}, as by an endless loop.`;
 }
 
-function describeUntraced({ pid, name, isProven }: UntracedProcess): string {
+function describeUntraced({ pid, name, isProven, reason }: UntracedProcess): string {
+  if (reason === 'otherRun') return `Process ${pid} (${name}) belongs to another recording, so it and its children are not in this trace.`;
   return isProven
     ? `Process ${pid} (${name}) was not traced: the tracer could not be loaded into it, or could not write to the folder of the run.`
     : `Process ${pid} (${name}) has no records in this part of the run. It may have some at another time, or may not be traced.`;
@@ -109,13 +110,14 @@ export function describeGaps(
   const expiredSamples = samplers[0]?.gaps.byReason.get('expired');
   if (expiredSamples !== undefined)
     gaps.push(`CPU usage and memory before ${seconds(expiredSamples.toNs)} were ${gapDescriptions.expired.text}.`);
-  gaps.push(...untraced.slice(0, maxGaps).map(describeUntraced));
+  const missing = untraced.filter(({ reason }) => reason !== 'watcher');
+  gaps.push(...missing.slice(0, maxGaps).map(describeUntraced));
   gaps.push(...describeLimits(threads.map(({ replay }) => replay.node.refusals)));
   const notes = [...new Set(threads.flatMap(({ replay }) => [...replay.notes]))];
   gaps.push(...notes.slice(0, maxNotes));
   if (notes.length > maxNotes) gaps.push(`${notes.length - maxNotes} more notes from the tracer are in the trace as marks.`);
   if (threads.length === 0 && manifest.expired === undefined && manifest.excerpt === undefined && !live)
     gaps.push(`Nothing was recorded for ${manifest.command.join(' ') || 'the program'}.`);
-  const count = gaps.length + Math.max(0, untraced.length - maxGaps);
+  const count = gaps.length + Math.max(0, missing.length - maxGaps);
   return count <= maxGaps ? gaps : [...gaps.slice(0, maxGaps), `${count - maxGaps} more gaps are not listed.`];
 }

@@ -11,6 +11,8 @@ export interface UntracedProcess {
   readonly name: string;
   /** If not, it may have records outside of the trace: it is still starting, or has ended before an excerpt. */
   readonly isProven: boolean;
+  /** Set if nothing has gone wrong: it is the watcher of Node.js, which runs no code of the user, or it belongs to another run. */
+  readonly reason?: 'watcher' | 'otherRun';
 }
 
 /** Commands that run another command. */
@@ -30,12 +32,27 @@ export function findUntraced(
   isWhole: boolean,
 ): readonly UntracedProcess[] {
   const parents = new Set([...threads.map(({ header }) => header.parentPid), ...untraced.map(({ parentPid }) => parentPid)]);
-  const spawned = unmatchedSpawns
-    .filter(({ spawn, timeNs }) => spawn.id > 0 && runsNode(spawn.name) && !parents.has(spawn.id) && timeNs > (expired?.lastStartNs ?? -1))
-    .map(({ spawn }) => ({ pid: spawn.id, name: spawn.name, isProven: isWhole }));
+  const ofOtherRuns = new Set(threads.flatMap(({ replay }) => [...replay.node.childrenOfOtherRuns]));
+  const spawned = unmatchedSpawns.flatMap(({ spawn: { id: pid, name }, timeNs }): UntracedProcess[] => {
+    if (ofOtherRuns.has(pid)) return [{ pid, name, isProven: true, reason: 'otherRun' }];
+    const isMissing = pid > 0 && runsNode(name) && !parents.has(pid) && timeNs > (expired?.lastStartNs ?? -1);
+    return isMissing ? [{ pid, name, isProven: isWhole }] : [];
+  });
   const pids = new Set(spawned.map(({ pid }) => pid));
   const seenByLauncher = untraced.filter(({ pid, name }) => !pids.has(pid) && runsNode(name));
-  return [...spawned, ...seenByLauncher.map(({ pid, name }) => ({ pid, name, isProven: true }))];
+  const seen = seenByLauncher.map(({ pid, name }): UntracedProcess => {
+    const isWatcher = parents.has(pid) && hasWatchOption(name);
+    return { pid, name, isProven: true, ...(isWatcher && { reason: 'watcher' }) };
+  });
+  return [...spawned, ...seen];
+}
+
+/** In `node tool.js --watch`, the option is that of the script. A word after an option may be its value. */
+function hasWatchOption(command: string): boolean {
+  const words = command.split(/\s+/);
+  const watchAt = words.findIndex((word) => /^--watch(?:-path)?(?:=|$)/.test(word));
+  const scriptAt = words.findIndex((word, at) => at > 0 && !word.startsWith('-') && !/^-[^=]*$/.test(words[at - 1]));
+  return watchAt > 0 && (scriptAt < 0 || watchAt < scriptAt);
 }
 
 /** For example `node x.js`, `/usr/bin/env -i node x.js` and `sh -c node x.js`, but not `node --version`, which runs no program. */

@@ -72,6 +72,9 @@ export class NodeFacts {
   /** Empty in the traces of versions before 0.8.0. */
   tracerVersion = '';
 
+  /** The pids of the children that the tracer has left to another run. */
+  readonly childrenOfOtherRuns: Set<number> = new Set();
+
   /** Whether a signal has ended it, and it has lived on only for its heap snapshot. */
   hasStopSignal = false;
   /** How much each limit of the tracer has left out. */
@@ -119,6 +122,7 @@ export class NodeFacts {
       return true;
     }
     if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
+    else if (observation.kind === 'childOfOtherRun') this.childrenOfOtherRuns.add(observation.pid);
     else if (observation.kind === 'packagesRecorded') this.isDeep = true;
     else if (observation.kind === 'tracerVersion') this.tracerVersion = this.#clean(observation.version.slice(0, maxNameLength));
     else if (observation.kind === 'limitReached') this.refusals[observation.limit] = observation.count;

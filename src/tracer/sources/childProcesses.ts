@@ -29,6 +29,9 @@ type AddTracer = (options: SpawnOptions) => string[];
 /** @returns the command line as it is recorded */
 type Describe = (options: SpawnOptions) => string;
 
+/** Records whether the environment of a child is that of another run. */
+type NoteOtherRun = (pid: number, envPairs: readonly string[]) => void;
+
 interface SpawnOptions {
   readonly file?: unknown;
   readonly args?: unknown;
@@ -46,8 +49,11 @@ export const childSource: Feature = { name: 'child processes', level: 'watch', s
 function installChildProcesses({ recorder, contract }: Tracer): void {
   const addTracer: AddTracer = (options) => addTracerToPairs(options, contract);
   const describe: Describe = (options) => describeCommand(options, contract.recordsArguments === true);
-  guarded('child processes', () => patchSpawn(recorder, addTracer, describe));
-  guarded('child processes', () => patchSpawnSync(recorder, addTracer, describe));
+  const noteOtherRun: NoteOtherRun = (pid, envPairs) => {
+    if (envPairs.some((pair) => isOfOtherRun(pair, contract))) recorder.observe('childOfOtherRun', 0, { pid });
+  };
+  guarded('child processes', () => patchSpawn(recorder, addTracer, describe, noteOtherRun));
+  guarded('child processes', () => patchSpawnSync(recorder, addTracer, describe, noteOtherRun));
   intercept(process, 'execve', (execve, self, args) => {
     recorder.flush();
     const environment = args[2] === undefined ? process.env : args[2];
@@ -59,7 +65,7 @@ function installChildProcesses({ recorder, contract }: Tracer): void {
   });
 }
 
-function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe): void {
+function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe, noteOtherRun: NoteOtherRun): void {
   intercept(processHandles(), 'spawn', (spawn, handle: ProcessHandle, args) => {
     if (recorder.isSuppressed) return Reflect.apply(spawn, handle, args) as unknown;
     // Newer Node.js versions pass separate arguments instead of options: file, args, cwd, environment, …
@@ -74,7 +80,11 @@ function patchSpawn(recorder: Recorder, addTracer: AddTracer, describe: Describe
       handle,
       isOptions ? [withEnvironment(options, envPairs)] : args.slice(0, 3).concat([envPairs], args.slice(4)),
     );
-    if (error === 0) guarded('child processes', () => recordSpawn(recorder, time, handle, describe(options)));
+    if (error !== 0) return error;
+    guarded('child processes', () => {
+      recordSpawn(recorder, time, handle, describe(options));
+      noteOtherRun(handle.pid ?? 0, envPairs);
+    });
     return error;
   });
 }
@@ -113,18 +123,20 @@ interface SyncResult {
 }
 
 /** Patches the native function that `spawnSync`, `execSync` and `execFileSync` call. Only `process.binding` gives access to it. */
-function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe): void {
+function patchSpawnSync(recorder: Recorder, addTracer: AddTracer, describe: Describe, noteOtherRun: NoteOtherRun): void {
   const binding = bindingWithoutWarning('spawn_sync');
   intercept(binding, 'spawn', (spawn, self, args: [SpawnOptions]) => {
     if (recorder.isSuppressed) return Reflect.apply(spawn, self, args) as SyncResult;
     const options = args[0];
     const time = recorder.now();
-    const result = Reflect.apply(spawn, self, [withEnvironment(options, addTracer(options))]) as SyncResult;
+    const envPairs = addTracer(options);
+    const result = Reflect.apply(spawn, self, [withEnvironment(options, envPairs)]) as SyncResult;
     guarded('child processes', () => {
       const { pid = 0, status, signal, error } = result;
       if (pid === 0) return;
       const command = describe(options);
       recorder.begin(command.length).spawnProcess(time, pid, command);
+      noteOtherRun(pid, envPairs);
       recordExit(recorder, pid, status, signal);
       if (error === undefined) noteKilled(recorder, pid, command, signal);
     });

@@ -110,6 +110,15 @@ B:            b
   });
 
   it.each([
+    ['node --watch server.js', 0],
+    ['node --import tsx --watch-path=src server.js', 0],
+    ['node tool.js --watch server.js', 1],
+  ])('for the parent "%s" of a traced process, reports %i gaps', (name, gaps) => {
+    const server = segmentOf({ pid: 81, parentPid: 80 }, (records) => records.end(300, 0, 0));
+    expect(replay({ ...testManifest, untraced: [{ pid: 80, parentPid: 1, name }] }, [server]).header.gaps).toHaveLength(gaps);
+  });
+
+  it.each([
     ['may still be starting', { savedNs: 200 }],
     ['may have ended before the excerpt', { excerpt: { fromNs: 150, toNs: 300, runNs: 300 } }],
   ])('does not call a process untraced that %s', (_, part) => {
