@@ -3,10 +3,10 @@
 // V8 executes cached code after checking only its version, its flags and the length of the source. So an entry contains the source,
 // and the code twice: comparing bytes detects more than a checksum does, in a fraction of the time that JavaScript needs for one.
 
-import { join } from 'node:path';
 import { contentKey } from '../../model/contentKey.ts';
 import type { CachedBundle } from '../../model/contract/launch.ts';
 import { fstatUnobserved } from '../base/fstatUnobserved.ts';
+import { join } from '../base/joinPath.ts';
 import { closeSync, openSync } from '../base/originalFs.ts';
 import { readCacheFile, readExactly, writeCacheFile, writeParts } from './cacheFiles.ts';
 import { type BundleBody, runBundle } from './tracerBundle.ts';

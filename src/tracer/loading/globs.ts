@@ -3,7 +3,7 @@
 // That of Node.js draws random numbers when it is first used. If the tracer used it, a recorded replay would get other seeded numbers
 // than a plain one.
 
-import { join } from 'node:path';
+import { join } from '../base/joinPath.ts';
 import { LazyBundle } from './lazyBundle.ts';
 
 let bundle: LazyBundle<{ matchesGlob(path: string, glob: string): boolean }> | undefined;

@@ -5,13 +5,14 @@
 
 import type { LoadFnOutput } from 'node:module';
 import { builtinModules, type ResolveFnOutput, type ResolveHookContext, type ResolveHookSync } from 'node:module';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { attempt } from '../../model/attempt.ts';
 import { isJsxFile, isTypeScriptFile } from '../../model/source/typeScript.ts';
 import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { guarded } from '../base/guard.ts';
+import { join } from '../base/joinPath.ts';
 import { Module } from '../base/nodeModules.ts';
 import { realpathSync, statSync } from '../base/originalFs.ts';
 import { intercept } from '../base/patch.ts';

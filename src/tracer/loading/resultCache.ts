@@ -2,9 +2,9 @@
 //
 // The program executes what an entry contains. So an entry counts only if no other user could have written it, and if its checksum matches.
 
-import { join } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { contentKey } from '../../model/contentKey.ts';
+import { join } from '../base/joinPath.ts';
 import { readCacheFile, readExactly, writeCacheFile, writeParts } from './cacheFiles.ts';
 
 /** A list of texts. No method throws. */

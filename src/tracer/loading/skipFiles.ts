@@ -3,11 +3,12 @@
 // With `"skipFiles": ["${workspaceFolder}/lib/**"]` in /shop/.vscode/launch.json, /shop/lib/bus.ts is skipped, and /shop/main.ts is not.
 // The nearest launch.json above a file decides, so the answer is the same however the program was started.
 
-import { dirname, isAbsolute, join, relative } from 'node:path';
+import { dirname, isAbsolute, relative } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { parseJsonWithComments } from '../../model/texts/jsonFile.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
+import { join } from '../base/joinPath.ts';
 import { existsSync } from '../base/originalFs.ts';
 import { matchesGlob } from './globs.ts';
 import { readRegularFile } from './sourceMap.ts';

@@ -1,9 +1,10 @@
 // The steps from a source to the code that runs, with their bundles and caches. None of them is recorded, and none throws into the program.
 
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import type { Site } from '../../model/facts/sites.ts';
 import { isJsxFile, type ModuleFormat } from '../../model/source/typeScript.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
+import { join } from '../base/joinPath.ts';
 import { util } from '../base/nodeUtil.ts';
 import { addDeepPackages, getsProbes } from './deepPackages.ts';
 import { locateGlobs } from './globs.ts';

@@ -1,12 +1,13 @@
 // The files whose values `--variables` records, and the spots of their functions, which are read only when a function runs.
 
 import { isBuiltin } from 'node:module';
-import { dirname, join, sep } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
+import { join } from '../base/joinPath.ts';
 import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import { matchesGlob } from './globs.ts';

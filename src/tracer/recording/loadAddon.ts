@@ -1,8 +1,9 @@
 // Loads the native addon for this platform, if there is one and it passes its self-test.
 
 import { existsSync } from 'node:fs';
-import { dirname, join, toNamespacedPath } from 'node:path';
+import { dirname, toNamespacedPath } from 'node:path';
 import { threadId } from 'node:worker_threads';
+import { join } from '../base/joinPath.ts';
 import { closeSync, openSync, readSync } from '../base/originalFs.ts';
 import type { Addon } from './mapping.ts';
 import { passesSelfTest } from './selfTest.ts';

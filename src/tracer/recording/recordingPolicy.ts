@@ -1,10 +1,10 @@
 // Decides when a thread drops records (recording paused, rate limit) and when it rotates its file, and deletes the oldest files of the run.
 
-import { join } from 'node:path';
 import { parseSegmentFileName, pauseFileName, type RecordingLimits } from '../../model/contract/launch.ts';
 import { endOfKeptTime, expiredFiles, fullFileBytes, maxFileBytes, type SegmentOnDisk } from '../../model/stored/segmentLimits.ts';
 import type { GapReason } from '../../model/vocabulary.ts';
 import { preserveStatValues } from '../base/fstatUnobserved.ts';
+import { join } from '../base/joinPath.ts';
 import { lstatSync, readdirSync, statSync } from '../base/originalFs.ts';
 import { removeUnobserved } from '../base/removeUnobserved.ts';
 

@@ -1,9 +1,10 @@
 // A thread's segment file: keeps it open, appends frames, and reserves space after them, so that a loss can be reported on a full disk.
 
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { frameHeaderBytes, segmentHeader, segmentHeaderBytes } from '../../model/stored/segment.ts';
 import { fstatUnobserved, preserveStatValues } from '../base/fstatUnobserved.ts';
+import { join } from '../base/joinPath.ts';
 import { closeSync, ftruncateSync, readFileSync, writeSync } from '../base/originalFs.ts';
 import { createSegment, type Descriptors, type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';
 import { openUntrusted } from './openUntrusted.ts';

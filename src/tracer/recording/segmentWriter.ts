@@ -2,9 +2,9 @@
 //
 // It chooses how to write the records, starts and ends gaps, and rotates the file. Each of these replaces the frame writer.
 
-import { join } from 'node:path';
 import { type RecordingLimits, type SegmentName, segmentFileName } from '../../model/contract/launch.ts';
 import { codeOf, type GapReason, gapReasons } from '../../model/vocabulary.ts';
+import { join } from '../base/joinPath.ts';
 import { requireStack } from '../base/stackOverflow.ts';
 import { BufferedFrameWriter } from './bufferedFrameWriter.ts';
 import { DiscardedFrameWriter } from './discardedFrameWriter.ts';

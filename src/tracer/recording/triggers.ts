@@ -1,9 +1,9 @@
 // Reports the events that make the launcher save a trace. The thread only creates a small file, so it never waits for the trace.
 
-import { join } from 'node:path';
 import { type RecordingLimits, textLimit } from '../../model/contract/launch.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
 import type { Clock } from '../base/clock.ts';
+import { join } from '../base/joinPath.ts';
 import { closeSync, openSync, symlinkSync, writeSync } from '../base/originalFs.ts';
 import { removeUnobserved } from '../base/removeUnobserved.ts';
 

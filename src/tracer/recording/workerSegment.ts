@@ -1,9 +1,9 @@
 // Completes the segment of a worker that was terminated: its creator writes the records in the worker's buffer, and the last record.
 
-import { join } from 'node:path';
 import { segmentFileName } from '../../model/contract/launch.ts';
 import { type FrameHeader, frameHeaderBytes, readFrameHeader, writeFrameHeader } from '../../model/stored/segment.ts';
 import { RecordWriter } from '../../model/wire/recordWriter.ts';
+import { join } from '../base/joinPath.ts';
 import { closeSync, ftruncateSync, readSync, writeSync } from '../base/originalFs.ts';
 import { frameBytes } from './frameWriter.ts';
 import { type FileIdentity, nodeDescriptors, reopenSegment } from './openSegment.ts';

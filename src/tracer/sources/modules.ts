@@ -1,6 +1,6 @@
 // The source of the events of loading. It connects the loader, which rewrites the program's files, to the recorder.
 
-import { dirname, isAbsolute, join } from 'node:path';
+import { dirname, isAbsolute } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import type { LaunchContract } from '../../model/contract/launch.ts';
 import { preparingFileName } from '../../model/contract/preparing.ts';
@@ -8,6 +8,7 @@ import type { Site } from '../../model/facts/sites.ts';
 import { autoInstances } from '../../model/trace/survey.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { guarded } from '../base/guard.ts';
+import { join } from '../base/joinPath.ts';
 import { installLoading, type Loading } from '../loading/installLoading.ts';
 import type { ModuleScope } from '../loading/moduleScope.ts';
 import { skipFiles } from '../loading/skipFiles.ts';

@@ -1,7 +1,7 @@
 // The parts of the tracer for a process that was already running: instruments loaded code, notes what is missing, and detaches.
 
 import type { Debugger, Session } from 'node:inspector';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { clearInterval, setInterval } from 'node:timers';
 import { fileURLToPath } from 'node:url';
 import { detachFileName, runtimeGlobal } from '../../../model/contract/launch.ts';
@@ -9,6 +9,7 @@ import type { Edit, Instrumentation } from '../../../model/source/edits.ts';
 import { applyEdits } from '../../../model/source/edits.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { guarded } from '../../base/guard.ts';
+import { join } from '../../base/joinPath.ts';
 import { existsSync } from '../../base/originalFs.ts';
 import type { Loading } from '../../loading/installLoading.ts';
 import type { Recorder } from '../../recording/recorder.ts';

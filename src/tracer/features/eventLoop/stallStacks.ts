@@ -1,6 +1,6 @@
 // Records which line ran during a stall of the main thread, from the samples of the addon's watchdog.
 
-import { dirname, join, sep, toNamespacedPath } from 'node:path';
+import { dirname, sep, toNamespacedPath } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import {
@@ -12,6 +12,7 @@ import {
   timeBesideBusiest,
 } from '../../../model/contract/stackSamples.ts';
 import { guarded } from '../../base/guard.ts';
+import { join } from '../../base/joinPath.ts';
 import type { ErrorPlace } from '../../loading/errorPlaces.ts';
 import { readSource } from '../../loading/sourceFiles.ts';
 import type { UserStacks } from '../../resources/userStacks.ts';

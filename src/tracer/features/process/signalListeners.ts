@@ -1,8 +1,8 @@
 // Tells the launcher that the program listens for SIGINT or SIGTERM. Without a listener, the launcher forwards such a signal at once.
 
-import { join } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { listenerFileName } from '../../../model/contract/launch.ts';
+import { join } from '../../base/joinPath.ts';
 import { writeFileSync } from '../../base/originalFs.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 

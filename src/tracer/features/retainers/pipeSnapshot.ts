@@ -1,10 +1,11 @@
 // Takes a heap snapshot, and passes it through a pipe to another process, which finds the holders of the pending promises.
 
 import { type ChildProcess, spawnSync } from 'node:child_process';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
 import { getHeapSnapshot } from 'node:v8';
 import { type HolderReport, reportSuffix } from '../../../model/contract/holders.ts';
+import { join } from '../../base/joinPath.ts';
 import { readFileSync, statSync } from '../../base/originalFs.ts';
 import { removeUnobserved } from '../../base/removeUnobserved.ts';
 

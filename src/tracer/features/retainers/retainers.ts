@@ -1,6 +1,6 @@
 // Records what retains the pending promises: when the process ends or is stopped while calls wait, and on request.
 
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import type { Worker } from 'node:worker_threads';
 import { attempt } from '../../../model/attempt.ts';
@@ -17,6 +17,7 @@ import {
 import { defaultThresholds } from '../../../model/contract/launch.ts';
 import { guarded } from '../../base/guard.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { join } from '../../base/joinPath.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
 import { readdirSync, renameSync, writeFileSync } from '../../base/originalFs.ts';
 import { removeUnobserved } from '../../base/removeUnobserved.ts';

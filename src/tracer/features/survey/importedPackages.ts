@@ -1,8 +1,9 @@
 // Lets a survey treat the packages that the user's files import as user code, because a library can have the class of the nodes.
 
-import { dirname, join, sep } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { includeInUserCode, isInPackage, maxIncludedPaths } from '../../../model/userCode.ts';
+import { join } from '../../base/joinPath.ts';
 import { hasRoom } from '../../base/refusals.ts';
 import { packagesImportedBy } from '../../loading/deepPackages.ts';
 import { topicOf } from '../../sources/topics.ts';

@@ -1,8 +1,8 @@
 // Tells the launcher the fingerprints of this thread's secrets. Each is written at once, because the program can be killed.
 
-import { join } from 'node:path';
 import { encodeFingerprint, fingerprintFileName, minSecretLength } from '../../../model/texts/fingerprints.ts';
 import { guarded } from '../../base/guard.ts';
+import { join } from '../../base/joinPath.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
 import { appendLine } from '../../recording/appendLine.ts';
 import type { SecretListener } from './secretValues.ts';

@@ -1,9 +1,9 @@
 // Changes the level of a running thread, at moments when none of the program's async functions is running.
 
-import { join } from 'node:path';
 import { attempt } from '../../../model/attempt.ts';
 import { type LookReason, lookFileName, lookReasons } from '../../../model/contract/levels.ts';
 import { preserveStatValues } from '../../base/fstatUnobserved.ts';
+import { join } from '../../base/joinPath.ts';
 import { statSync } from '../../base/originalFs.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Detail, LevelPolicy } from './levelPolicy.ts';

@@ -1,8 +1,9 @@
 // The functions of the resolver, the transformer and the compiler that TypeScript files need, with their results cached.
 
-import { dirname, extname, join } from 'node:path';
+import { dirname, extname } from 'node:path';
 import { contentKey } from '../../../model/contentKey.ts';
 import type { Compiled, CompileRequest, ImportTarget, ModuleFacts, ModuleFormat, Project } from '../../../model/source/typeScript.ts';
+import { join } from '../../base/joinPath.ts';
 import { type LazyBundle, versionOf } from '../lazyBundle.ts';
 import type { ResultCache } from '../resultCache.ts';
 
