@@ -42,6 +42,14 @@ it('draws both reads of a lost update before both writes', async () => {
   expect(stdout.match(/SELECT|UPDATE/g)).toEqual(['SELECT', 'SELECT', 'UPDATE', 'UPDATE']);
 });
 
+it('draws both reads of a result that was used twice', async () => {
+  const { cwd, trace } = await run();
+  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const number = findings.findIndex(({ message }) => message.includes('only one DELETE')) + 1;
+  const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
+  expect(stdout.match(/SELECT|DELETE/g)).toEqual(['SELECT', 'SELECT', 'DELETE', 'DELETE']);
+});
+
 it('says that a hot loop has left commands unchecked @variant', async () => {
   const source = `const one = new (require('node:sqlite').DatabaseSync)(':memory:').prepare('SELECT 1');
     for (let count = 0; count < 100_000; count++) one.get();`;

@@ -35,11 +35,15 @@ export function isCondition({ kind }: Pick<ResultUse, 'kind'>): boolean {
   return kind === 'matched' || kind === 'compared' || kind === 'tested';
 }
 
-/** As the last of the fields of a condition: a callback has picked among the items, as in `rows.some((row) => …)`. */
-export const someItem = '*';
+/** The last of the fields of a condition for which a callback has picked among the items: `*sku` for `rows.some((row) => row.sku === sku)`. */
+export function encodeSearch(names: readonly string[]): string {
+  return `*${names.join('|')}`;
+}
 
-export function isSearch({ fields }: Pick<ResultUse, 'fields'>): boolean {
-  return fields.at(-1) === someItem;
+/** The fields that such a callback reads; undefined for any other use. */
+export function searchedFieldsOf({ fields }: Pick<ResultUse, 'fields'>): readonly string[] | undefined {
+  const last = fields.at(-1);
+  return last?.startsWith('*') ? last.slice(1).split('|') : undefined;
 }
 
 export function encodeUses(uses: readonly ResultUse[]): string {

@@ -6,11 +6,11 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import {
+  encodeSearch,
   endOfCallers,
   endOfFunction,
   isCondition,
   type ResultUse,
-  someItem,
   toCaller,
   type UseKind,
 } from '../../model/facts/resultUses.ts';
@@ -26,6 +26,8 @@ export interface Body {
   positionOf(node: Node): number;
   positionAfter(offset: number): number;
   identifiers(name: string): readonly IndexedPath[];
+  /** The names of the members and of the keys of patterns within a node. */
+  fieldsIn(node: Node): readonly string[];
 }
 
 type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
@@ -33,8 +35,8 @@ type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
 interface Flow extends Pick<Use, 'kind' | 'fields'> {
   /** Set once the value is within a literal, whose fields are not those of the result. */
   readonly isWrapped?: boolean;
-  /** Set once a callback has picked among its items. */
-  readonly isSearched?: boolean;
+  /** Set once a callback has picked among its items: the fields that this callback reads. */
+  readonly searched?: readonly string[];
   /** Of a `matched` value: whether the expression is true if the two differ, and whether the other one is a literal. */
   readonly isNegated?: boolean;
   readonly isWithLiteral?: boolean;
@@ -87,7 +89,7 @@ class Follower {
     else if (isMethod && changing.has(name)) this.#store(outer, { ...flow, kind: 'merged' });
     else if (isMethod && path.parent!.parent!.type === 'ExpressionStatement') this.#store(outer, computed(flow));
     else if (isMethod && is(outer.arguments[0], 'ArrowFunctionExpression', 'FunctionExpression'))
-      this.follow(path, { ...flow, isSearched: true });
+      this.follow(path, { ...flow, searched: this.#body.fieldsIn(outer.arguments[0]) });
     else this.follow(path, isMethod ? flow : withField(flow, name));
   }
 
@@ -145,7 +147,7 @@ class Follower {
     // `if (row.name !== name) save(name)` only spares a write.
     if (isIfDifferent && !flow.isWithLiteral) return;
     const kind: UseKind = isCondition(flow) && !isIfDifferent ? flow.kind : 'tested';
-    const fields = kind === 'tested' && flow.isSearched ? [...flow.fields, someItem] : flow.fields;
+    const fields = flow.searched === undefined ? flow.fields : [...flow.fields, encodeSearch(flow.searched)];
     this.#add({ kind, fields }, this.#body.positionAfter(start), last);
   }
 

@@ -47,6 +47,11 @@ function describeBody(tree: TreeIndex, owner: IndexedPath['owner'], awaits: read
       const around = awaits.findIndex((each) => contains(each.node, node));
       return around < 0 ? 2 * countUpTo(node.end) + 1 : 2 * around + 2;
     },
+    fieldsIn(node) {
+      const members = inSubtree(tree.all('MemberExpression'), owner ?? tree.root).map((each) => each.node.property);
+      const keys = inSubtree(tree.all('ObjectProperty'), owner ?? tree.root).map((each) => each.node.key);
+      return [...members, ...keys].flatMap((name) => (is(name, 'Identifier') && contains(node, name) ? name.name : []));
+    },
     identifiers(name) {
       byName ??= Map.groupBy(inSubtree(tree.all('Identifier'), owner ?? tree.root), ({ node }) => node.name);
       return byName.get(name) ?? [];

@@ -175,7 +175,7 @@ export async function runRaces(query) {
     async anyLeft(n, both) {
       const [{ open }] = await query('SELECT count(*) AS open FROM accounts WHERE done = 0 AND id IN (1, 2)');
       await both();
-      if (open) await query('UPDATE accounts SET done = 2 WHERE done = 0 AND id = ?', [n]); // overlap
+      if (open) await query('UPDATE accounts SET done = 2 WHERE id = ?', [n]); // overlap
     },
     async loggedAnyway(_, both) {
       const account = await find(2);
@@ -188,10 +188,10 @@ export async function runRaces(query) {
       await both();
       if (!rows.some(({ name }) => name === `item ${n}`)) await query('INSERT INTO tags (post, name) VALUES (11, ?)', [`item ${n}`]); // overlap
     },
-    async sameItem(_, both) {
-      const rows = await query('SELECT name FROM tags WHERE post = 12');
+    async sameItem(n, both) {
+      const rows = await query('SELECT * FROM stays WHERE room = 12');
       await both();
-      if (!rows.some(({ name }) => name === 'lamp')) await query("INSERT INTO tags (post, name) VALUES (12, 'lamp')"); // warning: Two calls passed
+      if (!rows.some((row) => row.begins === 5)) await query('INSERT INTO stays (room, begins, ends) VALUES (12, 5, ?)', [5 + n]); // warning: Two calls passed
     },
     async otherRows(n, both) {
       const old = await balanceOf(n);

@@ -3,7 +3,7 @@
 import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
-import { isWrite } from '../rowAccesses.ts';
+import { hasWritten, isWrite } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
 import { contestOf } from './contest.ts';
 import { type Cycle, CycleFinder } from './findCycles.ts';
@@ -47,6 +47,7 @@ function judge(units: Units, cycle: Cycle): RowRace | undefined {
     call,
     other: outward.later,
     before: closing.map(({ earlier }) => earlier),
+    otherRead: units.stretchesTo(outward.later).find((each) => each.first.table === first.table && !hasWritten(each.first))?.first,
     context: [],
     column: '',
     isHarmful: false,
@@ -59,6 +60,7 @@ function judge(units: Units, cycle: Cycle): RowRace | undefined {
   const contest = contestOf(units, cycle);
   const verdict = contest && judgeHarm(units, contest);
   if (verdict !== undefined && (verdict.isHarmful || contest!.rows !== 'perhaps')) return { ...overlap, ...verdict, rows: contest!.rows };
+  if (contest?.rows === 'presumed' && contest.isMutual) return { ...overlap, rows: 'presumed' };
   const isCertain = contest?.rows === 'same' || (outward.isCertain && certain.length > 0);
   return isCertain && !isOfNextPass(units.trace, cycle) ? overlap : undefined;
 }

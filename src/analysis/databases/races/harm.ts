@@ -7,7 +7,7 @@
 //
 // There is none if the unit has read the rows again, or if the server decides again when it writes.
 
-import { isCondition, isSearch } from '../../../model/facts/resultUses.ts';
+import { isCondition, searchedFieldsOf } from '../../../model/facts/resultUses.ts';
 import { isDateHash } from '../../../model/trace/commandContent.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
@@ -15,7 +15,7 @@ import { ownerAt } from '../../attribution/owners.ts';
 import { conflictOf } from '../conflicts.ts';
 import { canInsert, columnOf, hasChanged, type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
 import { hasColumn } from '../statements/statement.ts';
-import { type CalledAccess, reaches, type Use, usesOf } from './callers.ts';
+import { type CalledAccess, plainName, reaches, type Use, usesOf } from './callers.ts';
 import type { Contest } from './contest.ts';
 import { assignSame, isRefused } from './dependencies.ts';
 import { hasWriteBeside, isClaim, isOf, staleValuesOf, turnedChecksOf } from './reliance.ts';
@@ -163,8 +163,10 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   const areInserts = canInsert(write) && canInsert(other) && change.addsRow;
   // Which row of a longer result the source has used is unknown.
   const isOfChangedRow = read.statement.isAggregate || read.content.count <= 1;
-  const findsOtherRow = areInserts && agreeInResult(contest);
-  const isTurned = (use: Use): boolean => (isSearch(use) ? findsOtherRow : isOfChangedRow || use.column === undefined);
+  const isTurned = (use: Use): boolean => {
+    const searched = searchedFieldsOf(use);
+    return searched === undefined ? isOfChangedRow || use.column === undefined : areInserts && agreeIn(searched, write, other);
+  };
   const checks = turnedChecksOf(contest).filter(isTurned);
   if (checks.length > 0) return harmful(areInserts ? 'insertedTwice' : 'writeSkew');
 
@@ -174,13 +176,12 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   return isOfChangedRow && isStored ? harmful('writeSkew') : undefined;
 }
 
-/** Whether both new rows look the same to the read, so that a search of its result for one of them would find the other. */
-function agreeInResult({ read, write, other }: Contest): boolean {
+/** Whether two new rows have equal values in the fields by which a callback searches, so that each would have found the other. */
+function agreeIn(fields: readonly string[], write: RowAccess, other: RowAccess): boolean {
   const [row] = writtenRowsOf(write);
   const [otherRow] = writtenRowsOf(other);
-  const returned = [...read.statement.aliases.values()];
-  const isReturned = (column: string): boolean => read.statement.returnsAll || returned.includes('*') || returned.includes(column);
-  return [...row].every(([column, hash]) => !isReturned(column) || isDateHash(hash) || otherRow.get(column) === hash);
+  const searched = [...row.keys()].filter((column) => fields.map(plainName).includes(plainName(column)));
+  return searched.length > 0 && searched.every((column) => otherRow.get(column) === row.get(column));
 }
 
 /** Whether both rows have got the value that the use computes. A count has no column, so it can be any that is no key of the read. */

@@ -40,6 +40,8 @@ export interface RowRace {
   readonly other: CalledAccess;
   /** Those that must come before `write`. `other` can be one of them. */
   readonly before: readonly CalledAccess[];
+  /** The read of the same table that the other unit has made before `other`, for the picture. */
+  readonly otherRead: CalledAccess | undefined;
   /** Further accesses of the own unit that the picture needs. */
   readonly context: readonly CalledAccess[];
   /** Empty if the race is about whole rows. */

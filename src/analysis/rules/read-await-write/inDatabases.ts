@@ -60,13 +60,15 @@ function hasAllRecords(trace: Trace, { read, write }: Race): boolean {
 }
 
 export function describeRowRace(trace: Trace, race: RowRace): Race {
-  const { read, write, other, before, context } = race;
+  const { read, write, other, before, otherRead, context } = race;
   const callOf = (access: CalledAccess): TaskIndex => (hasLineInCall(race, access) ? race.call : mostSpecificCall(trace, access));
   const call = callOf(write);
   const sameFunction = other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]);
   const rival = sameFunction?.task ?? mostSpecificCall(trace, other);
   const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
-  const ofRival = before.filter((each) => each !== other).map((each) => accessIn(trace, each, rival));
+  const ofRival = [...new Set([...before, otherRead ?? other])]
+    .filter((each) => each !== other)
+    .map((each) => accessIn(trace, each, rival));
   const ofWrite = accessIn(trace, write, call);
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   return {
