@@ -193,6 +193,18 @@ export async function runRaces(query) {
       await both();
       if (!rows.some((row) => row.begins === 5)) await query('INSERT INTO stays (room, begins, ends) VALUES (12, 5, ?)', [5 + n]); // warning: Two calls passed
     },
+    async lastOfItsKind(n, both) {
+      const [{ others }] = await query('SELECT count(*) AS others FROM accounts WHERE done = 0 AND id <> ?', [n]);
+      await both();
+      if (others) await query('UPDATE accounts SET done = 3 WHERE id = ?', [n]); // overlap
+    },
+    async poll(n, both) {
+      const find = () => query("SELECT post FROM tags WHERE name = 'ready'");
+      if (n === 2) return await both().then(() => query("INSERT INTO tags (name) VALUES ('ready')"));
+      await find();
+      await both();
+      while ((await find()).length === 0);
+    },
     async otherRows(n, both) {
       const old = await balanceOf(n);
       await both();

@@ -1,14 +1,16 @@
 // Finds the races in databases: the cycles between two units, each with the evidence of its harm, if there is any.
 
-import type { SourceIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
+import { isCondition } from '../../../model/facts/resultUses.ts';
+import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { hasWritten, isWrite } from '../rowAccesses.ts';
 import type { CalledAccess } from './callers.ts';
-import { contestOf } from './contest.ts';
+import { type Contest, contestOf } from './contest.ts';
 import { type Cycle, CycleFinder } from './findCycles.ts';
 import { judgeHarm } from './harm.ts';
 import { findSkewedWrite } from './readSkew.ts';
+import { hasStartedOver } from './repetitions.ts';
 import type { RowRace } from './rowRace.ts';
 import { type Units, unitKeyOf, unitsOf } from './units.ts';
 
@@ -60,18 +62,15 @@ function judge(units: Units, cycle: Cycle): RowRace | undefined {
   const contest = contestOf(units, cycle);
   const verdict = contest && judgeHarm(units, contest);
   if (verdict !== undefined && (verdict.isHarmful || contest!.rows !== 'perhaps')) return { ...overlap, ...verdict, rows: contest!.rows };
-  if (contest?.rows === 'presumed' && contest.isMutual) return { ...overlap, rows: 'presumed' };
-  const isCertain = contest?.rows === 'same' || (outward.isCertain && certain.length > 0);
-  return isCertain && !isOfNextPass(units.trace, cycle) ? overlap : undefined;
+  const rows = rowsOfOverlap(cycle, contest);
+  return rows !== undefined && (contest?.isMutual || !hasStartedOver(units, cycle)) ? { ...overlap, rows } : undefined;
 }
 
-/** Whether a loop has gone back in its source between the two accesses. Unless the first has led to the last, they are of two jobs. */
-function isOfNextPass({ waits, sources }: Trace, { first, last, call }: Cycle): boolean {
-  if (first.session.block !== undefined && first.session.block === last.session.block) return false;
-  const [before, after] = [first, last].map(({ callers }) => callers.find(({ task, isWaiting }) => task === call && isWaiting)?.wait);
-  if (before === undefined || after === undefined || before === after) return false;
-  const lineOf = (wait: WaitIndex): number => sources.line[waits.source[wait]];
-  return waits.source[before] === waits.source[after] || (lineOf(after) > 0 && lineOf(after) < lineOf(before));
+/** Undefined if the accesses are only perhaps about the same rows, unless each unit has written after a check of a count or a sum. */
+function rowsOfOverlap({ outward, returns }: Cycle, contest: Contest | undefined): RowRace['rows'] | undefined {
+  if (contest?.rows === 'same' || (outward.isCertain && returns.some(({ isCertain }) => isCertain))) return 'same';
+  const hasChecked = contest?.read.statement.isAggregate && contest.overwritten.length === 0 && contest.uses.some(isCondition);
+  return hasChecked && returns.some(({ kind }) => kind === 'missed') ? contest.rows : undefined;
 }
 
 /** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level. */
