@@ -39,15 +39,17 @@ describe('the run button', () => {
     expect([readFileSync(w.path('slow.ts'), 'utf8').split('\n')[0], other.isStopped()]).toEqual(['// edited', false]);
   });
 
-  it('restarts the run that has loaded the file, and runs another file beside it', async () => {
+  it.each(['server.cjs', 'npm run dev'])('restarts %s, which has loaded the file, and runs another file beside it', async (name) => {
     const files = {
+      'package.json': '{"scripts":{"dev":"node server.cjs"}}',
       'server.cjs': "require('fs').appendFileSync('starts', require('./answer.cjs'));\nsetTimeout(() => {}, 120_000);",
       'answer.cjs': "module.exports = 'a';",
       'other.cjs': "require('fs').writeFileSync('other', '');",
     };
     const w = openWindow({ settings: quiet, files, isLive: true });
     const starts = () => readFileSync(w.path('starts'), 'utf8');
-    await w.execute('runCurrentFile', w.uri('server.cjs'));
+    if (name === 'server.cjs') await w.execute('runCurrentFile', w.uri(name));
+    else await Promise.all([w.execute('runNpmScript'), w.answer('script', 'dev')]);
     await until(starts);
     await w.execute('showTimeline');
     const page = await w.timeline();
@@ -62,7 +64,7 @@ describe('the run button', () => {
     const { document } = await w.edit('answer.cjs');
     document.edit({ range: new w.vscode.Range(0, 18, 0, 19), text: 'b' });
     await w.execute('runCurrentFile');
-    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe('server.cjs (traced)');
+    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
     await until(() => starts() === 'ab');
   });
 
@@ -149,7 +151,7 @@ describe('Runs', () => {
     const file = addStoredRun(w.folder, 'words', startedOn(1));
     const state = { ...w.state, workspace: new Map([['runFindings', [[`run1 ${file}`, [{ rule: 'deadlock', severity: 'error' }]]]]]) };
     const [{ iconPath, accessibilityInformation }] = openWindow({ folders: w.folders, state }).rows();
-    expect([iconPath.id, accessibilityInformation.label]).toEqual(['error', expect.stringContaining('ended with errors')]);
+    expect([iconPath.id, accessibilityInformation.label]).toEqual(['error', expect.stringContaining('errors found')]);
   });
 
   it('selects a new run, but waits until the user shows the view', async () => {
@@ -218,11 +220,20 @@ it('Record More… replaces the level of the settings by full detail', async () 
   expect((await w.nextRun()).args).toEqual(['--level', 'full', 'two words.ts']);
 });
 
-it('Record More… takes the highlighted item if nothing is ticked', async () => {
+it('Record More… takes the highlighted item if nothing is ticked, and runs nothing without one', async () => {
   const w = openWindow({ settings: quiet });
-  void w.execute('runAgainWith', w.uri(addStoredRun(w.folder, 'words')));
-  await w.answer('may come from another machine', 'Run');
-  await w.answer('Record More: two words.ts', []);
+  const trace = w.uri(addStoredRun(w.folder, 'words'));
+  async function pressEnter(isFirstHighlighted: boolean) {
+    const done = w.execute('runAgainWith', trace);
+    await w.answer('may come from another machine', 'Run');
+    const list = await w.prompt('Record More: two words.ts');
+    if (isFirstHighlighted) list.onDidSelectItem(list.items[0]);
+    list.answer([]);
+    await done;
+  }
+  await pressEnter(false);
+  expect(w.vscode.window.terminals).toEqual([]);
+  await pressEnter(true);
   expect((await w.nextRun()).args).toEqual(['--variables', 'two words.ts']);
 });
 

@@ -141,6 +141,6 @@ it('the header of a deadlock with the exit code 0 has no check mark', async () =
   writeFileSync(file, 'const a = (async () => { await null; await b; })();\nconst b = (async () => { await null; await a; })();');
   const opened = await fixture.openTrace((await record([file], { node: process.execPath })).trace);
   await opened.page.getByRole('heading', { name: 'The program ran into a deadlock' }).waitFor();
-  expect(await opened.page.locator('.status .outcome').textContent()).toBe('ended with errors');
+  expect(await opened.page.locator('.status .outcome').textContent()).toBe('errors found');
   expect(await opened.page.locator('.status .icon-error').count()).toBe(1);
 });

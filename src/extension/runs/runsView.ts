@@ -45,7 +45,7 @@ const runStates: Readonly<Record<RunState, { readonly text: string; readonly ico
   elsewhere: { text: translatable('recording'), icon: 'loading~spin' },
   paused: { text: translatable('paused'), icon: 'debug-pause', color: 'testing.iconQueued' },
   ended: { text: translatable('ended normally'), icon: 'pass', color: 'testing.iconPassed' },
-  withErrors: { text: translatable('ended with errors'), icon: 'error', color: 'testing.iconFailed' },
+  withErrors: { text: translatable('errors found'), icon: 'error', color: 'testing.iconFailed' },
   stopped: { text: translatable('stopped'), icon: 'stop-circle', color: 'testing.iconSkipped' },
   failed: { text: translatable('failed'), icon: 'error', color: 'testing.iconFailed' },
   unfinished: { text: translatable('unfinished'), icon: 'issues', color: 'testing.iconErrored' },

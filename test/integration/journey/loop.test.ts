@@ -1,6 +1,6 @@
 // The everyday loop in VS Code, on a server with tests: run, send a request, edit, restart, run the tests, and mend a finding.
 
-import { cpSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
@@ -89,7 +89,7 @@ it('reveals the line of the finding, and leaves the focus in the timeline', asyn
   await workbench.takeScreenshot('loop-finding');
 });
 
-it('restarts the server with an unsaved edit, on the same port', async () => {
+it('restarts the server with an unsaved edit, also of a module, on the same port', async () => {
   await edit('server.js', 'left:', 'in stock:');
   await clickRunButton();
   await nextTimeline('.status .recording');
@@ -102,6 +102,12 @@ it('restarts the server with an unsaved edit, on the same port', async () => {
   await timeline.locator('.since-last-run').waitFor();
   await workbench.takeScreenshot('loop-restarted');
 
+  await edit('stock.js', 'books: 10', 'books: 20');
+  await clickRunButton();
+  await nextTimeline('.status .recording');
+  expect(await request()).toBe('books: 19');
+  await workbench.takeScreenshot('loop-module');
+
   await timeline.getByRole('button', { name: 'Stop' }).click();
   await timeline.locator('.status .outcome', { hasText: /^stopped/ }).waitFor();
 });
@@ -111,6 +117,8 @@ it('runs a test file under Vitest with the run button, and reveals the line of a
   await clickRunButton();
   await nextTimeline('.status .outcome');
   await poll(problems).toContainEqual(expect.stringContaining('reserves two books at once'));
+  const lenses = workbench.page.locator('.codelens-decoration', { hasText: /1.call/ });
+  await poll(() => lenses.first().innerText()).toMatch(/^\s*Run.with.Timeline/);
   await workbench.takeScreenshot('loop-tests');
 
   await workbench.open('server.js');
@@ -134,4 +142,27 @@ it('says after Run Again that the mended findings are gone, selects the new run,
   await line.getByRole('button', { name: 'Compare the two runs' }).click();
   await workbench.page.locator('.monaco-list-row', { hasText: 'A: stock.test.js' }).waitFor();
   await workbench.takeScreenshot('loop-compared');
+});
+
+it('shows no check mark for a deadlock with the exit code 0', async () => {
+  const waitsForEachOther = [
+    'const first = (async () => { await null; await second; })();',
+    'const second = (async () => { await null; await first; })();',
+  ];
+  writeFileSync(join(workspace, 'stuck.js'), waitsForEachOther.join('\n'));
+  await workbench.open('stuck.js');
+  await clickRunButton();
+  await nextTimeline('.status .outcome:has-text("errors found")');
+  expect(await timeline.locator('.status .icon-check').count()).toBe(0);
+  await (await workbench.runs()).filter({ hasText: 'stuck.js' }).locator('.codicon-error').waitFor();
+  await workbench.takeScreenshot('loop-deadlock');
+});
+
+it('records variables after Enter in Record More…, where they are highlighted', async () => {
+  await timeline.getByRole('button', { name: 'Record More…' }).first().click();
+  await workbench.page.locator('.quick-input-list .monaco-list-row').first().waitFor();
+  await workbench.page.keyboard.press('ArrowDown');
+  await workbench.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'Variables' }).waitFor();
+  await workbench.page.keyboard.press('Enter');
+  await nextTimeline('.holds-values:visible');
 });

@@ -32,7 +32,6 @@ export function createPrompts() {
     };
 
   function showQuickPick(items, options = {}) {
-    options.onDidSelectItem?.(items[0]);
     const details = { ...options, items, labels: items.map(({ label }) => label) };
     return ask('pick', [options.title, options.placeHolder].filter(Boolean).join(': '), details, (choice) =>
       options.canPickMany ? choice.map((label) => choose(items, label)) : choose(items, choice),

@@ -76,7 +76,7 @@ export function valuesText(): string {
 function withVerdict(overview: Overview, story: RunStory | null): Overview {
   const hasSucceeded = overview.ended !== null && !overview.failed && !overview.stopped;
   if (!hasSucceeded || !story?.isFinal || !hasErrors(story.findings)) return overview;
-  return { ...overview, failed: true, ended: overview.isSimulated ? overview.ended : t('ended with errors') };
+  return { ...overview, failed: true, ended: overview.isSimulated ? overview.ended : t('errors found') };
 }
 
 /** `isChecked`: whether the findings are known. */
