@@ -66,6 +66,21 @@ describe('the run button', () => {
     await w.execute('runCurrentFile');
     expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
     await until(() => starts() === 'ab');
+    if (name !== 'server.cjs') return;
+
+    // A typo ends the server, and its correction starts it again.
+    const restarted = await (await w.timeline()).read();
+    await until(async () => {
+      await restarted.advance();
+      return (await restarted.recordedFiles()).files.some(({ path }) => path.endsWith('answer.cjs'));
+    });
+    document.edit({ range: new w.vscode.Range(0, 0, 0, 0), text: '(' });
+    await w.execute('runCurrentFile', w.uri('answer.cjs'));
+    await until(() => w.contexts.recording === false);
+    document.edit({ range: new w.vscode.Range(0, 0, 0, 1), text: '' });
+    await w.execute('runCurrentFile', w.uri('answer.cjs'));
+    expect(w.vscode.window.terminals.at(-1).creationOptions.name).toBe(`${name} (traced)`);
+    await until(() => starts() === 'abb');
   });
 
   it('does not wait for a run that has no records', async () => {

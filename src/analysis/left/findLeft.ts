@@ -34,7 +34,9 @@ export const findLeft: (trace: Trace) => readonly Left[] = oncePerTrace((trace) 
   const listed = new Set(atEnd.map(keyOf));
   const atStop = findLeftAt(trace, stop.atNs)
     .filter((entry) => !listed.has(keyOf(entry)))
-    .map((entry): Left => ({ ...entry, isCleanedUp: true, message: translatableText('When {0} arrived: {1}', stop.signal, entry.message) }));
+    .map(
+      (entry): Left => ({ ...entry, isCleanedUp: true, message: translatableText('When {0} arrived: {1}', stop.signal, entry.message) }),
+    );
   return [...atEnd, ...atStop].sort((a, b) => rankOf(a) - rankOf(b));
 });
 

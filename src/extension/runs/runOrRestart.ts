@@ -12,11 +12,36 @@ import type { ActiveRun } from './activeRun.ts';
 import { runAgainFromTrace } from './runAgain.ts';
 import { type RunDependencies, startRun } from './startRun.ts';
 
+/** That of Node.js after an uncaught error. */
+const exitCodeOfError = 1;
+
+/** By the path of a file: the runs that running it has started in its place. */
+const startedFor = new Map<string, readonly ActiveRun[]>();
+
 /** A test file always runs under its runner. Resolves when the programs have started, or after a message. */
 export async function runOrRestart(program: Program, dependencies: RunDependencies): Promise<void> {
-  const loaders = program.kind === 'program' ? await findLoaders(program, dependencies) : [];
+  if (program.kind !== 'program') return startRun(program, dependencies);
+  const path = program.args[0]!;
+  const live = await findLoaders(program, dependencies);
+  const loaders = live.length > 0 ? live : await failedAmong(startedFor.get(path) ?? []);
+  startedFor.delete(path);
   if (loaders.length === 0) return startRun(program, dependencies);
-  for (const { file } of loaders) await runAgainFromTrace(vscode.Uri.file(file), dependencies);
+
+  const started: ActiveRun[] = [];
+  const listener = dependencies.activeRuns.onStart((run) => started.push(run));
+  try {
+    for (const { file } of loaders) await runAgainFromTrace(vscode.Uri.file(file), dependencies);
+  } finally {
+    listener.dispose();
+  }
+  startedFor.set(path, started.length > 0 ? started : loaders);
+}
+
+/** A typo in the file ends the program that was restarted for it. The next run of that file is then meant for that program too. */
+async function failedAmong(runs: readonly ActiveRun[]): Promise<readonly ActiveRun[]> {
+  const over = runs.filter(({ isOver }) => isOver);
+  const ends = await Promise.all(over.map(({ ended }) => ended));
+  return over.filter((_, at) => ends[at]!.code === exitCodeOfError);
 }
 
 /** The live runs that have loaded the file of `program`. Empty if one of them is that program, which `startRun` restarts. */

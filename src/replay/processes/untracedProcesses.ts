@@ -36,7 +36,9 @@ export function findUntraced(
   const spawned = unmatchedSpawns.flatMap(({ spawn: { id: pid, name }, timeNs }): UntracedProcess[] => {
     if (ofOtherRuns.has(pid)) return [{ pid, name, isProven: true, reason: 'otherRun' }];
     const isMissing = pid > 0 && runsNode(name) && !parents.has(pid) && timeNs > (expired?.lastStartNs ?? -1);
-    return isMissing ? [{ pid, name, isProven: isWhole }] : [];
+    // The records of a watcher's program can come later.
+    const isWatcher = !isWhole && hasWatchOption(name);
+    return isMissing ? [{ pid, name, isProven: isWhole, ...(isWatcher && { reason: 'watcher' }) }] : [];
   });
   const pids = new Set(spawned.map(({ pid }) => pid));
   const seenByLauncher = untraced.filter(({ pid, name }) => !pids.has(pid) && runsNode(name));

@@ -118,6 +118,11 @@ B:            b
     expect(replay({ ...testManifest, untraced: [{ pid: 80, parentPid: 1, name }] }, [server]).header.gaps).toHaveLength(gaps);
   });
 
+  it('reports no gap for the shell of a watcher while the run goes on', () => {
+    const parent = segmentOf({}, (records) => records.spawnProcess(100, 77, 'sh -c node --watch server.js'));
+    expect(replay({ ...testManifest, savedNs: 200 }, [parent]).header.gaps.join()).not.toContain('Process 77');
+  });
+
   it.each([
     ['may still be starting', { savedNs: 200 }],
     ['may have ended before the excerpt', { excerpt: { fromNs: 150, toNs: 300, runNs: 300 } }],
