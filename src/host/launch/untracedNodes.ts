@@ -23,6 +23,12 @@ interface Sighting extends UntracedNode {
   readonly count: number;
 }
 
+interface ProcessStart {
+  readonly pid: number;
+  /** Clock ticks since the machine has booted. Infinite if the process has ended. */
+  readonly tick: number;
+}
+
 export class UntracedNodes {
   /** Whether a process of the run was in another PID namespace, for example in a container: its segments have other pids than it has here. */
   hasOtherPids = false;
@@ -38,7 +44,7 @@ export class UntracedNodes {
     this.#launcher = launcher;
     this.#runId = runId;
     // Older processes need no check.
-    if (existsSync('/proc/self')) for (const pid of listPids()) if (pid < program) this.#isPart.set(pid, false);
+    if (existsSync('/proc/self')) for (const pid of listOlderThan(program)) this.#isPart.set(pid, false);
   }
 
   /**
@@ -91,6 +97,17 @@ export class UntracedNodes {
   #forget(writers: ReadonlySet<number>): void {
     for (const { pid, ownPid } of this.#sightings.values()) if (writers.has(ownPid)) this.#sightings.delete(pid);
   }
+}
+
+function listOlderThan(program: number): readonly number[] {
+  const startOf = (pid: number): ProcessStart => ({ pid, tick: Number(readStat(pid)?.[19] ?? Infinity) });
+  const programStart = startOf(program);
+  return listPids().filter((pid) => isEarlier(startOf(pid), programStart));
+}
+
+/** Pids wrap around, so they only order the processes of one clock tick. */
+export function isEarlier(one: ProcessStart, other: ProcessStart): boolean {
+  return one.tick === other.tick ? one.pid < other.pid : one.tick < other.tick;
 }
 
 /** Returns null if the process does not run Node.js, belongs to a debugger, reads a heap snapshot, or has ended. */

@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { UntracedNodes } from '../../../src/host/launch/untracedNodes.ts';
+import { isEarlier, UntracedNodes } from '../../../src/host/launch/untracedNodes.ts';
 
 describe.runIf(process.platform === 'linux')('UntracedNodes', () => {
   it('finds a process that a shell has started, unless it has records', async () => {
@@ -19,5 +19,17 @@ describe.runIf(process.platform === 'linux')('UntracedNodes', () => {
     const found = nodes.list(new Set()).filter(({ parentPid }) => parentPid === shell.pid);
     expect(found).toEqual([{ pid, parentPid: shell.pid, name: expect.stringContaining(process.execPath) }]);
     expect(nodes.list(new Set([pid])).some((node) => node.pid === pid)).toBe(false);
+  });
+});
+
+describe('isEarlier', () => {
+  it('orders processes by their start, also after the pids have wrapped around', () => {
+    expect(isEarlier({ pid: 32767, tick: 10 }, { pid: 300, tick: 11 })).toBe(true);
+    expect(isEarlier({ pid: 300, tick: 11 }, { pid: 32767, tick: 10 })).toBe(false);
+  });
+
+  it('orders the processes of one clock tick by their pids', () => {
+    expect(isEarlier({ pid: 300, tick: 10 }, { pid: 301, tick: 10 })).toBe(true);
+    expect(isEarlier({ pid: 301, tick: 10 }, { pid: 300, tick: 10 })).toBe(false);
   });
 });
