@@ -33,7 +33,8 @@ export async function runLauncher(
     void stop.requested.then(cut);
     const exited = once(child, 'exit');
     const closed = new Promise((done) => child.once('close', done));
-    const [stdout, stderr] = [collect(child.stdout), collect(child.stderr)];
+    const stdout = collect(child.stdout);
+    const stderr = collect(child.stderr);
     child.stdin?.end();
     await exited;
 

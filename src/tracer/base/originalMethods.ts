@@ -12,7 +12,8 @@ const { setPrototypeOf } = Object;
 /** The tracer replaces `toString` of functions itself. */
 const { bind, toString: functionText } = Function.prototype;
 const { isRegExp } = util.types;
-const [toObject, OriginalRegExp] = [Object, RegExp];
+const toObject = Object;
+const OriginalRegExp = RegExp;
 const iteratorKey: typeof Symbol.iterator = Symbol.iterator;
 
 const originals = new SafeWeakMap<object, Methods>();

@@ -7,7 +7,10 @@ import { asDate, type ValueHasher } from './valueHasher.ts';
 
 export type ValueType = 'boolean' | 'signed' | 'float' | 'text' | 'uuid' | 'date' | undefined;
 
-const [quote, backslash, openBrace, closeBrace] = [34, 92, 123, 125];
+const quote = 34;
+const backslash = 92;
+const openBrace = 123;
+const closeBrace = 125;
 const idsOfTypes = {
   boolean: [16],
   signed: [20, 21, 23],
