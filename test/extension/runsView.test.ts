@@ -34,6 +34,18 @@ it('counts the findings of a trace that was recorded elsewhere, and remembers th
   expect(again.rows()[0].description).toMatch(/^1 finding · /);
 });
 
+it('gives a run the verdict of its timeline, also if the rule of its error is ignored', () => {
+  const w = openWindow();
+  const file = addStoredRun(w.folder, 'words', { runId: 'run1' });
+  const state = { ...w.state, workspace: new Map([['runFindings', [[`run1 ${file}`, [{ rule: 'deadlock', severity: 'error' }]]]]]) };
+  const [shown, ignored] = [[], ['deadlock']].map(
+    (ignoredRules) => openWindow({ folders: w.folders, state, settings: { ignoredRules } }).rows()[0],
+  );
+  expect(shown.iconPath.id).not.toBe('pass');
+  expect([ignored.iconPath, ignored.tooltip]).toEqual([shown.iconPath, shown.tooltip]);
+  expect(ignored.description).not.toContain('finding');
+});
+
 it('notices a new and a deleted trace, and a click opens its timeline', async () => {
   const w = openWindow({ settings: quiet });
   expect([w.rows(), w.contexts.noTrace]).toEqual([[], true]);

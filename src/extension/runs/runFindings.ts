@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
+import { hasErrors } from '../../protocol/runStory.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { followFindings } from '../findings/followFindings.ts';
@@ -44,6 +45,11 @@ export class RunFindings implements vscode.Disposable {
   of(run: ListedRun): readonly (FindingKind & NamedFinding)[] {
     const { ignoredRules } = readSettings(vscode.Uri.file(run.file));
     return (this.#known.get(keyOf(run))?.[1] ?? []).filter(({ rule }) => !ignoredRules.includes(rule));
+  }
+
+  /** With the ignored rules, because the timeline shows their findings, and a run has one verdict. */
+  hasErrors(run: ListedRun): boolean {
+    return hasErrors(this.#known.get(keyOf(run))?.[1] ?? []);
   }
 
   /** Null if the trace was not analyzed. */

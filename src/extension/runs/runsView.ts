@@ -180,7 +180,7 @@ export class RunsView implements vscode.TreeDataProvider<RunNode>, vscode.Dispos
     if (run.kind === 'unfinished') return liveWriters(runFolderOf(run.file)).length > 0 ? 'elsewhere' : 'unfinished';
     if (ended === undefined) return run.manifest?.trigger === undefined ? 'unfinished' : 'stopped';
     const ending = endingOf(ended);
-    if (ending === 'succeeded') return hasErrors(this.#findings.of(run)) ? 'withErrors' : 'ended';
+    if (ending === 'succeeded') return this.#findings.hasErrors(run) ? 'withErrors' : 'ended';
     return ending === 'failed' ? 'failed' : 'stopped';
   }
 
