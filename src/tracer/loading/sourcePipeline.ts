@@ -77,6 +77,8 @@ export class SourcePipeline implements PrepareDependencies {
   readonly #resolverBundle: LazyBundle<Resolver>;
   readonly #typeScript: TypeScriptFiles;
   readonly #imports: ImportResolution;
+  /** The paths of the user's files that got no probes, which includes each file with a syntax error. */
+  readonly #unedited: string[] = [];
 
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, findObstacle: FindObstacle) {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
@@ -114,6 +116,7 @@ export class SourcePipeline implements PrepareDependencies {
 
   instrument(request: InstrumentRequest): string | undefined {
     const { path, url = path, source } = request;
+    const { replacesTool } = this.#dependencies;
     this.#dependencies.onModule?.(path);
     if (isInPackage(path) && path === process.argv[1]) this.noteUninstrumented(path, 'it is in node_modules');
     if (!getsProbes(path) || this.#isScheduler(path)) return undefined;
@@ -128,6 +131,7 @@ export class SourcePipeline implements PrepareDependencies {
     const code = this.#attempt(path, () => instrument(request, this.#instrumenting), source, onFailure);
     this.#dependencies.onFile?.(isInstrumented);
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
+    if (code === undefined && replacesTool) this.#unedited[this.#unedited.length] = path;
     return code;
   }
 
@@ -162,7 +166,8 @@ export class SourcePipeline implements PrepareDependencies {
     if (name !== undefined && withoutRecording(() => this.#resolver.dependsOn(name, dirname(process.argv[1] ?? ''))))
       return note(`The package ${name} is not installed. Run npm install.`);
     const command = withoutRecording(() => this.#resolver.findOwnCommand(process.argv[1] ?? '', process.cwd()));
-    if (command !== null) note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
+    if (command === null || this.#isPlainSyntaxError(error)) return;
+    note(`The program may need a compiler or loader to start. ${adviseOwnCommand(command)}`);
   }
 
   instrumentForThread(source: string): Handover | undefined {
@@ -180,6 +185,12 @@ export class SourcePipeline implements PrepareDependencies {
 
   get #resolver(): Resolver {
     return this.#resolverBundle.call((resolver) => resolver);
+  }
+
+  /** Whether a compiler would reject the program too. The error of an ES module does not name its file. */
+  #isPlainSyntaxError(error: unknown): boolean {
+    if (!(error instanceof SyntaxError)) return false;
+    return this.#unedited.findLast((path) => this.#attempt(path, () => this.#typeScript.hasSyntaxError(path))) !== undefined;
   }
 
   /** It runs beside the tracer in a replay. */

@@ -56,6 +56,19 @@ describe('the trace says what is missing', () => {
     expect(check(trace).missing).toEqual(texts.map((text) => expect.stringMatching(text)));
   });
 
+  it.each([
+    ['app.js', 'const = 1;', false],
+    ['app.mjs', 'export const a = (;', false],
+    ['app.ts', 'const a: number = (;', false],
+    ['app.js', 'async function f() { await (; }', false],
+    ['app.js', 'const a: number = 1;', true],
+    ['app.js', 'console.log(<b>bold</b>);', true],
+  ])('for %s with `%s`, a compiler only if one would help: %s', async (name, source, isAdvised) => {
+    const cwd = writeProject({ 'package.json': { scripts: { start: `tool ${name}` } }, [name]: source });
+    const { trace } = await record([name], { node, cwd });
+    expect(check(trace).missing.join().includes('may need a compiler')).toBe(isAdvised);
+  });
+
   it('for a file that was loaded before register @variant', async () => {
     const cwd = writeProject({ 'setup.js': stuck, 'app.js': 'process.exitCode = 1;' });
     const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: '--level full --traces traces' };

@@ -84,6 +84,12 @@ export class TypeScriptFiles {
     return { format, compiled: this.#compile(source, path, format, facts), removesUnusedImports: false };
   }
 
+  /** Whether the file parses neither in its own language, nor with both types and JSX. */
+  hasSyntaxError(path: string): boolean {
+    const source = readSource(path);
+    return source !== undefined && [path, `${path}.tsx`].every((name) => this.#factsOf(source, name) === undefined);
+  }
+
   #compile(source: string, path: string, format: ModuleFormat, facts: ModuleFacts): string {
     const project = this.#projectOf(path);
     const hasMetadata = facts.hasDecorators && project.options.emitDecoratorMetadata === true;
