@@ -77,8 +77,26 @@ it('finds such a deadlock if the start of the program takes longer than its time
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
+it('finds a deadlock that the next callback ends with process.exit(0)', async () => {
+  const code = `async function swap(at) { await gates[at].acquire(); await gates[1 - at].acquire(); gates[1 - at].release(); gates[at].release(); }
+    swap(0); swap(1); setImmediate(() => process.exit(0));`;
+  const { report } = await explore(code, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
+});
+
+it('finds a deadlock of locks that functions have chosen', async () => {
+  const code = `const other = (at) => 1 - at;
+    async function swap(at) { await gates[at].acquire(); await gates[other(at)].acquire(); gates[other(at)].release(); gates[at].release(); }
+    swap(0); swap(1);`;
+  const { report } = await explore(code, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
+});
+
 it('does not pass a run without a doubt if it exits as soon as its calls wait for each other', async () => {
-  const { report } = await explore('cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 30);', '--runs=1');
+  const exitAtOnce = `let requests = 0;
+    const { acquire } = Gate.prototype;
+    Gate.prototype.acquire = function () { if (++requests === 4) queueMicrotask(() => process.exit(0)); return acquire.call(this); };`;
+  const { report } = await explore(`${exitAtOnce} cross(0, 0); cross(1, 0);`, '--runs=1');
   // On a busy machine, the calls wait long enough for the rule.
   expect(report.error ?? JSON.stringify(report.doubts)).toMatch(/^Deadlock: 2 calls|may be a deadlock.*app\.cjs:14/);
 });

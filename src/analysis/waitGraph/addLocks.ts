@@ -6,6 +6,7 @@ import { taskKinds } from '../../model/vocabulary.ts';
 import { hasOutlivedParent } from '../drivers.ts';
 import { observationsOf } from '../observations.ts';
 import { hasExitedBefore } from './addCellLocks.ts';
+import { wereBlockedAtExit } from './blockedAtExit.ts';
 import type { LockObservation } from './lock.ts';
 import { type Lock, type LockUse, never } from './lock.ts';
 import { isLeaked, isMutex, peakHolders, threadOfUse, waitOfRequest } from './lockFacts.ts';
@@ -73,7 +74,8 @@ function isExhausted(trace: Trace, lock: Lock, holds: readonly LockUse[], reques
     (last, { grantedNs }) => (grantedNs < never ? Math.max(last, grantedNs) : last),
     requests[0].requestedNs,
   );
-  return isOverdue(trace, lock.thread, sinceNs, isMutex(trace, lock) ? longMutexWaitNs : longWaitNs);
+  if (!isMutex(trace, lock)) return isOverdue(trace, lock.thread, sinceNs, longWaitNs);
+  return isOverdue(trace, lock.thread, sinceNs, longMutexWaitNs) || wereBlockedAtExit(trace, lock.thread, requests, sinceNs);
 }
 
 export function holderOf(graph: WaitGraph, use: LockUse): WaitNode {

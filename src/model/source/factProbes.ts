@@ -1,6 +1,6 @@
 // What the probe `l` can report. The position of a name is its code in instrumented source.
 
-/** Each becomes the observation of the same name. */
+/** Each but `lockComputed` becomes the observation of the same name. */
 export const lockProbes = [
   'lockRequested',
   'lockGranted',
@@ -15,6 +15,7 @@ export const lockProbes = [
   'leaseGranted',
   'watchRequested',
   'promiseKept',
+  'lockComputed',
 ] as const;
 
 /** Each passes a response that the tracer watches. */

@@ -8,8 +8,9 @@ import { type IndexedPath, inSubtree } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { type Awaited, type FunctionIndex, findVariableUses, type VariableUses } from './functionIndex.ts';
 import { isPool, needsRelease, planLease } from './leases.ts';
-import { addLockSite, describeCall, type LockCall, methodOf, pathToLock } from './lockCall.ts';
+import { addLockSite, describeCall, type LockCall, methodOf } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
+import { pathToRequestedLock, planReceiver } from './receivers.ts';
 
 interface Call extends LockCall {
   readonly isNested: boolean;
@@ -129,17 +130,21 @@ function areReleasesKnown(
 }
 
 function planAcquisition(call: LockCall, { node, handle }: Awaited, own: readonly Call[], walk: Walk): void {
-  const path = pathToLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
+  const path = pathToRequestedLock(call, handle !== '' || own.some((release) => release.node.arguments.length > 0), walk);
   if (path === null) return;
   const site = addLockSite(call, node, walk);
+  planReceiver(call, site, 'request', walk);
   planProbe(call.node, 'lockRequested', site, path, walk);
   planProbe(node, own.some(({ isNested }) => isNested) ? 'lockGrantedToCallback' : 'lockGranted', site, '', walk);
   for (const release of own) planProbe(release.node, 'lockReleased', site, '', walk);
 }
 
 function planUse(call: LockCall, walk: Walk): void {
-  const path = pathToLock(call, false, walk);
-  if (path !== null) planProbe(call.node, 'poolUsed', addLockSite(call, call.node, walk), path, walk);
+  const path = pathToRequestedLock(call, false, walk);
+  if (path === null) return;
+  const site = addLockSite(call, call.node, walk);
+  planReceiver(call, site, 'request', walk);
+  planProbe(call.node, 'poolUsed', site, path, walk);
 }
 
 // Decides whether a method acquires or releases a lock: by its verb, or by its code if that is in the same file.

@@ -8,6 +8,7 @@ import type { Walk } from '../walk.ts';
 import { startOf } from './leases.ts';
 import { addLockSite, cluesOf, describeCall, isLimiter, type LockCall, pathToLock } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
+import { planReceiver } from './receivers.ts';
 
 export function planJob(node: CallNode, walk: Walk): void {
   const job = node.arguments.find((each) => is(each, 'ArrowFunctionExpression'));
@@ -22,6 +23,7 @@ export function planJob(node: CallNode, walk: Walk): void {
   if (!start || path === null || declaresAny(job, new Set(path.replace(/".*?"/g, '').split(/[[\],]/)), false) || path.includes('\\'))
     return;
   const site = addLockSite(call, node, walk);
+  planReceiver(call, site, 'job', walk);
   planProbe(node, 'jobQueued', site, path, walk);
   planProbe(start, job.async ? 'jobStarted' : 'jobReturned', site, path, walk);
 }
@@ -55,6 +57,7 @@ function planNamedJob(call: LockCall, { name, start }: NamedJob, walk: Walk): vo
   const path = pathToLock(call, false, walk);
   if (path === null) return;
   const site = addLockSite(call, call.node, walk, { callback: name });
+  planReceiver(call, site, 'job', walk);
   planProbe(call.node, 'jobQueued', site, path, walk);
   if (!walk.lockProbes.get(start)?.some(({ kind }) => kind === 'jobStarted')) planProbe(start, 'jobStarted', site, '', walk);
 }

@@ -5,8 +5,9 @@ import { canBeBlock } from '../declarations.ts';
 import { calleeName } from '../names.ts';
 import { type CallNode, type FunctionNode, is, isErased, type Node } from '../syntax.ts';
 import type { Walk } from '../walk.ts';
-import { addLockSite, cluesOf, describeCall, type LockCall, pathToLock } from './lockCall.ts';
+import { addLockSite, cluesOf, describeCall, type LockCall } from './lockCall.ts';
 import { planProbe } from './lockProbes.ts';
+import { pathToRequestedLock, planReceiver } from './receivers.ts';
 
 /** Whether a call takes something that must be given back. */
 export function needsRelease(call: LockCall): boolean {
@@ -24,9 +25,10 @@ export function isPool({ text, method, origins }: LockCall): boolean {
 
 /** `request` returns the promise, if there is one. `grant` is the `await`, or the start of the callback. */
 export function planLease(call: LockCall, request: Node, grant: Node, walk: Walk): void {
-  const path = needsRelease(call) ? pathToLock(call, true, walk) : null;
+  const path = needsRelease(call) ? pathToRequestedLock(call, true, walk) : null;
   if (path === null || walk.isLibrary(request)) return;
   const site = addLockSite(call, call.node, walk);
+  planReceiver(call, site, 'request', walk);
   planProbe(request, 'leaseRequested', site, path, walk);
   planProbe(grant, 'leaseGranted', site, '', walk);
 }

@@ -66,10 +66,10 @@ function namesIn(wrapped: Node): string {
 }
 
 /** The `Path` of tracer/features/synchronization/lockIds.ts; null if there is none. `mayHaveKey`: as in `locks.acquire(name)`. */
-export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk): string | null {
+export function pathToLock(call: LockCall, mayHaveKey: boolean, walk: Walk, receiverPath?: string): string | null {
   const { node, receiver, text } = call;
   // `this.limit(job)` calls the lock itself.
-  const lock = accessPathOf(receiver === null || isLimiter(call, walk) ? node.callee : receiver, walk);
+  const lock = receiverPath ?? accessPathOf(receiver === null || isLimiter(call, walk) ? node.callee : receiver, walk);
   const key = node.arguments[0];
   const hasKey = mayHaveKey && key !== undefined && key.type !== 'ObjectExpression' && (namesMutex(cluesOf(call)) || text === 'acquire');
   const path = hasKey ? append(lock, accessPathOf(key, walk)) : lock;

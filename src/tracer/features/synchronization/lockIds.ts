@@ -11,13 +11,44 @@ import { evaluate, type Operand, peek, unreadable } from '../sharedState/operand
 /** A longer key is kept as its hash. */
 const maxKeyLength = 200;
 /** They stand for what can't be read, such as the result of `lockFor(name)`. Their keys name an object and its key. */
-const placeholders: Record<string, object | undefined> = createObject(null);
+const placeholders: Record<string, Placeholder | undefined> = createObject(null);
 let sparePlaceholders = 10_000;
 
 /** The operand of `accounts[from.id]` is `[accounts, [from, ['id']]]`. @returns 0 if the lock is unknown */
 export function lockIdAt(operand: Operand): number {
   const lock = evaluate(operand, computeOrRead);
-  return isObject(lock) ? idOf(lock) : 0;
+  return isObject(lock) ? lockIdOf(lock) : 0;
+}
+
+/**
+ * Notes the value that the program has computed for a path. Unless the path `isReused` for different locks, its first value counts,
+ * because `lockFor(name)` may return a new handle of the same lock each time.
+ */
+export function bindPath(operand: Operand, value: unknown, isReused: boolean): void {
+  const found = evaluate(operand, computeOrRead);
+  if (!Placeholder.is(found) || !isObject(value)) return;
+  if (isReused || found.boundId === 0) found.boundId = idOf(value);
+}
+
+function lockIdOf(lock: object): number {
+  return Placeholder.is(lock) && lock.boundId !== 0 ? lock.boundId : idOf(lock);
+}
+
+class Placeholder {
+  #boundId = 0;
+
+  static is(value: unknown): value is Placeholder {
+    return isObject(value) && #boundId in value;
+  }
+
+  /** The id of the object that it stands for; 0 if that is unknown. Private, so that no path can read it. */
+  get boundId(): number {
+    return this.#boundId;
+  }
+
+  set boundId(id: number) {
+    this.#boundId = id;
+  }
 }
 
 /** `i + 1` is `[i, ['+'], [1]]`, and this is what it is after the operator. */
@@ -55,8 +86,8 @@ function readOrStandIn(owner: unknown, key: unknown): unknown {
   const value = peek(owner, key);
   if (value != null || !isObject(owner) || typeof key === 'symbol') return value;
   const name = isObject(key)
-    ? `${idOf(owner)}#${idOf(key)}`
-    : `${idOf(owner)}.${typeof key === 'string' && key.length > maxKeyLength ? contentKey(key) : key}`;
-  if (placeholders[name] === undefined && sparePlaceholders-- > 0) placeholders[name] = {};
+    ? `${lockIdOf(owner)}#${idOf(key)}`
+    : `${lockIdOf(owner)}.${typeof key === 'string' && key.length > maxKeyLength ? contentKey(key) : key}`;
+  if (placeholders[name] === undefined && sparePlaceholders-- > 0) placeholders[name] = new Placeholder();
   return placeholders[name] ?? refuse('locks');
 }

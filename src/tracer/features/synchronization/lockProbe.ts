@@ -6,7 +6,7 @@ import { SiteBudgets } from '../../base/siteBudgets.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Promises } from '../../tasks/promises.ts';
 import type { Operand } from '../sharedState/operands.ts';
-import { lockIdAt } from './lockIds.ts';
+import { bindPath, lockIdAt } from './lockIds.ts';
 
 /** `kind`: code in `factProbes`. `operands`: the value of the probed expression and, for some kinds, the path to the lock. */
 export type LockProbe = (site: number, kind: number, operands: readonly unknown[]) => readonly unknown[];
@@ -20,6 +20,10 @@ export function createLockProbe(recorder: Recorder, promises: Promises): LockPro
   return (site, code, operands) => {
     const kind = lockProbes[code]!;
     const value = operands[0];
+    if (kind === 'lockComputed') {
+      bindPath(operands[1] as Operand, value, operands[2] === true);
+      return operands;
+    }
     if (kind === 'promiseKept') {
       const promise = recorder.hasFullDetail && keptBudgets.take(site) ? promises.idOf(value) : 0;
       if (promise !== 0) recorder.observe(kind, site, { promise });
