@@ -16,7 +16,8 @@ const mutexes = `class Mutex {
     this.#isTaken = true;
   }
   release() { const pass = this.#line.shift(); if (pass) pass(); else this.#isTaken = false; }
-  async runExclusive(job) { await this.acquire(); try { return await job(); } finally { this.release(); } }
+  #last = Promise.resolve();
+  runExclusive(job) { return (this.#last = this.#last.then(job)); }
 }
 const forks = [new Mutex(), new Mutex(), new Mutex()];
 let calls = 0;
