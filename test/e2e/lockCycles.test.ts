@@ -16,8 +16,7 @@ const mutexes = `class Mutex {
     this.#isTaken = true;
   }
   release() { const pass = this.#line.shift(); if (pass) pass(); else this.#isTaken = false; }
-  #last = Promise.resolve();
-  runExclusive(job) { return (this.#last = this.#last.then(job)); }
+  runExclusive(job) { return this.acquire.call(this).then(job).finally(() => this.release()); }
 }
 const forks = [new Mutex(), new Mutex(), new Mutex()];
 let calls = 0;
