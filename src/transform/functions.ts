@@ -16,6 +16,7 @@ import { findInstantProbes } from './instantProbes.ts';
 import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
 import { isPassedToPackage, measureCallback } from './packageCallbacks.ts';
+import { probeReturnedQuery } from './returnedQueries.ts';
 import type { FunctionNode } from './syntax.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { plainScope, type Scope, taskScope, visitBody, type Walk } from './walk.ts';
@@ -87,7 +88,9 @@ function wrapBlock(body: NodeOf<'BlockStatement'>, node: Node, site: number, tas
 function wrapExpression(body: Node, arrow: Node, site: number, task: Scope, walk: Walk): void {
   const awaited = is(body, 'AwaitExpression');
   walk.edits.insert(body.start, `{${startTask(walk.instantProbes.has(arrow))}`, site);
-  visitBody(arrow, body, task, walk, `return ${awaited ? '' : `${G}.t(${c},`}`, awaited ? '' : ')');
+  const query = probeReturnedQuery(body, task, walk);
+  const [start, end] = awaited ? ['return ', ''] : [`return ${G}.t(${c},${query.text}`, `${query.end})`];
+  visitBody(arrow, body, task, walk, start, end, query.sites);
   endTask(body, arrow, false, task, walk);
 }
 

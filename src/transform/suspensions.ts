@@ -11,6 +11,7 @@ import { isInCountedLoop } from './loops.ts';
 import { lastSegment } from './names.ts';
 import { calledPackageOf } from './packageCallbacks.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
+import { noProbe, probeReturnedQuery } from './returnedQueries.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 import { isSynchronousGenerator, openProbe, type Scope, type Walk } from './walk.ts';
 
@@ -77,8 +78,10 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
   else if (!isDebugged && argument.type !== 'AwaitExpression') opened.push(probes.open('t', task));
   if (argument.type === 'SequenceExpression') opened.push('(');
   edits.insert(argument.start, opened.join(''), ...(isGenerator ? [edits.site('await', scope.name, node)] : []));
+  const query = isGenerator || isDebugged ? noProbe : probeReturnedQuery(argument, scope, walk);
+  edits.insert(argument.start, query.text, ...query.sites);
   walk.visit(argument, parent, scope);
-  edits.insert(argument.end, ')'.repeat(opened.length));
+  edits.insert(argument.end, query.end + ')'.repeat(opened.length));
   if (scope.isGenerator) scope.suspensions++;
 }
 

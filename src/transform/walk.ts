@@ -133,13 +133,13 @@ export function wrapOutside(node: Node, open: Code, close: Code, { wrappers }: W
 }
 
 /** Visits the body of a function between its `bodyProbes`. An expression gets the text `start` before it, such as `return `, and `end` after it. */
-export function visitBody(node: Node, body: Node, scope: Scope, walk: Walk, start = '', end = ''): void {
+export function visitBody(node: Node, body: Node, scope: Scope, walk: Walk, start = '', end = '', sites: readonly number[] = []): void {
   const { edits } = walk;
   const { open, close } = walk.bodyProbes.get(node) ?? {};
   const isBlock = is(body, 'BlockStatement');
   const [from, to] = isBlock ? [body.directives.at(-1)?.end ?? body.start + 1, body.end - 1] : [body.start, body.end];
   if (open) edits.insert(from, `${isBlock ? ';' : '{'}${open.text}`, ...open.sites);
-  if (!isBlock) edits.insert(from, start || (open ? 'return ' : ''));
+  if (!isBlock) edits.insert(from, start || (open ? 'return ' : ''), ...sites);
   walk.visit(body, node, scope);
   edits.insert(to, end);
   if (close) edits.insert(to, `${close.text}${isBlock ? '' : '}'}`, ...close.sites);

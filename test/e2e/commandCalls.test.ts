@@ -3,10 +3,13 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { callsOf, sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
+import { callsOf, exactSourceOf, sourceOfCommand } from '../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf } from '../../src/analysis/attribution/commandFacts.ts';
+import { taskOfCommand } from '../../src/analysis/databases/describeCommands.ts';
 import { unitsOf } from '../../src/analysis/databases/races/units.ts';
+import { nameOfTask } from '../../src/analysis/waitGraph/describeWaits.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import type { Command } from '../../src/model/trace/commands.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { startFakeRedis } from '../support/fakeRedis.ts';
 import { record } from './support/record.ts';
@@ -37,6 +40,7 @@ const get = (key) => new Promise((resolve) => send(key, resolve));
 const compiledAwait = (value, next) => new Promise((resolve) => resolve(value)).then(next);
 
 exports.get = get;
+exports.later = async (key) => get(await key);
 exports.lazy = (key) => ({ then: (resolve) => get(key).then(resolve) });
 exports.afterTicks = (key) => new Promise((resolve) => send(key, () => afterTicks(6, resolve)));
 exports.afterImmediate = (key) => new Promise((resolve) => send(key, () => setImmediate(afterTicks, 2, resolve)));
@@ -59,6 +63,32 @@ async function handle(key) {
   await store.compiled(key);
 }
 Promise.all(Array.from({ length: 12 }, (_, id) => handle('key' + id))).then(store.close);
+`;
+
+const returning = `const store = require('store');
+async function load(key, how) {
+  if (how === 'lazy')
+    return store.lazy(key);
+  if (how === 'variable') {
+    const query = store.lazy(key);
+    return query;
+  }
+  void store.get(key + ' before');
+  try {
+    return store.get(key);
+  } finally {
+    void store.get(key + ' after');
+  }
+}
+const loadLater = async (key) =>
+  store.later(key);
+async function main() {
+  await Promise.all(Array.from({ length: 4 }, () => load('lazy', 'lazy')));
+  await Promise.all([store.get('busy'), store.get('busy'), load('queued'), load('variable', 'variable'), load('variable', 'variable')]);
+  await loadLater('later');
+  await store.get('last');
+}
+main().then(store.close);
 `;
 
 const server = `const store = require('store');
@@ -100,6 +130,13 @@ it('a command gets its call and its line from a returned thenable, a deferred an
     });
     expect(lines).toEqual([4, 2, 6, 7, 8]);
   }
+});
+
+it('a returned query has the line of its return, and one that is neither awaited nor returned has none', async () => {
+  const trace = await recordProgram(returning);
+  const lineOf = (command: Command): number => trace.sources.line[exactSourceOf(trace, command)];
+  const ofLoad = commandsOf(trace).filter((command) => nameOfTask(trace, taskOfCommand(trace, command)) !== 'main');
+  expect(ofLoad.map(lineOf)).toEqual([4, 4, 4, 4, 0, 11, 0, 7, 7, 17]);
 });
 
 it('a callback of a library belongs to the call that a request has left running, and to that request', async () => {

@@ -37,3 +37,9 @@ async function compare(program) {
 
 it.each(first)('%s has the warnings and the marked steps of a plain run', compare);
 it.each(others)('%s has the warnings and the marked steps of a plain run @variant', compare);
+
+it('a callback that is called at once with a store of its own has not lost its context', async () => {
+  const file = join(corpusFolder, 'context-lost/onPurpose.ts');
+  const { trace: path } = await record(['--variables', file], { node: process.execPath, cwd: makeFolder() });
+  expect(findingsWithoutInputs(loadTrace(path).trace).filter(({ rule }) => rule === 'context-lost')).toEqual([]);
+});

@@ -77,6 +77,7 @@ const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
   'e2e/exploreDeadlocks.test.ts': ['ranOutOfWork'],
   'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure', 'listenErrorEmitted'],
+  'e2e/commandCalls.test.ts': ['thenableReturned'],
   'e2e/library.test.ts': ['childOfOtherRun'],
   'e2e/databaseRaces.test.ts': ['commandsOmitted'],
   'e2e/inProgressAtError.test.ts': ['moduleRead'],

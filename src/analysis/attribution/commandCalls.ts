@@ -62,10 +62,11 @@ export const callsOf: (trace: Trace) => Calls = oncePerTrace((trace) => {
 });
 
 /** The call has a wait only if a library has run the command during that wait. */
-function runningCall(trace: Trace, command: Command, { task, wait }: UserCall): Call {
+function runningCall(trace: Trace, command: Command, writer: UserCall): Call {
+  const { wait } = writer;
   const atNs = sentAt(trace, command);
   const isDuring = isLibraryWait(trace, wait) && trace.waits.startNs.at(wait) <= atNs && atNs < endOfWait(trace, wait);
-  return { task, wait: isDuring && !isSleep(trace, wait) ? wait : -1, basis: 'recorded' };
+  return { ...writer, wait: isDuring && !isSleep(trace, wait) ? wait : -1, basis: 'recorded' };
 }
 
 /**
@@ -166,9 +167,16 @@ export const serviceSites: (trace: Trace) => ReadonlySet<SourceIndex> = oncePerT
 
 /** The user's line that has caused a command, or else the definition of its function; 0 if unknown. */
 export function sourceOfCommand(trace: Trace, command: Command): SourceIndex {
+  const task = callsOf(trace).byCommand.get(command)?.task ?? -1;
+  return exactSourceOf(trace, command) || (trace.tasks.source[task] ?? 0);
+}
+
+/** Its `await`, the line on the stack during its write, or its `return`; 0 if none of these is known. */
+export function exactSourceOf(trace: Trace, command: Command): SourceIndex {
   const call = callsOf(trace).byCommand.get(command);
-  const isOwnStack = call === undefined || (call.task === command.writer?.task && !isLineOfCaller(trace, call, command));
-  return trace.waits.source[call?.wait ?? -1] || (isOwnStack && command.source) || (trace.tasks.source[call?.task ?? -1] ?? 0);
+  if (call === undefined) return command.source;
+  const isOwnStack = call.task === command.writer?.task && !isLineOfCaller(trace, call, command);
+  return trace.waits.source[call.wait] || (isOwnStack && command.source) || (call.returnedAt ?? 0);
 }
 
 /** A function that has returned a promise is not on the stack. The first line there is then the `await` of one of its callers. */

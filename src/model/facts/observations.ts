@@ -527,6 +527,8 @@ const rows = {
   listenErrorEmitted: { failure: 'number' },
   /** The child process has the launch variable of another run, so the tracer has left it alone. */
   childOfOtherRun: { pid: 'number' },
+  /** The `return` at the site has a promise or a thenable. `first` to `last` were created while it was computed; `first` is 0 if none was. */
+  thenableReturned: { first: 'promise', last: 'promise' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -6,7 +6,7 @@ import { Fields, type Values } from './fields.ts';
 export const siteKinds = [
   'async function',
   'async generator',
-  'await',
+  'await', // or a `return` whose value the function's caller gets only when it has settled
   'for await',
   'yield',
   'call', // a call that creates a task, such as `setTimeout(…)`, or that has a probe for an observation

@@ -14,6 +14,8 @@ export interface UserCall {
   readonly task: TaskIndex;
   /** The next wait of that task, which may be for something else; −1 if it has none. */
   readonly wait: WaitIndex;
+  /** The `return` with which that task has handed on what was created; absent if it has not, or if that is unknown. */
+  readonly returnedAt?: SourceIndex;
 }
 
 /** Such a command runs within its call. Nothing waits for its answer, and its time is running time of the thread. */

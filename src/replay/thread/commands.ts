@@ -8,10 +8,13 @@ import { ContentReader } from './commandContent.ts';
 import { type Delivery, pairAnswers, type Settled } from './deliveries.ts';
 import type { Levels } from './levels.ts';
 import type { ReplayedSpan } from './replayedSpan.ts';
+import { Returns } from './returns.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
 interface Call extends UserCall {
   readonly atNs: number;
+  /** The row of the promise that the task itself has created on the way; 0 if there is none. */
+  readonly promise: number;
   wait: number;
 }
 
@@ -42,6 +45,7 @@ const deferringCodes: ReadonlySet<number> = new Set([taskCode.tick, taskCode.mic
 const maxSettledPerAnswer = 8;
 
 export class Commands {
+  readonly returns: Returns;
   readonly #thread: ThreadTasks;
   readonly #activities: Activities;
   readonly #levels: Levels;
@@ -60,6 +64,7 @@ export class Commands {
     this.#thread = thread;
     this.#activities = activities;
     this.#levels = levels;
+    this.returns = new Returns(thread);
   }
 
   /** To be called after the spans have their indexes. */
@@ -69,9 +74,17 @@ export class Commands {
     const spans = this.#list.some(({ activity }) => activity > 0) ? this.#activities.spansById() : undefined;
     return this.#list.map(({ row, activity, sentNs: _, ...command }) => ({
       ...command,
+      answered: command.answered && this.#withReturn(command.answered),
+      writer: command.writer && this.#withReturn(command.writer),
       span: row.index!,
       writtenFor: spans?.get(activity) ?? -1,
     }));
+  }
+
+  #withReturn<Each extends UserCall & Partial<Call>>(call: Each): Each {
+    const { task, promise, atNs } = call;
+    const returnedAt = promise === undefined || atNs === undefined ? 0 : this.returns.sourceOf(task, promise, atNs);
+    return returnedAt === 0 ? call : { ...call, returnedAt };
   }
 
   /** `recorded`: the string with an id. */
@@ -170,7 +183,7 @@ export class Commands {
   #describe(promise: number): Settled {
     const { promises, tasks } = this.#thread;
     const createdNs = promises.createdNs[promise];
-    const call = this.#callOf(promises.creator[promise], createdNs);
+    const call = this.#callOf(promises.creator[promise], createdNs, promise);
     return { event: promises.settleEvent[promise], createdNs, call, calledNs: tasks.createdNs[call?.task ?? -1] ?? 0 };
   }
 
@@ -225,20 +238,20 @@ export class Commands {
   }
 
   /** Stops at the callback of a socket, which serves any call. An `AsyncResource`, as Prisma makes one, belongs to its creator. */
-  #callOf(creator: number, createdNs: number): Call | null {
+  #callOf(creator: number, createdNs: number, created = 0): Call | null {
     const { tasks, root } = this.#thread;
-    let [task, atNs] = [creator, createdNs];
+    let [task, atNs, promise] = [creator, createdNs, created];
     for (let step = 0; step < maxAncestors && task >= 0; step++) {
-      if (task === root || this.#thread.sourceOf(task) !== 0) return this.#callIn(task, atNs);
+      if (task === root || this.#thread.sourceOf(task) !== 0) return this.#callIn(task, atNs, promise);
       if (tasks.kind[task] === taskCode.io && this.#thread.groups.list[tasks.group[task]].resource !== 'scope') break;
-      [task, atNs] = [tasks.parent[task], tasks.createdNs[task]];
+      [task, atNs, promise] = [tasks.parent[task], tasks.createdNs[task], tasks.promise[task]];
     }
     return null;
   }
 
   /** A task that is still running has no later wait yet, so the search is repeated when the command has ended. */
-  #callIn(task: number, atNs: number): Call {
-    const call = { task, atNs, wait: -1 };
+  #callIn(task: number, atNs: number, promise: number): Call {
+    const call = { task, atNs, promise, wait: -1 };
     this.#findWait(call);
     return call;
   }

@@ -44,6 +44,8 @@ export class Clock {
   /** The last reading, in nanoseconds since the start of the run. */
   time = 0;
   ran: RanSinceReading = ranSinceReading.program;
+  /** Changes with each reading, except those of {@link readForValue}. So it changes at the same places with and without `--variables`. */
+  readings = 0;
   /** Maximum difference between {@link read} and `process.hrtime`. */
   readonly alignmentErrorNs: number;
   readonly #elapsedMs: () => number;
@@ -70,16 +72,24 @@ export class Clock {
   read(): number {
     this.ran = ranSinceReading.program;
     this.reuses = 0;
+    this.readings++;
     this.time = this.#elapsedMs() * 1e6 + this.#offset;
     return this.time;
   }
 
+  /** As {@link read}, for the record of a value. */
+  readForValue(): void {
+    this.read();
+    this.readings--;
+  }
+
   /** Runs work of the tracer between the program's callbacks, and restores the last reading: the program did not run. */
   keepingReading<T>(work: () => T): T {
-    const { time, ran } = this;
+    const { time, ran, readings } = this;
     const result = work();
     this.time = time;
     this.ran = ran;
+    this.readings = readings;
     return result;
   }
 

@@ -31,6 +31,8 @@ const maxTextUnits = 16384;
 export class Recorder extends TaskRecorder {
   /** Id of the site whose call creates the next promise or async resource; 0 if unknown. */
   creationSite = 0;
+  /** Whether the thread has sent a command to a service. */
+  hasCommands = false;
   /** The last of these sites that a promise or resource has taken. */
   lastCreationSite = 0;
   /** Schedules a call of {@link flush}. Set by flushTimer.ts. */

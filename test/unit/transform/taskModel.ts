@@ -49,6 +49,8 @@ export function createTaskModel(): TaskModel {
     q: resume,
     y: resume,
     t: (_task: number, value: unknown): unknown => value,
+    Z: (): number => 0,
+    L: <T>(_site: number, _promisesBefore: number, value: T): T => value,
     I: (site: number): number => site,
     J: (_site: number, value: unknown): unknown => value,
     j: (_site: number, value: unknown): unknown => value,

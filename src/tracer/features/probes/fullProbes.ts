@@ -13,6 +13,7 @@ import type { ForeignTimers } from '../timers/foreignTimers.ts';
 import { createCallbackProbes } from './callbackProbes.ts';
 import { followLoopWaits } from './loopWaits.ts';
 import { type Probes, rootTask } from './probes.ts';
+import { createReturnProbes } from './returnProbes.ts';
 
 const { getOwnPropertyNames } = Object;
 /** Bounds the cost in a hot loop. Sites whose ids differ by a multiple of `counters` share the limit. */
@@ -124,6 +125,7 @@ export function createFullProbes(
       if (id !== 0) recorder.begin().returnPromise(task, id);
       return value;
     },
+    ...createReturnProbes(recorder),
     ...createIgnoredProbes(recorder, promises),
     k<T>(site: number, value: T): T {
       timers.calling(site);

@@ -68,6 +68,7 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
     q: binary(full.q, watch.q),
     y: binary(full.y, watch.y),
     t: binary(full.t, watch.t),
+    L: ternary(full.L, doNothing),
     k: binary(full.k, watch.k),
     j: binary(full.j, doNothing),
     J: binary(full.J, doNothing),

@@ -28,6 +28,10 @@ export interface Probes extends StateProbes, CallbackProbes {
   q<T>(task: number, value: T): T;
   /** It is about to return `value`. */
   t<T>(task: number, value: T): T;
+  /** It is about to compute what it returns. @returns how many promises there are, for {@link L} */
+  Z(): number;
+  /** It has computed `value`, which can be a query. */
+  L<T>(site: number, promisesBefore: number, value: T): T;
   /** A generator resumes because its caller requested the next value. */
   y<T>(task: number, value: T): T;
   /** A `for await` loop is about to iterate over `value`. */

@@ -58,6 +58,7 @@ class Services {
     if (known === undefined && !socket.connecting) this.#onFirstWrite(socket, isList, data, encoding);
     else if (known === undefined && !socket._httpMessage) namesOf(this.#parts)?.senders?.remember(socket, false);
     else if (known?.isDecoding) {
+      this.#parts.recorder.hasCommands = true;
       this.#parts.recorder.now();
       visitWrittenBytes(isList, data, encoding, known);
     }

@@ -26,7 +26,8 @@ interface Handover {
 
 interface Caller {
   readonly store: string;
-  readonly timeNs: number;
+  /** Of the clock, which is read whenever a task starts or resumes. */
+  readonly readings: number;
 }
 
 const maxRecordsPerSecond = 20;
@@ -69,7 +70,7 @@ export class Contexts {
     else if (step === 'read') this.#reportRead(site, storage, store);
     else if (step === 'call') this.#reportCall(site, (report[2] as ContextReport)[2] as Caller, store, isImplied);
     else if (step === 'pass') {
-      report[2] = { store, timeNs: this.#recorder.clock.time } satisfies Caller;
+      report[2] = { store, readings: this.#recorder.clock.readings } satisfies Caller;
       this.#callers.set(`${site} ${store}`, true);
     } else this.#reportJobs(site, report, store);
   }
@@ -97,7 +98,7 @@ export class Contexts {
   #reportCall(site: number, caller: Caller, store: string, isImplied: boolean): void {
     this.#suspect = undefined;
     // A function that calls its callback at once has chosen the context on purpose.
-    const hasWaited = this.#recorder.clock.time > caller.timeNs;
+    const hasWaited = this.#recorder.clock.readings > caller.readings;
     if (!hasWaited || (store !== '' && !this.#callers.get(`${site} ${store}`))) return;
     this.#check({ site, step: 'call', expected: caller.store }, store, isImplied);
   }

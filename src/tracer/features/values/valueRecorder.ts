@@ -100,7 +100,7 @@ export class ValueRecorder {
   step(site: number, spot: number, id: number, scope: number): void {
     this.budgets.noteStep(this.#files.isOfPackage(site), spot, id);
     this.spotsAt(site);
-    this.#recorder.clock.read();
+    this.#recorder.clock.readForValue();
     this.#write(site, spot, id, shapes.none, scope, 0, '');
   }
 

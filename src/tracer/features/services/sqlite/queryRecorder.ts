@@ -118,6 +118,7 @@ export class QueryRecorder {
       polledNs: 0,
       activity: 0,
     };
+    recorder.hasCommands = true;
     recorder.observe('command', site, fields, true);
     if (statement !== pragma) guarded('SQLite', () => this.#writeContent(command, call, result, error));
     fields.step = error === '' ? 'succeeded' : 'failed';
