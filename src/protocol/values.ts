@@ -88,7 +88,7 @@ export interface WhyStory {
   readonly calls: readonly string[];
   /** `call`: a position in `calls`. */
   readonly lines: readonly { readonly call: number; readonly text: string; readonly source: SourceLocation; readonly at: ValuePoint }[];
-  /** The message of a finding at one of these lines. */
+  /** The message of a finding at one of these lines, unless the step starts with it. */
   readonly finding: string | null;
 }
 

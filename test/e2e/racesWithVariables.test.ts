@@ -38,8 +38,11 @@ async function compare(program) {
 it.each(first)('%s has the warnings and the marked steps of a plain run', compare);
 it.each(others)('%s has the warnings and the marked steps of a plain run @variant', compare);
 
-it('a callback that is called at once with a store of its own has not lost its context', async () => {
-  const file = join(corpusFolder, 'context-lost/onPurpose.ts');
-  const { trace: path } = await record(['--variables', file], { node: process.execPath, cwd: makeFolder() });
-  expect(findingsWithoutInputs(loadTrace(path).trace).filter(({ rule }) => rule === 'context-lost')).toEqual([]);
-});
+/** Their rules ask whether anything was recorded between two steps. Values must not count. */
+it.each(['context-lost/onPurpose.ts', 'pending-promises-grow/timeouts.ts'])(
+  'the correct program %s gets no finding of its rule',
+  async (program) => {
+    const { trace: path } = await record(['--variables', join(corpusFolder, program)], { node: process.execPath, cwd: makeFolder() });
+    expect(findingsWithoutInputs(loadTrace(path).trace).filter(({ rule }) => program.startsWith(`${rule}/`))).toEqual([]);
+  },
+);

@@ -28,6 +28,8 @@ export interface Origin {
   readonly span?: SpanIndex;
   /** Only of an anomaly. */
   readonly story?: Story;
+  /** Only of an anomaly in a database whose `message` says that the order can be intended: the message without that. */
+  readonly withoutDoubt?: TranslatableText;
 }
 
 /** What two calls have done, in order of time. */

@@ -3,10 +3,11 @@
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { isOutput, matcherOf, runsOfLine } from '../../analysis/origins/findRows.ts';
 import type { Limit, OriginKind, Story } from '../../analysis/origins/origin.ts';
-import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
+import { findingOfStory, messageWithProof } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { nameAt } from '../../analysis/origins/wording/words.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
@@ -73,19 +74,20 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
   const answer = askWhy(log, question, request.steps);
   if (answer === null) throw new UsageError(printable(describeMiss(log, question)));
   const story = answer.origins.find((origin) => origin.story)?.story;
+  const findings = story === undefined ? [] : collectFindings(trace);
   return {
     version: 1,
     title: translateText(answer.title),
     values: answer.subjects.map((row) => ({ id: `@${row}`, name: nameAt(log, row), value: log.previewOf(row) })),
     ...(answer.limit && { limit: { message: translateText(answer.limit.message), option: optionFor(answer.limit) } }),
-    ...(story && { story: reportStory(log, story) }),
-    origins: answer.origins.map(({ kind, message, from, related }) => ({
-      id: `@${from}`,
-      kind,
-      message: translateText(message),
-      place: log.locationOf(from),
-      timeNs: Math.round(log.rows.timeNs.at(from)),
-      related: related.map((each) => ({
+    ...(story && { story: reportStory(log, story, findings) }),
+    origins: answer.origins.map((origin) => ({
+      id: `@${origin.from}`,
+      kind: origin.kind,
+      message: translateText(messageWithProof(log, origin, findings)),
+      place: log.locationOf(origin.from),
+      timeNs: Math.round(log.rows.timeNs.at(origin.from)),
+      related: origin.related.map((each) => ({
         message: translateText(each.message),
         place: each.location,
         ...(each.row >= 0 && { id: `@${each.row}` }),
@@ -93,6 +95,12 @@ export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
     })),
     hasMore: answer.hasMore,
   };
+}
+
+/** The finding of the story, unless a step already starts with it. */
+export function furtherFinding({ story, origins }: Pick<WhyReport, 'story' | 'origins'>): string | undefined {
+  const finding = story?.finding;
+  return finding !== undefined && origins.some(({ message }) => message.startsWith(finding)) ? undefined : finding;
 }
 
 function optionFor({ files, packageName }: Limit): string {
@@ -105,8 +113,8 @@ export function limitText({ message, option }: NonNullable<WhyReport['limit']>):
   return `${message} To go further, ${option === '' ? 'run the program with fewer items.' : `repeat the run and add ${option}`}`;
 }
 
-function reportStory(log: ValueLog, story: Story): NonNullable<WhyReport['story']> {
-  const finding = findingOfStory(log, story, collectFindings(log.trace));
+function reportStory(log: ValueLog, story: Story, findings: readonly Finding[]): NonNullable<WhyReport['story']> {
+  const finding = findingOfStory(log, story, findings);
   return {
     title: translateText(story.title),
     calls: story.calls.map((call) => translateText(translatableText('{0}', call))),

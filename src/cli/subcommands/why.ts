@@ -11,7 +11,7 @@ import { formatDuration } from '../../text/format.ts';
 import { isProcessId, runArgument } from '../arguments/runArgument.ts';
 import { traceAndTarget } from '../arguments/traceArgument.ts';
 import { reportWhyInRun } from '../check/whyInRun.ts';
-import { limitText, type WhyReport } from '../check/whyReport.ts';
+import { furtherFinding, limitText, type WhyReport } from '../check/whyReport.ts';
 import { storyTable } from '../output/storyTable.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
@@ -72,7 +72,7 @@ function whyText(trace: Trace, { title, limit, story, values, origins, hasMore }
     ...(at === storyStep && table ? [] : related).map((each) =>
       colors.dim(`      ${formatLocation(each.place, style)}${each.id ? ` ${each.id}` : ''}: ${printable(each.message)}`),
     ),
-    ...(at === storyStep ? storyLines(table ?? [], story!.finding, width) : []),
+    ...(at === storyStep ? storyLines(table ?? [], furtherFinding({ story: story!, origins }), width) : []),
   ]);
   const choices = values.map(({ id, name, value }) => `${id} for ${printable(name || value)}`).join(', ');
   return [

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../host/options/usageError.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { limitText, reportWhy, type WhyReport, type WhyRequest } from '../check/whyReport.ts';
+import { furtherFinding, limitText, reportWhy, type WhyReport, type WhyRequest } from '../check/whyReport.ts';
 import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../output/markdownText.ts';
 import { fitList } from '../output/tokenBudget.ts';
 
@@ -13,11 +13,12 @@ export function whyMarkdown(trace: Trace, request: WhyRequest): string {
   if (!trace.header.hasVariables) throw new UsageError('the trace has no values; call record with "variables": true');
   if ((request.target ?? request.value ?? request.output) === undefined) throw new UsageError('expected target, value or output');
   const { title, limit, story, values, origins, hasMore } = reportWhy(trace, request);
+  const finding = story && furtherFinding({ story, origins });
   const choices = fitList(values, maxTokens.values, ({ id, name, value }) => `- ${markdownText(name || value, maxTokens.text)} (${id})`);
   return joinBlocks(
     markdownText(title, maxTokens.text),
     limit === undefined ? '' : markdownText(limitText(limit), maxTokens.text),
-    story?.finding === undefined ? '' : markdownText(`Also a finding: ${story.finding}`, maxTokens.text),
+    finding === undefined ? '' : markdownText(`Also a finding: ${finding}`, maxTokens.text),
     fitList(origins, maxTokens.steps, (step) => [step, ...step.related].map(itemOf).join('\n  ')) || 'No earlier origin is recorded.',
     values.length > 1 ? markdownSection('Values to follow', choices) : '',
     hasMore ? 'There are more origins. Pass the id of one as target.' : '',

@@ -78,10 +78,10 @@ export class PromiseRows extends GrowableColumns {
     return enabledBy >= 0 ? enabledBy : this.settleEvent[this.parent[promise]];
   }
 
-  /** A timer starts. `lastNs`: the time of the record before. */
+  /** A timer starts. `lastNs`: the time of the record before, apart from those of values. */
   noteTimer(lastNs: number): void {
     const last = this.length - 1;
-    if (last > 0 && this.createdNs[last] === lastNs && this.parent[last] === 0 && this.owner[last] < 0) this.isOptional[last] = 1;
+    if (last > 0 && this.createdNs[last] >= lastNs && this.parent[last] === 0 && this.owner[last] < 0) this.isOptional[last] = 1;
   }
 
   has(promise: number): boolean {

@@ -114,7 +114,7 @@ export class Resources {
       creator.hasClients = true;
       thread.beginOnEmptyStack(time, true);
     }
-    if (type.kind === 'timer') thread.promises.noteTimer(thread.nowNs);
+    if (type.kind === 'timer') thread.promises.noteTimer(thread.nowNs === thread.onlyValues.toNs ? thread.onlyValues.fromNs : thread.nowNs);
     thread.nowNs = time;
     const running = thread.stack.task;
     const parent = running >= 0 ? running : (creator?.task ?? -1);

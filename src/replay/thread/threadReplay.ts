@@ -719,9 +719,16 @@ export class ThreadReplay implements Records {
     return { status, detail: this.state.texts.intern(status === 0 ? detail : `HTTP ${status}`) };
   }
 
+  #noteValue(previousNs: number, timeNs: number): void {
+    const { onlyValues } = this.state;
+    if (previousNs !== onlyValues.toNs) onlyValues.fromNs = previousNs;
+    onlyValues.toNs = timeNs;
+  }
+
   observation(time: number, kind: number, site: number, values: readonly StoredValue[]): void {
     const lastActiveNs = this.state.nowNs;
     this.state.nowNs = time;
+    if (kind === valueCode || kind === spotCode || kind === leftOutCode) this.#noteValue(lastActiveNs, time);
     // Not decoded like the others, because there are some for each message.
     if (kind === valueCode) return this.values.add(this.#ids.sourceOf(site), values);
     if (kind === spotCode) return this.values.define(this.#observedIds.site(site), values);

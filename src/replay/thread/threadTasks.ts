@@ -37,6 +37,8 @@ export class ThreadTasks {
   readonly lateTimer: LateTimer = new LateTimer(this);
   /** Time of the last record that has one. */
   nowNs = 0;
+  /** The latest stretch in which only records of values have moved {@link nowNs}. */
+  readonly onlyValues: { fromNs: number; toNs: number } = { fromNs: 0, toNs: 0 };
   /** By task that waits in a `for await`: the {@link StackFrame.awaitCandidates}. */
   readonly #possiblyAwaited = new Map<number, readonly number[]>();
   /** The task that is on top of the stack while the thread sleeps or is paused; otherwise −1. */

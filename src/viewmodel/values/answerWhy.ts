@@ -4,7 +4,7 @@ import type { Finding } from '../../analysis/findings/finding.ts';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { historyOfObject } from '../../analysis/origins/objectHistory.ts';
 import type { Origin, Story } from '../../analysis/origins/origin.ts';
-import { findingOfStory } from '../../analysis/origins/wording/wordAnomaly.ts';
+import { findingOfStory, messageWithProof } from '../../analysis/origins/wording/wordAnomaly.ts';
 import { type ValueLog, valueLogOf } from '../../analysis/values/valueLog.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
@@ -46,8 +46,9 @@ function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Fi
   };
 }
 
-function storyOf(log: ValueLog, story: Story, findings: readonly Finding[]): WhyStory {
+function storyOf(log: ValueLog, story: Story, stepText: string, findings: readonly Finding[]): WhyStory {
   const finding = findingOfStory(log, story, findings);
+  const findingText = finding === undefined ? null : translateText(finding.message);
   return {
     title: translateText(story.title),
     calls: story.calls.map((call) => translateText(translatableText('{0}', call))),
@@ -57,7 +58,7 @@ function storyOf(log: ValueLog, story: Story, findings: readonly Finding[]): Why
       source: location,
       at: pointOf(log, row),
     })),
-    finding: finding === undefined ? null : translateText(finding.message),
+    finding: findingText !== null && stepText.startsWith(findingText) ? null : findingText,
   };
 }
 
@@ -99,16 +100,18 @@ function historyOf(log: ValueLog, object: ValueIndex): Content {
   return { title: translateText(history.title), subjects: [], steps, note: null };
 }
 
-function stepOf(log: ValueLog, { message, from, to, related, span, story }: Origin, findings: readonly Finding[]): WhyStep {
+function stepOf(log: ValueLog, origin: Origin, findings: readonly Finding[]): WhyStep {
+  const { from, to, related, span, story } = origin;
+  const text = translateText(messageWithProof(log, origin, findings));
   const { holder, receiver } = log.spotOf(from);
   const task = log.rows.task[from];
   return {
-    text: translateText(message),
+    text,
     source: log.locationOf(from),
     from: pointOf(log, from),
     to: pointOf(log, to),
     select: span !== undefined ? { kind: 'span', index: span } : task < 0 ? null : { kind: 'task', index: task },
-    story: story === undefined ? null : storyOf(log, story, findings),
+    story: story === undefined ? null : storyOf(log, story, text, findings),
     objectRow:
       [log.operandAt(from, log.spotOf(from).role === 'setField' ? holder : receiver), from].find((row) => hasHistory(log, row)) ?? -1,
     related: related.map((each) => ({ text: translateText(each.message), source: each.location, row: each.row })),

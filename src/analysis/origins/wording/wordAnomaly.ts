@@ -43,6 +43,7 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
     kind,
     // A call can expect any other order, as with `if (current !== mine) return`.
     message: isCertain ? message : translatableText('{0} That order can be intended.', message),
+    ...(!isCertain && read.of === 'service' && { withoutDoubt: message }),
     from,
     to: type === 'lostUpdate' || type === 'staleCheck' ? other.row : read.row,
     related: others.map(({ call, message, ...place }) => ({ ...place, message: translatableText('{0} {1}', calls[call], message) })),
@@ -150,6 +151,14 @@ function namesOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Story['c
     return { name: nameOfFrame(log, frame), turn: () => log.rowsOfSpot(log.rows.spot[first]).indexOf(first) + 1 };
   });
   return one.name === other.name ? [`${one.name} #${one.turn()}`, `${other.name} #${other.turn()}`] : [one.name, other.name];
+}
+
+/** Values alone can't tell whether an order in a database has done harm. If a race at its lines proves that, its finding comes first. */
+export function messageWithProof(log: ValueLog, { message, story, withoutDoubt }: Origin, findings: readonly Finding[]): TranslatableText {
+  if (story === undefined || withoutDoubt === undefined) return message;
+  const races = findings.filter(({ rule, severity }) => rule === 'read-await-write' && severity === 'warning');
+  const proof = findingOfStory(log, story, races);
+  return proof === undefined ? message : translatableText('{0} {1}', proof.message, withoutDoubt);
 }
 
 /** The most important finding at a line of the story, or at one that has called it within either call. */

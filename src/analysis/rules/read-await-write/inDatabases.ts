@@ -3,7 +3,7 @@
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { sourceOfCommand } from '../../attribution/commandCalls.ts';
+import { exactSourceOf } from '../../attribution/commandCalls.ts';
 import { detailOf, recordedGaps } from '../../coverage.ts';
 import { noteCutSearch } from '../../cutSearches.ts';
 import { accessOfCommand, transactionLimitsOf } from '../../databases/describeCommands.ts';
@@ -13,6 +13,7 @@ import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { findRowRaces, isWarning } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
+import type { Access } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
@@ -47,8 +48,15 @@ function withLinesOfAlike(trace: Trace, races: readonly RowRace[]): readonly Rac
     const { command } = told.write;
     const definition = trace.tasks.source[told.call < 0 ? told.write.callers[0].task : told.call];
     const key = `${definition} ${command.content?.shape}`;
-    if (sourceOfCommand(trace, command) !== definition) lines.set(key, race.location);
-    return { ...race, location: lines.get(key) ?? race.location };
+    if (race.write.location !== null) lines.set(key, race.location);
+    const line = lines.get(key);
+    if (line !== undefined) return { ...race, location: line };
+    if (race.write.location !== null || race.location === null) return race;
+    const message = translatableText(
+      '{0} The line of the last statement is not recorded, so this is the start of its function.',
+      race.message,
+    );
+    return { ...race, message };
   });
 }
 
@@ -68,8 +76,8 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   const limits = transactionLimitsOf(trace, [read.command, write.command, other.command]);
   const ofRival = [...new Set([...before, otherRead ?? other])]
     .filter((each) => each !== other)
-    .map((each) => accessIn(trace, each, rival));
-  const ofWrite = accessIn(trace, write, call);
+    .map((each) => exactAccessIn(trace, each, rival));
+  const ofWrite = exactAccessIn(trace, write, call);
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   return {
     severity: isWarning(race) ? 'warning' : 'information',
@@ -77,15 +85,26 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
     suggestion: adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
     subject: read.statement.table,
-    location: ofWrite.location,
+    location: accessIn(trace, write, call).location,
     name: nameOfTask(trace, call),
     calls: [call, rival],
-    read: accessIn(trace, read, callOf(read)),
+    read: exactAccessIn(trace, read, callOf(read)),
     write: ofWrite,
-    otherWrite: accessIn(trace, other, rival),
+    otherWrite: exactAccessIn(trace, other, rival),
     ...(race.kind === 'overlap' && { labels: overlapLabels }),
-    context: [...ofRival, ...context.map((each) => accessIn(trace, each, call)), ...limits.map((each) => accessOfCommand(trace, each))],
+    context: [
+      ...ofRival,
+      ...context.map((each) => exactAccessIn(trace, each, call)),
+      ...limits.map((each) => accessOfCommand(trace, each)),
+    ],
   };
+}
+
+/** Without a location if only its function is known. */
+function exactAccessIn(trace: Trace, access: CalledAccess, call: TaskIndex): Access {
+  const found = accessIn(trace, access, call);
+  const hasAwaitInCall = access.callers.some(({ task, isWaiting, wait }) => task === call && isWaiting && trace.waits.source[wait] !== 0);
+  return hasAwaitInCall || exactSourceOf(trace, access.command) !== 0 ? found : { ...found, location: null };
 }
 
 /** A middleware that has only called the next one has no line for its statements. Nor is a call guilty that has relied on nothing. */
