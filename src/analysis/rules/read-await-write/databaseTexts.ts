@@ -33,7 +33,13 @@ export function describeKind(trace: Trace, race: RowRace): TranslatableText {
   const read = statementName(trace, race.read.command);
   const write = statementName(trace, race.write.command);
   const { table } = race.read.statement;
-  const subject = table === '' ? translatableText('a value in Redis') : `${table}.${race.column}`;
+  const subject =
+    table === ''
+      ? translatableText('a value in Redis')
+      : `${table}.${spellColumn(
+          race.column,
+          [race.write, race.other, race.read].map(({ content }) => content.shape),
+        )}`;
   switch (race.kind) {
     case 'lostUpdate':
       return translatableText('An update of {0} was lost: another call changed it between this call’s {1} and {2}.', subject, read, write);
@@ -111,4 +117,10 @@ export function adviceFor({ kind, read, write }: RowRace): TranslatableText | nu
       ? translatableText('Let one atomic statement compute the new value, and write only the columns that change.')
       : translatableText('Repeat the condition in the update, and go on only if that has changed a row.');
   return hasRowLocks ? translatableText('{0} Or read with FOR UPDATE in a transaction.', atomic) : atomic;
+}
+
+/** Columns are compared in lower case. The fields of MongoDB, and quoted names of SQL, are shown as the first of the shapes spells them. */
+export function spellColumn(column: string, shapes: readonly string[]): string {
+  const quotedNames = shapes.flatMap((shape) => Array.from(shape.matchAll(/["`]([^"`]*)["`]/g), ([, name]) => name));
+  return quotedNames.find((name) => name.toLowerCase() === column) ?? column;
 }
