@@ -43,8 +43,9 @@ async function raceOf(write: string): Promise<{ message: string; place: { line: 
   return JSON.parse(await ask('check', '--json')).findings.find(({ rule }) => rule === 'read-await-write');
 }
 
-it('a race is at the return of its write', async () => {
-  const { message, place } = await raceOf('return redis.setLazily');
+it.each(['setLazily', 'setLater'])('a lost update is at the return of %s', async (method) => {
+  const { message, place } = await raceOf(`return redis.${method}`);
+  expect(message).toContain('was lost');
   expect(place.line).toBe(4);
   expect(message).not.toContain('not recorded');
 });

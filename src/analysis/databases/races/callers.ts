@@ -80,7 +80,7 @@ function activityAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
 export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {
   const { tasks } = trace;
   const callers: Caller[] = [
-    { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: call.wait >= 0 },
+    { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: isAwait(trace, call.wait) },
   ];
   const activity = activityAt(trace, call.task, atNs);
   const isInRequest = requestAt(trace, call.task, atNs) >= 0;
@@ -91,9 +91,14 @@ export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly 
     // Within a request, that is a middleware that has called the next one.
     if ((hasEnded && !isInRequest) || activityAt(trace, task, atNs) !== activity) return true;
     const wait = waitFrom(trace, task, atNs);
-    return callers.push({ task, wait, isWaiting: wait >= 0 }) === maxCallers;
+    return callers.push({ task, wait, isWaiting: isAwait(trace, wait) }) === maxCallers;
   });
   return callers;
+}
+
+/** A function that has returned a promise waits for it without a line. */
+function isAwait({ waits }: Trace, wait: WaitIndex): boolean {
+  return wait >= 0 && waits.source[wait] !== 0;
 }
 
 /** The first wait that has not ended at a time; −1 if there is none. */
@@ -112,7 +117,7 @@ function findUses(trace: Trace, read: CalledAccess): readonly Use[] {
   let returned: readonly Pick<ResultUse, 'kind' | 'fields'>[] = [{ kind: 'copied', fields: [] }];
   for (const caller of read.callers) {
     // A function without a further `await` is presumed to return the result.
-    if (caller.wait < 0) continue;
+    if (!isAwait(trace, caller.wait)) continue;
     const own = ownUsesOf(trace, caller, read);
     const uses = returned.flatMap((inner) => own.map((outer) => combine(inner, outer))).slice(0, maxUses);
     found.push(...uses.map((use) => ({ ...use, task: caller.task, column: columnAmong(read, use.fields) })));
