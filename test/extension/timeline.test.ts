@@ -173,6 +173,18 @@ describe('the place', () => {
     expect(counts).toEqual([3, 3, 1, 1]);
   });
 
+  it('takes back only the height that this window has added to its own panel', async () => {
+    const other = await openStored('words');
+    await other.execute('moveTimelineToPanel');
+    await expect.poll(() => other.calls('workbench.action.decreaseViewHeight').length).toBe(3);
+    const w = openWindow({ state: { global: other.state.global, workspace: new Map() } });
+    await w.execute('moveTimelineToPanel', w.uri(addStoredRun(w.folder, 'words')));
+    await (await w.timeline()).last('opened');
+    await w.execute('closeTimelinePanel');
+    const countOf = (name) => w.calls(`workbench.action.${name}`).length;
+    expect({ added: countOf('decreaseViewHeight'), removed: countOf('increaseViewHeight') }).toEqual({ added: 3, removed: 3 });
+  });
+
   it('in the panel gives way to a timeline that opens in a tab', async () => {
     const w = await openStored('words');
     await w.execute('moveTimelineToPanel');

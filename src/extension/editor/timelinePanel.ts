@@ -10,8 +10,8 @@ import type { TimelinePlace } from './timelinePlace.ts';
 
 export const timelinePanelId = 'traceConcurrency.timelinePanel';
 
-/** The number of steps by which the panel was enlarged; absent until the page was measured. */
-const enlargedKey = 'panelEnlargedBy';
+/** Whether the panel of this workspace has got the height of a timeline. */
+const enlargedKey = 'isPanelEnlarged';
 /** What the panel of this workspace has shown last; absent if it was closed. */
 const shownKey = 'timelineInPanel';
 /** The page gets what the source and the bars of the window don't need. The limits leave the picture 220 pixels above the details, and 350 beside them. */
@@ -27,7 +27,6 @@ interface Shown {
 export class TimelinePanel implements vscode.WebviewViewProvider {
   readonly #traces: OpenedTraces;
   readonly #connect: ConnectPage;
-  readonly #state: vscode.Memento;
   readonly #workspaceState: vscode.Memento;
   #trace: OpenedTrace | null = null;
   /** VS Code creates the view when it is first shown. */
@@ -35,14 +34,15 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
   /** Null while no page is connected. */
   #closing: vscode.EventEmitter<void> | null = null;
   #removal: Promise<void> | null = null;
+  /** The steps that this window has added to its panel. Each window has a height of its own, which a reload can change. */
+  #addedSteps: Promise<number> = Promise.resolve(0);
   readonly #traceSet = new vscode.EventEmitter<vscode.Uri | null>();
   /** Also fires if the panel already has that trace. */
   readonly onDidSetTrace: vscode.Event<vscode.Uri | null> = this.#traceSet.event;
 
-  constructor(traces: OpenedTraces, connect: ConnectPage, { globalState, workspaceState }: vscode.ExtensionContext) {
+  constructor(traces: OpenedTraces, connect: ConnectPage, { workspaceState }: vscode.ExtensionContext) {
     this.#traces = traces;
     this.#connect = connect;
-    this.#state = globalState;
     this.#workspaceState = workspaceState;
   }
 
@@ -98,8 +98,9 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
 
   async #remove(): Promise<void> {
     if (this.#trace !== null && this.#view?.visible) {
-      await resizeEditors('increaseViewHeight', this.#state.get(enlargedKey, 0));
-      await this.#state.update(enlargedKey, undefined);
+      await resizeEditors('increaseViewHeight', await this.#addedSteps);
+      this.#addedSteps = Promise.resolve(0);
+      await this.#workspaceState.update(enlargedKey, undefined);
       await vscode.commands.executeCommand('workbench.action.closePanel');
     }
     await this.setTrace(null);
@@ -142,18 +143,25 @@ export class TimelinePanel implements vscode.WebviewViewProvider {
         view.description = title;
       },
       toggleMaximized: () => vscode.commands.executeCommand('workbench.action.toggleMaximizedPanel'),
-      onMeasured: (heightPx, windowHeightPx) => void this.#enlargeOnce(heightPx, windowHeightPx),
+      onMeasured: (heightPx, windowHeightPx) => this.#enlargeOnce(heightPx, windowHeightPx),
     };
   }
 
   /** The default height of the panel suits a console. VS Code remembers the height, so it is the user's choice from then on. */
-  async #enlargeOnce(heightPx: number, windowHeightPx: number): Promise<void> {
-    if (heightPx === 0 || this.#state.get(enlargedKey) !== undefined) return;
+  #enlargeOnce(heightPx: number, windowHeightPx: number): void {
+    const canResize = heightPx > 0 && this.#view?.visible === true && this.#removal === null;
+    if (canResize && !this.#workspaceState.get(enlargedKey)) this.#addedSteps = this.#enlarge(heightPx, windowHeightPx);
+  }
+
+  /** Resolves with the number of steps that it has added. */
+  async #enlarge(heightPx: number, windowHeightPx: number): Promise<number> {
     const { reservedPx, minPx, maxPx } = wantedHeight;
     const wantedPx = Math.min(maxPx, Math.max(minPx, windowHeightPx - reservedPx));
     const steps = Math.max(0, Math.ceil((wantedPx - heightPx) / resizeStepPx));
-    await this.#state.update(enlargedKey, steps);
-    if (!(await resizeEditors('decreaseViewHeight', steps))) await this.#state.update(enlargedKey, undefined);
+    await this.#workspaceState.update(enlargedKey, true);
+    if (await resizeEditors('decreaseViewHeight', steps)) return steps;
+    await this.#workspaceState.update(enlargedKey, undefined);
+    return 0;
   }
 }
 
