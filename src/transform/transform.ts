@@ -159,7 +159,8 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     plainFunctions: optional('the names of timers', () => findPlainFunctions(tree, source)) ?? new Set(),
     packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
     streamStages: unlessDebugged('the stages of streams', () => findStreamStages(tree, source, bindings)) ?? new Map(),
-    resultFacts: optional('the uses of results', () => findResultFacts(tree, (offset) => settings.lines.lineAt(offset))) ?? new Map(),
+    resultFacts:
+      optional('the uses of results', () => findResultFacts(tree, source, (offset) => settings.lines.lineAt(offset))) ?? new Map(),
     ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),
     awaitRoles: optional('the independent awaits', () => findIndependentAwaits(tree, source, bindings)) ?? new Map(),
     bindings,

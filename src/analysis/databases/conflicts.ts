@@ -5,6 +5,7 @@
 //     SELECT … WHERE mail = #a → no row     INSERT … (mail) VALUES (#a)              same row: the new row meets the condition
 //     UPDATE … WHERE org = #7 AND id = ?    UPDATE … WHERE org = #7 AND id = ?       perhaps: a part of the key is unknown
 //     UPDATE a.users WHERE id = #1          UPDATE b.users WHERE id = #1             none: the schemas differ
+//     UPDATE … WHERE id = #1 as role #a     UPDATE … WHERE id = #1 as role #b        perhaps: a policy can give each its own rows
 //
 // Races, locks, `why`, `diff` and the search all ask here.
 
@@ -49,19 +50,31 @@ export function conflictOf(a: RowAccess, b: RowAccess): Conflict {
 
 function isInConflict(a: RowAccess, b: RowAccess): Answer {
   if (a.table !== b.table || !(isExclusive(a) || isExclusive(b))) return 'no';
-  const isSameTable = isSameSchema(a.schema, b.schema);
-  if (isSameTable === 'no') return 'no';
+  const areAlike = seeSameRows(a, b);
+  if (areAlike === 'no') return 'no';
   const answer = shareRow(a, b);
-  return answer === 'yes' ? isSameTable : answer;
+  return answer === 'yes' ? areAlike : answer;
 }
 
 function isExclusive({ statement }: RowAccess): boolean {
   return statement.verb !== 'read' || statement.lock === 'exclusive';
 }
 
+/** For two accesses of tables with one name: whether a key means the same row for both. */
+export function seeSameRows(a: RowAccess, b: RowAccess): Answer {
+  const answer = isSameSchema(a.schema, b.schema);
+  return answer === 'yes' && a.session.state !== b.session.state ? 'perhaps' : answer;
+}
+
 function isSameSchema(a: string, b: string): Answer {
-  if (a === b || a === `?${b}` || b === `?${a}`) return 'yes';
-  return a.startsWith('?') || b.startsWith('?') ? 'perhaps' : 'no';
+  if (a === b || startsPath(a, b) || startsPath(b, a)) return 'yes';
+  const isTemporary = a.startsWith('temporary ') || b.startsWith('temporary ');
+  return !isTemporary && (a.startsWith('?') || b.startsWith('?')) ? 'perhaps' : 'no';
+}
+
+/** A table that exists in the first schema of a search path hides those of the others. */
+function startsPath(schema: string, path: string): boolean {
+  return !schema.startsWith('?') && `${path},`.startsWith(`?${schema},`);
 }
 
 function shareRow(a: RowAccess, b: RowAccess): Answer {

@@ -18,7 +18,7 @@ export interface RowAccess {
   readonly session: Session;
   /** Identifies the name of the table, with its server and its database, but without its schema. */
   readonly table: string;
-  /** See `Settings`. */
+  /** See `Settings`. That of a temporary table is `temporary` and its connection. */
   readonly schema: string;
   readonly condition: Condition | null;
   /** What the condition tells about the rows that it selects. */
@@ -54,14 +54,25 @@ function accessOf(trace: Trace, command: Command, statement: Statement): RowAcce
     content,
     statement,
     session,
-    table: `${command.service} ${command.peer} ${content.database} ${statement.table}`,
-    schema: statement.schema || session.schema,
+    table: identifyTable(trace, command, statement.table),
+    schema: schemaOf(statement, session),
     condition,
     named: condition === null ? [] : rowsNamedBy(condition),
     assigned: rowOf(statement.assigned, content.inputs),
     sentNs: sentAt(trace, command),
     endedNs: endedAt(trace, command),
   };
+}
+
+export function identifyTable(trace: Trace, command: Command, name: string): string {
+  const database = sessionsOf(trace).get(command)!.database ?? command.content!.database;
+  return `${command.service} ${command.peer} ${database} ${name}`;
+}
+
+/** A temporary table hides any other one of its name, unless the statement names that one's schema. */
+function schemaOf({ schema, table }: Statement, session: Session): string {
+  const isTemporary = session.temporaryTables.has(table) && ['', 'temp', 'pg_temp'].includes(schema);
+  return isTemporary ? `temporary ${session.connection}` : schema || session.schema;
 }
 
 function rowOf(assignments: Assignments, inputs: readonly ValueHash[]): Row {

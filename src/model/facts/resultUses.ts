@@ -29,6 +29,11 @@ export interface ResultUse {
   /** Empty for the result of the `await` itself. Otherwise the last name of a synchronous call, so many lines above the `await`. */
   readonly callee: string;
   readonly linesAbove: number;
+  /**
+   * Set if only one thing matters about the value: whether it is zero, as in `count > 0` or `!count`. It is true if the code runs, or the
+   * returned value is truthy, for zero.
+   */
+  readonly isForZero?: boolean | undefined;
 }
 
 export function isCondition({ kind }: Pick<ResultUse, 'kind'>): boolean {
@@ -54,13 +59,14 @@ export function encodeUses(uses: readonly ResultUse[]): string {
     use.fields.join('.'),
     use.callee,
     use.linesAbove || '',
+    use.isForZero === undefined ? '' : Number(use.isForZero),
   ]);
   return [...new Set(texts.map((words) => words.join(' ').trimEnd()))].join();
 }
 
 export function decodeUses(text: string): readonly ResultUse[] {
   return text.split(',').flatMap((each) => {
-    const [code, first, last, fields, callee = '', linesAbove = 0] = each.split(' ');
+    const [code, first, last, fields, callee = '', linesAbove = 0, isForZero] = each.split(' ');
     const kind = useKinds[Number(code)];
     if (kind === undefined || last === undefined) return [];
     return {
@@ -70,6 +76,7 @@ export function decodeUses(text: string): readonly ResultUse[] {
       fields: fields ? fields.split('.') : [],
       callee,
       linesAbove: Number(linesAbove),
+      isForZero: isForZero === undefined ? undefined : isForZero === '1',
     };
   });
 }

@@ -16,6 +16,16 @@ export function isDateHash(hash: ValueHash): boolean {
   return hash % 2 === 1;
 }
 
+const settingsForRows: ReadonlySet<string> = new Set(['search_path', 'role', 'session_authorization', 'application_name']);
+
+/**
+ * Whether a setting of a session can choose the rows that it sees. The server's own settings have other meanings, apart from a few. One
+ * that a program defines has a dot in Postgres, and starts with `@` in MySQL. `name`: in lower case.
+ */
+export function choosesRows(name: string): boolean {
+  return name.includes('.') || name[0] === '@' || settingsForRows.has(name);
+}
+
 export interface CommandContent {
   /** `$1` stands for the first of the `inputs`. Empty if the statement was too long, or could not be read safely. */
   readonly shape: string;

@@ -20,6 +20,8 @@ import { keyOf } from '../state/writes.ts';
 import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
 
+export type Range = Pick<Node, 'start' | 'end'>;
+
 export interface Body {
   readonly owner: IndexedPath['owner'];
   /** That of the `await` around a node, or else that of the code between two. */
@@ -28,11 +30,13 @@ export interface Body {
   identifiers(name: string): readonly IndexedPath[];
   /** The names of the members and of the keys of patterns within a node. */
   fieldsIn(node: Node): readonly string[];
+  /** The positions within one range of offsets whose calls the other range has too. */
+  repeatedPositions(own: Range, other: Range): readonly number[];
 }
 
 type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
 
-interface Flow extends Pick<Use, 'kind' | 'fields'> {
+interface Flow extends Pick<Use, 'kind' | 'fields' | 'isForZero'> {
   /** Set once the value is within a literal, whose fields are not those of the result. */
   readonly isWrapped?: boolean;
   /** Set once a callback has picked among its items: the fields that this callback reads. */
@@ -47,7 +51,7 @@ const changing: ReadonlySet<string> = new Set(changingMethods);
 
 export function followResult(path: IndexedPath, body: Body): readonly Use[] {
   const follower = new Follower(body);
-  follower.follow(path, { kind: 'copied', fields: [] });
+  follower.follow(path, { kind: 'copied', fields: [], isForZero: false });
   return follower.uses;
 }
 
@@ -70,8 +74,8 @@ class Follower {
     if (is(node, 'ForOfStatement') && is(node.left, 'VariableDeclaration')) return this.#bind(node.left.declarations[0]!.id, parent, flow);
     if (is(node, 'AssignmentExpression')) return this.#assignment(parent, node, value, flow);
     if (is(node, 'UpdateExpression')) return this.#store(node, computed(flow));
-    if (is(node, 'IfStatement', 'ConditionalExpression') && node.test === value) return this.#branch(node, flow);
-    if (is(node, 'WhileStatement', 'ForStatement', 'SwitchStatement')) return this.#decide(flow, true, value.end, endOfFunction);
+    if (is(node, 'IfStatement', 'ConditionalExpression') && node.test === value) return this.#branch(parent, node, flow);
+    if (is(node, 'WhileStatement', 'ForStatement', 'SwitchStatement')) return this.#decide(anyValue(flow), true, value.end, endOfFunction);
     if (is(node, 'LogicalExpression') && node.left === value && is(unwrap(node.right), 'AwaitExpression'))
       this.#decide(flow, node.operator === '&&', value.end, this.#body.positionOf(unwrap(node.right)));
     const isReturned = node === this.#body.owner?.node || (is(node, 'ReturnStatement') && parent.owner === this.#body.owner);
@@ -98,7 +102,8 @@ class Follower {
     const position = this.#body.positionOf(path.node);
     this.#add(flow, position, position);
     const isChained = is(path.parent!.node, 'MemberExpression') && is(path.parent!.parent!.node, 'CallExpression');
-    this.follow(path, isChained || flow.isWrapped ? flow : computed(flow));
+    const result = isChained || flow.isWrapped ? flow : computed(flow);
+    this.follow(path, isConversion(path.node) ? { ...result, isForZero: flow.isForZero } : anyValue(result));
   }
 
   #assignment(path: IndexedPath, node: NodeOf<'AssignmentExpression'>, value: Node, flow: Flow): void {
@@ -131,54 +136,105 @@ class Follower {
   }
 
   /** If one branch leaves, the code after the statement belongs to the other one. */
-  #branch({ consequent, alternate }: NodeOf<'IfStatement' | 'ConditionalExpression'>, flow: Flow): void {
+  #branch(path: IndexedPath, node: NodeOf<'IfStatement' | 'ConditionalExpression'>, flow: Flow): void {
+    const { consequent, alternate } = node;
+    const rest = { start: node.end, end: path.parent!.node.end };
+    const ifTrue = { start: consequent.start, end: alternate && exitOf(alternate) ? rest.end : consequent.end };
+    const ifFalse = { start: consequent.end, end: exitOf(consequent) ? rest.end : node.end };
+
     const lastOf = (own: Node, other: Node | null | undefined): number => {
       const exit = other && exitOf(other);
       if (exit) return exit.type === 'ThrowStatement' ? endOfCallers : endOfFunction;
       return this.#body.positionAfter(own.end);
     };
-    this.#decide(flow, true, consequent.start, lastOf(consequent, alternate));
-    if (alternate || exitOf(consequent)) this.#decide(flow, false, consequent.end, lastOf(alternate ?? consequent, consequent));
+    this.#decide(flow, true, consequent.start, lastOf(consequent, alternate), this.#body.repeatedPositions(ifTrue, ifFalse));
+    if (!alternate && !exitOf(consequent)) return;
+    this.#decide(flow, false, consequent.end, lastOf(alternate ?? consequent, consequent), this.#body.repeatedPositions(ifFalse, ifTrue));
   }
 
-  /** For the code from the offset `start`, which runs if the condition has this `outcome`. */
-  #decide(flow: Flow, outcome: boolean, start: number, last: number): void {
+  /** For the code from the offset `start`, which runs if the condition has this `outcome`. It decides nothing at the `repeated` positions. */
+  #decide(flow: Flow, outcome: boolean, start: number, last: number, repeated: readonly number[] = []): void {
     const isIfDifferent = flow.kind === 'matched' && outcome === flow.isNegated;
     // `if (row.name !== name) save(name)` only spares a write.
     if (isIfDifferent && !flow.isWithLiteral) return;
     const kind: UseKind = isCondition(flow) && !isIfDifferent ? flow.kind : 'tested';
     const fields = flow.searched === undefined ? flow.fields : [...flow.fields, encodeSearch(flow.searched)];
-    this.#add({ kind, fields }, this.#body.positionAfter(start), last);
+    const { isForZero } = outcome ? flow : negated(flow);
+    let first = this.#body.positionAfter(start);
+    for (const position of repeated) {
+      if (position > first) this.#add({ kind, fields, isForZero }, first, position - 1);
+      first = position + 1;
+    }
+    if (first <= last || repeated.length === 0) this.#add({ kind, fields, isForZero }, first, last);
   }
 
-  #add({ kind, fields }: Flow, first: number, last: number): void {
-    this.uses.push({ kind, fields, first, last });
+  #add(flow: Flow, first: number, last: number): void {
+    const { kind, fields } = flow;
+    this.uses.push({ kind, fields, first, last, isForZero: isCondition(flow) || first === toCaller ? flow.isForZero : undefined });
   }
 }
 
 /** What the value of an expression has of one of its parts; undefined if nothing. */
 function flowInto({ node, parent }: IndexedPath, part: Node, flow: Flow): Flow | undefined {
   if (unwrap(node) !== node || is(node, 'LogicalExpression', 'ConditionalExpression', 'TemplateLiteral')) return flow;
-  if (is(node, 'ObjectExpression', 'ArrayExpression')) return { ...flow, isWrapped: true };
+  if (is(node, 'ObjectExpression', 'ArrayExpression')) return { ...anyValue(flow), isWrapped: true };
   if (is(node, 'ObjectProperty')) return node.value === part ? flow : undefined;
   if (node.type === 'SpreadElement') return parent!.type === 'ObjectExpression' ? { ...flow, kind: 'merged' } : computed(flow);
-  if (is(node, 'UnaryExpression')) return flow.kind === 'matched' ? { ...flow, isNegated: !flow.isNegated } : computed(flow);
+  if (is(node, 'UnaryExpression')) {
+    const { isForZero } = node.operator === '!' ? negated(flow) : node.operator === '+' ? flow : anyValue(flow);
+    return flow.kind === 'matched' ? { ...flow, isNegated: !flow.isNegated, isForZero } : { ...computed(flow), isForZero };
+  }
   if (!is(node, 'BinaryExpression')) return undefined;
   const other = unwrap(node.left === part ? node.right : node.left);
   const isEquality = /^[=!]=/.test(node.operator);
   if (!isEquality && !/^[<>]=?$/.test(node.operator)) return computed(flow);
   const isWithNothing = other.type === 'NullLiteral' || (is(other, 'Identifier') && other.name === 'undefined');
   const isEmptiness = flow.fields.at(-1) === 'length' && is(other, 'NumericLiteral') && other.value === 0;
-  if (isWithNothing || isEmptiness) return { ...flow, kind: 'tested' };
-  if (!isEquality) return { ...flow, kind: 'compared' };
-  return { ...flow, kind: 'matched', isNegated: node.operator.startsWith('!'), isWithLiteral: other.type.endsWith('Literal') };
+  const isForZero = flow.isForZero === false ? holdsForZero(node, part) : undefined;
+  if (isWithNothing || isEmptiness) return { ...flow, kind: 'tested', isForZero };
+  if (!isEquality) return { ...flow, kind: 'compared', isForZero };
+  return { ...flow, isForZero, kind: 'matched', isNegated: node.operator.startsWith('!'), isWithLiteral: other.type.endsWith('Literal') };
+}
+
+/** The comparisons that tell a count of zero from all others, and whether they hold for zero. */
+const testsOfZero: Readonly<Record<string, boolean>> = {
+  '== 0': true,
+  '<= 0': true,
+  '< 1': true,
+  '!= 0': false,
+  '> 0': false,
+  '>= 1': false,
+};
+const mirrored: Readonly<Record<string, string>> = { '<': '>', '<=': '>=', '>': '<', '>=': '<=' };
+
+/** Undefined for any other comparison. Postgres returns a count as a text. */
+function holdsForZero({ left, right, operator }: NodeOf<'BinaryExpression'>, part: Node): boolean | undefined {
+  const other = unwrap(left === part ? right : left);
+  if (!is(other, 'NumericLiteral', 'StringLiteral')) return undefined;
+  const sign = left === part ? operator : (mirrored[operator] ?? operator);
+  return testsOfZero[`${sign.slice(0, 2)} ${other.value}`];
+}
+
+function isConversion(call: Node): boolean {
+  return (
+    is(call, 'CallExpression') && is(call.callee, 'Identifier') && ['Number', 'parseInt', 'BigInt', 'Boolean'].includes(call.callee.name)
+  );
+}
+
+function negated(flow: Flow): Flow {
+  return flow.isForZero === undefined ? flow : { ...flow, isForZero: !flow.isForZero };
+}
+
+/** For an expression whose truth does not tell whether the value is zero. */
+function anyValue(flow: Flow): Flow {
+  return { ...flow, isForZero: undefined };
 }
 
 function computed(flow: Flow): Flow {
-  return isCondition(flow) ? flow : { ...flow, kind: 'computed' };
+  return isCondition(flow) ? anyValue(flow) : { ...anyValue(flow), kind: 'computed' };
 }
 
 /** A field of `toEntity(row)` is presumed to be a copy of the row's. */
 function withField(flow: Flow, name: string): Flow {
-  return flow.isWrapped || name === '' ? flow : { kind: 'copied', fields: [...flow.fields, name] };
+  return flow.isWrapped || name === '' ? flow : { kind: 'copied', fields: [...flow.fields, name], isForZero: false };
 }

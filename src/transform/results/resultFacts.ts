@@ -8,18 +8,19 @@ import { consumerOf, contains } from '../paths.ts';
 import { is, type Node, type NodeOf } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import { type Body, followResult } from './followResult.ts';
+import { createRepetitionFinder } from './repeatedCalls.ts';
 
 /** Longer functions are mostly tests or generated code. */
 const maxAwaits = 100;
 const maxUses = 24;
 
 /** By `await`. `lineAt`: of an offset. */
-export function findResultFacts(tree: TreeIndex, lineAt: (offset: number) => number): ReadonlyMap<Node, SiteFacts> {
+export function findResultFacts(tree: TreeIndex, source: string, lineAt: (offset: number) => number): ReadonlyMap<Node, SiteFacts> {
   const facts = new Map<Node, SiteFacts>();
   for (const [owner, own] of Map.groupBy(tree.all('AwaitExpression'), (path) => path.owner)) {
     if (own.length > maxAwaits) continue;
     const awaits = own.toSorted((a, b) => a.node.end - b.node.end || b.order - a.order);
-    const body = describeBody(tree, owner, awaits);
+    const body = describeBody(tree, source, owner, awaits);
     const uses = awaits.map((path): ResultUse[] => followResult(path, body).map((use) => ({ ...use, callee: '', linesAbove: 0 })));
     for (const call of inSubtree(tree.all('CallExpression'), owner ?? tree.root)) {
       if (call.owner !== owner || !mayBeSynchronousRead(call)) continue;
@@ -37,16 +38,18 @@ export function findResultFacts(tree: TreeIndex, lineAt: (offset: number) => num
   return facts;
 }
 
-function describeBody(tree: TreeIndex, owner: IndexedPath['owner'], awaits: readonly IndexedPath[]): Body {
+function describeBody(tree: TreeIndex, source: string, owner: IndexedPath['owner'], awaits: readonly IndexedPath[]): Body {
   let byName: ReadonlyMap<string, readonly IndexedPath[]> | undefined;
   const countUpTo = (offset: number): number => countBefore(awaits.length, (at) => awaits[at]!.node.end <= offset);
+  const positionOf = (node: Node): number => {
+    const around = awaits.findIndex((each) => contains(each.node, node));
+    return around < 0 ? 2 * countUpTo(node.end) + 1 : 2 * around + 2;
+  };
   return {
     owner,
     positionAfter: (offset) => 2 * countUpTo(offset) + 1,
-    positionOf(node) {
-      const around = awaits.findIndex((each) => contains(each.node, node));
-      return around < 0 ? 2 * countUpTo(node.end) + 1 : 2 * around + 2;
-    },
+    positionOf,
+    repeatedPositions: createRepetitionFinder(tree, source, owner, positionOf),
     fieldsIn(node) {
       const members = inSubtree(tree.all('MemberExpression'), owner ?? tree.root).map((each) => each.node.property);
       const keys = inSubtree(tree.all('ObjectProperty'), owner ?? tree.root).map((each) => each.node.key);

@@ -35,11 +35,16 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     expect(results.filter(({ truth, told }) => (truth === 'anomaly') === (told === 'nothing'))).toEqual([]);
   });
 
-  it('warns neither of an upsert that adds, nor of a queue that skips locked rows', async () => {
+  it('warns neither of an upsert that adds, nor of an insert in both branches, nor of a queue that skips locked rows', async () => {
     const { trace } = await recordCases('races', ['remedies'], options);
     const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
     expect(races.map(({ severity }) => severity)).toContain('information');
     expect(races.filter(({ severity }) => severity === 'warning')).toEqual([]);
+  });
+
+  it('warns only if the sessions of both calls see the same rows, and says so if that is unknown', async () => {
+    const trace = await checkRaces('sessions', options);
+    expect(describeCutSearches(trace)).toEqual([expect.stringContaining('their sessions differ')]);
   });
 
   it('knows the retry of a deadlock by its call, and not by its values', async () => {

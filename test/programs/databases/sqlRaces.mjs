@@ -7,11 +7,15 @@ const tables = [
   'names (name varchar(20) PRIMARY KEY)',
   'bills (number int)',
   'stays (room int, begins int, ends int)',
+  'wallets (id int, coins int, gems int, CHECK (coins >= 0))',
 ];
 
 /** `query` takes `?` for a parameter, and returns rows. */
 export async function runRaces(query) {
   for (const table of tables) await query(`CREATE TABLE ${table}`);
+  await query('INSERT INTO wallets VALUES (1, 200, 100)');
+  const countOf = async (post) => Number((await query('SELECT count(*) AS n FROM tags WHERE post = ?', [post]))[0].n);
+  const isUnused = async (post) => (await countOf(post)) === 0;
   const find = async (id) => (await query('SELECT * FROM accounts WHERE id = ?', [id]))[0];
   const balanceOf = async (id) => (await find(id)).balance;
   const store = (id, balance) => query('UPDATE accounts SET balance = ? WHERE id = ?', [balance, id]);
@@ -243,6 +247,68 @@ export async function runRaces(query) {
       await both();
       await query('INSERT INTO tags (name, post) VALUES (?, 3)', [`tag ${n}`]); // overlap
       return rows;
+    },
+    async anyLeftByNumber(n, both) {
+      const [{ open }] = await query('SELECT count(*) AS open FROM accounts WHERE done = 0 AND id IN (2, 1)');
+      await both();
+      if (open > 0) await query('UPDATE accounts SET done = 4 WHERE id = ?', [n]); // overlap
+    },
+    async replyToAny(_, both) {
+      if ((await countOf(3)) === 0) return;
+      await both();
+      await query("INSERT INTO tags (post, name) VALUES (3, 'reply')"); // overlap
+    },
+    async replyToAnyRow(_, both) {
+      const rows = await query('SELECT post FROM tags WHERE post = 3');
+      await both();
+      if (rows.length >= 1) await query("INSERT INTO tags (post, name) VALUES (3, 'answer')"); // overlap
+    },
+    async firstByCount(_, both) {
+      if (!(await isUnused(20))) return;
+      await both();
+      await query("INSERT INTO tags (post, name) VALUES (20, 'first')"); // warning: Two calls passed the check
+    },
+    async roomLeft(_, both) {
+      const [{ free }] = await query('SELECT 1 - count(*) AS free FROM tags WHERE post = 21');
+      await both();
+      if (free > 0) await query("INSERT INTO tags (post, name) VALUES (21, 'last')"); // warning: Two calls passed the check
+    },
+    async behindCounter(_, both) {
+      if ((await countOf(22)) >= 100) return;
+      await both();
+      const answer = await query('UPDATE accounts SET balance = balance - 1 WHERE id = 1 AND balance > 0');
+      if (answer.changes === 0) return;
+      await query("INSERT INTO tags (post, name) VALUES (22, 'seat')"); // overlap
+    },
+    async duplicateBehindCounter(_, both) {
+      if ((await countOf(23)) > 0) return;
+      await both();
+      const answer = await query('UPDATE accounts SET balance = balance - 1 WHERE id = 2 AND balance > 0');
+      if (answer.changes === 0) return;
+      await query("INSERT INTO tags (post, name) VALUES (23, 'seat')"); // warning: Two calls passed the check
+    },
+    async billedEitherWay(n, both) {
+      const rows = await query("SELECT name FROM names WHERE name = 'guest'");
+      await both();
+      if (rows.length === 0) {
+        await query("INSERT INTO names (name) VALUES ('guest')").catch(() => {}); // overlap
+        await query('INSERT INTO bills (number) VALUES (?)', [n]);
+      } else await query('INSERT INTO bills (number) VALUES (?)', [n]);
+    },
+    async keptByConstraint(_, both) {
+      if ((await query('SELECT coins FROM wallets WHERE id = 1'))[0].coins < 80) return;
+      await both();
+      await query('UPDATE wallets SET coins = coins - 80 WHERE id = 1'); // information: A check of wallets.coins
+    },
+    async besideConstraint(_, both) {
+      if ((await query('SELECT gems FROM wallets WHERE id = 1'))[0].gems < 80) return;
+      await both();
+      await query('UPDATE wallets SET gems = gems - 80 WHERE id = 1'); // warning: A check of wallets.gems
+    },
+    async rightJoin(n, both) {
+      const [{ balance }] = await query('SELECT a.balance FROM names t RIGHT JOIN accounts a ON t.name = a.email WHERE a.id = 1');
+      await both();
+      await query('UPDATE accounts SET balance = ? WHERE id IN (1)', [balance + n]); // warning: An update of accounts.balance was lost
     },
     async uniqueIndex(_, both) {
       if ((await query("SELECT name FROM names WHERE name = 'red'")).length > 0) return;

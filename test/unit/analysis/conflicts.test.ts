@@ -2,6 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { conflictOfCommands } from '../../../src/analysis/databases/conflicts.ts';
+import { mayHaveConstraint } from '../../../src/analysis/databases/definitions.ts';
+import { rowAccessesOf } from '../../../src/analysis/databases/rowAccesses.ts';
 import { sessionsOf } from '../../../src/analysis/databases/sessions/sessions.ts';
 import { drawnCommands } from '../../support/drawnCommands.ts';
 
@@ -58,10 +60,44 @@ it.each([
   ['SET search_path = a, public', 'SET search_path = b, public', 'perhaps'],
   ["SELECT set_config('search_path', 'a', false)", "SELECT set_config('search_path', 'b', false)", 'perhaps'],
   ["SELECT set_config('app.user', 'a', true)", "SELECT set_config('app.user', 'b', true)", 'same row'],
+  ["SELECT set_config('app.user', 'a', false)", "SELECT set_config('app.user', 'b', false)", 'perhaps'],
+  ["SELECT set_config('app.user', 'a', false)", 'SET app.user TO a', 'same row'],
+  ['SELECT set_config($1, $2, false)', 'SELECT set_config($1, $2, false)', 'perhaps'],
+  ["SELECT set_config(k, v, false) FROM json_each_text('a')", "SELECT set_config(k, v, false) FROM json_each_text('b')", 'perhaps'],
+  ["SELECT set_config('jit', 'off', false)", "SET lock_timeout = '1s'", 'same row'],
+  ['SET app.tenant = a', 'SET app.tenant = b', 'perhaps'],
+  ['SET app.a = 1; SET app.b = 2', 'SET app.b = 2; SET app.a = 1', 'same row'],
+  ['SET ROLE a', 'SET SESSION ROLE "b"', 'perhaps'],
+  ['SET ROLE a; RESET ALL', 'SELECT 1', 'perhaps'],
+  ['SET ROLE a; RESET ROLE', 'SET SESSION AUTHORIZATION b; DISCARD ALL', 'same row'],
+  ['CREATE TEMP TABLE t (id int)', 'CREATE TEMP TABLE t (id int)', 'none'],
+  ['CREATE LOCAL TEMPORARY TABLE IF NOT EXISTS "t" (id int)', 'SELECT 1', 'none'],
+  ['CREATE TABLE pg_temp.t (id int)', 'SELECT 1', 'none'],
+  ['SELECT id INTO TEMP t FROM other', 'SELECT 1', 'none'],
+  ['CREATE TEMP TABLE t (id int); DROP TABLE other, t', 'CREATE TEMP TABLE other (id int)', 'same row'],
   ['SET search_path = a; RESET search_path', "SET timezone = 'UTC'", 'same row'],
 ])('finds for one key after %s and %s: %s', (first, second, expected) => {
   const ofSecond = [second, update('id = 1')].map((sql) => ({ sql, connection: 2 }));
   expect(conflictOf(first, ofSecond[0], update('id = 1'), ofSecond[1])).toBe(expected);
+});
+
+it('forgets a setting that a rollback has undone', () =>
+  expect(conflictOf('BEGIN', 'SET app.tenant = a', 'ROLLBACK', update('id = 1'), { sql: update('id = 1'), connection: 2 })).toBe(
+    'same row',
+  ));
+
+it.each([
+  ['CREATE TABLE t (id int CHECK (id > 0), n numeric(9, 2) NOT NULL)', false],
+  ['CREATE TABLE t (id int); ALTER TABLE t ADD COLUMN n int', false],
+  ['CREATE TABLE t (n int CHECK (n >= 0))', true],
+  ['CREATE TABLE t (n int); ALTER TABLE ONLY public.t ADD CONSTRAINT c CHECK ("n" >= 0)', true],
+  ['CREATE TABLE t (n int(11) unsigned)', true],
+  ['CREATE TABLE t (n positive)', true],
+  ['CREATE TABLE t (n int) INHERITS (other)', true],
+  ['CREATE TABLE other (n int)', true],
+])('knows after %s whether a constraint can limit a column: %s', (definition, expected) => {
+  const trace = drawnCommands([definition, update('id = 1')]);
+  expect(mayHaveConstraint(trace, rowAccessesOf(trace)[0], 'n')).toBe(expected);
 });
 
 describe('the writes that are committed', () => {

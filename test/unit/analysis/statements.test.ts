@@ -38,6 +38,8 @@ it.each([
     'read users id==1 join(); read likes fan==1 lower bound(at)',
   ],
   ['SELECT n FROM users WHERE (name = $1 OR lower(mail) = $2) AND state <> $3', 'read users (name==1 | expression==2) state!=3'],
+  ['SELECT a.n FROM items a RIGHT JOIN shops b ON a.id = $1', 'read items id==1; read shops'],
+  ['SELECT a.n FROM items a FULL OUTER JOIN shops b ON a.id = $1', 'read items; read shops'],
   ['SELECT n FROM users WHERE org = $1 AND id = ANY($2)', 'read users org==1 other(id)'],
   ['SELECT EXISTS (SELECT $1 FROM items WHERE id = $2)', 'read items id==2 aggregate'],
   ['UPDATE items SET n = n - $1, at = now() - interval $2 WHERE id = $3::int', 'update items id==3 n+= at=server'],
@@ -65,7 +67,6 @@ it.each([
 it.each([
   'SELECT n FROM items WHERE id = $1 || id = $2',
   'SELECT n FROM items WHERE id = $1 XOR id = $2',
-  'SELECT a.n FROM items a RIGHT JOIN shops b ON a.id = $1',
   'SELECT n INTO copy FROM items',
   'UPDATE items a JOIN shops b ON b.id = a.shop SET n = $1',
   'UPDATE items a, shops b SET a.n = $1, b.n = $2',

@@ -46,7 +46,7 @@ describe('Postgres', () => {
   const query = (sql: string): string => pg('Q', `${sql}\0`);
   const bind = (format: string, ...items: string[]): string => pg('B', `\0s\0${format}${values(...items)}${format}`) + pg('E');
   const prepare = pg('P', 's\0select * from t where a = $1 and b = $2\0\0\0');
-  const run = (...turns: string[]) => contentsOf(pg('', `${big(3 << 16)}user\0ann\0database\0shop\0\0`), ready, ...turns);
+  const run = (...turns: string[]) => contentsOf(pg('', `${big(3 << 16)}user\0ann\0database\0shop\0\0`), ready, ...turns).slice(1);
 
   it('has the first four rows, the count and the database', () => {
     const rows = ['1', null, long, '4', '5'].map((value) => pg('D', values(value))).join('');
@@ -83,12 +83,23 @@ describe('Postgres', () => {
 
   it('has another database for each search path of a startup message', () => {
     const databaseWith = (settings: string): number =>
-      contentsOf(pg('', `${big(3 << 16)}database\0shop\0user\0ann\0${settings}\0`), ready, query('select a from t'))[0].database;
+      contentsOf(pg('', `${big(3 << 16)}database\0shop\0user\0ann\0${settings}\0`), ready, query('select a from t'))[1].database;
     const ofTenant = ['search_path\0a\0', 'options\0-c search_path=a\0', 'options\0-c search_path=b --search_path=a -c jit=off\0'];
     const usual = ['', 'options\0-c jit=off\0', 'search_path\0public\0'];
     expect(usual.map(databaseWith)).toEqual(hashes('shop', 'shop', 'shop'));
     expect(new Set(ofTenant.map(databaseWith)).size).toBe(1);
     expect(new Set(['', ofTenant[0], 'options\0-csearch_path=b\0', 'options\0-c search_path=a\\ b\0'].map(databaseWith)).size).toBe(4);
+  });
+
+  it('has the settings of a startup message that choose rows, as statements', () => {
+    const settings = "database\0shop\0user\0o'a\0application_name\0web\0options\0-c search_path=a,b -c jit=off --app.tenant=x\\ y\0";
+    expect(contentsOf(pg('', `${big(3 << 16)}${settings}\0`), ready)).toMatchObject([
+      {
+        shape: 'SET SESSION AUTHORIZATION $1; SET search_path = a,b; SET app.tenant = $2',
+        inputs: hashes("o'a", 'x y'),
+        database: hasher.ofValue('shop'),
+      },
+    ]);
   });
 
   it('has no shape for a long statement, a batch or wrong syntax', () => {

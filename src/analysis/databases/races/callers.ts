@@ -38,6 +38,8 @@ export interface Use extends ResultUse {
   readonly column: string | undefined;
 }
 
+type Returned = Pick<ResultUse, 'kind' | 'fields' | 'isForZero'>;
+
 const maxCallers = 8;
 const maxUses = 64;
 /** Of the reactions between a function and the callback that a library calls for it. */
@@ -114,7 +116,7 @@ export function usesOf(trace: Trace, read: CalledAccess): readonly Use[] {
 
 function findUses(trace: Trace, read: CalledAccess): readonly Use[] {
   const found: Use[] = [];
-  let returned: readonly Pick<ResultUse, 'kind' | 'fields'>[] = [{ kind: 'copied', fields: [] }];
+  let returned: readonly Returned[] = [{ kind: 'copied', fields: [], isForZero: false }];
   for (const caller of read.callers) {
     // A function without a further `await` is presumed to return the result.
     if (!isAwait(trace, caller.wait)) continue;
@@ -139,11 +141,12 @@ function ownUsesOf(trace: Trace, { wait, isWaiting }: Caller, read: RowAccess): 
   });
 }
 
-function combine(inner: Pick<ResultUse, 'kind' | 'fields'>, outer: ResultUse): ResultUse {
+function combine(inner: Returned, outer: ResultUse): ResultUse {
+  const isForZero = inner.isForZero === undefined || outer.isForZero === undefined ? undefined : inner.isForZero !== outer.isForZero;
   const fields = [...inner.fields, ...outer.fields];
-  if (inner.kind === 'compared' && outer.kind === 'tested') return { ...outer, fields, kind: 'compared' };
+  if (inner.kind === 'compared' && outer.kind === 'tested') return { ...outer, fields, isForZero, kind: 'compared' };
   const isStillComputed = outer.kind === 'copied' && !isCondition(inner) && inner.fields.length > 0 && outer.fields.length === 0;
-  return { ...outer, fields, kind: isStillComputed ? inner.kind : outer.kind };
+  return { ...outer, fields, isForZero, kind: isStillComputed ? inner.kind : outer.kind };
 }
 
 /** A mapper calls the column `font_size` by the name `fontSize`. */

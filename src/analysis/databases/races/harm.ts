@@ -5,7 +5,7 @@
 //     an effect is repeated               SELECT → a row      the other unit deletes it        DELETE → no row, INSERT credit
 //     a request fails                     SELECT → no row     the other unit inserts it        INSERT → refused, status 500
 //
-// There is none if the unit has read the rows again, or if the server decides again when it writes.
+// There is none if the unit has read the rows again, or if the server decides again: in the write, or in a counter that guards it.
 
 import { isCondition, searchedFieldsOf } from '../../../model/facts/resultUses.ts';
 import { isDateHash } from '../../../model/trace/commandContent.ts';
@@ -13,6 +13,7 @@ import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { conflictOf } from '../conflicts.ts';
+import { mayHaveConstraint } from '../definitions.ts';
 import { canInsert, columnOf, hasChanged, type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
 import { hasColumn } from '../statements/statement.ts';
 import { type CalledAccess, plainName, reaches, type Use, usesOf } from './callers.ts';
@@ -28,6 +29,7 @@ export interface Verdict {
   readonly kind: RowRaceKind;
   readonly column: string;
   readonly isHarmful: boolean;
+  readonly mayBeConstrained?: boolean;
 }
 
 /** Undefined if nothing shows that the write has relied on the stale read. */
@@ -124,7 +126,7 @@ function judgeStaleCheck(units: Units, contest: Contest): Verdict | undefined {
   if ((hasAnswer && usesOf(units.trace, write).some(isCondition)) || units.refusedShapes.has(write.content.shape)) return undefined;
 
   const verdicts = overwritten.flatMap((column) => judgeCheckOf(units, contest, column) ?? []);
-  return verdicts.find(({ isHarmful }) => isHarmful) ?? verdicts.at(0);
+  return verdicts.find((each) => each.isHarmful && !each.mayBeConstrained) ?? verdicts.find((each) => each.isHarmful) ?? verdicts.at(0);
 }
 
 function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict | undefined {
@@ -135,7 +137,11 @@ function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict |
   // The condition of a read that claims a row is a check too, and any use of the result relies on that.
   const checks = isClaim(ofColumn) ? contest.uses : turnedChecksOf(ofColumn);
   if (checks.length === 0) return undefined;
-  if (hasFurtherEffect(units, contest, checks)) return harmful('staleCheck', column);
+  if (hasFurtherEffect(units, contest, checks)) {
+    // The server computes the new number, so a constraint on it would have the last word.
+    const mayBeConstrained = write.statement.relative.has(column) && mayHaveConstraint(units.trace, write, column);
+    return { ...harmful('staleCheck', column), mayBeConstrained };
+  }
   if (read.command.service === 'Redis') return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
 
   // Setting a flag twice does no harm.
@@ -164,6 +170,9 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   // Which row of a longer result the source has used is unknown.
   const isOfChangedRow = read.statement.isAggregate || read.content.count <= 1;
   const isTurned = (use: Use): boolean => {
+    // That there are some rows still holds with one more, and can hold with one less.
+    if (read.statement.isCount && use.isForZero === false) return false;
+    if (isAboutAmount(read, use) && isBehindCounter(units, contest)) return false;
     const searched = searchedFieldsOf(use);
     return searched === undefined ? isOfChangedRow || use.column === undefined : areInserts && agreeIn(searched, write, other);
   };
@@ -174,6 +183,27 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   if (areInserts) return computed.some((use) => isSameNumber(contest, use)) ? harmful('nextNumber') : undefined;
   const isStored = computed.length > 0 && !canInsert(write) && !hasWriteBeside(units, write);
   return isOfChangedRow && isStored ? harmful('writeSkew') : undefined;
+}
+
+/** Whether a check compares a number with a limit. Otherwise it asks whether something exists, or has a certain value. */
+function isAboutAmount({ statement }: RowAccess, { kind, column, isForZero }: Use): boolean {
+  const isNumberOfRows = statement.isCount || (!statement.isAggregate && column === undefined);
+  return kind === 'compared' && !(isNumberOfRows && isForZero !== undefined);
+}
+
+/**
+ * Whether the unit has changed a counter after its read, and the answer to that has decided about the write, or about its commit. The
+ * server has then kept the limit, and the read was only a first look.
+ */
+function isBehindCounter(units: Units, { read, write }: Contest): boolean {
+  const { block } = write.session;
+  const decides = (counter: CalledAccess): boolean => {
+    const checks = usesOf(units.trace, counter).filter(isCondition);
+    if (counter.sentNs < write.sentNs) return checks.some((use) => reaches(units.trace, use, write));
+    return checks.length > 0 && block !== undefined && counter.session.block === block;
+  };
+  const changes = write.callers.flatMap(({ task }) => units.changesAfter(task, read));
+  return changes.some((each) => each.command !== write.command && hasIncrement(each) && decides(each));
 }
 
 /** Whether two new rows have equal values in the fields by which a callback searches, so that each would have found the other. */

@@ -6,12 +6,13 @@
 
 import { isDateHash, type ValueHash } from '../../../model/trace/commandContent.ts';
 import { meetsTerm, type Row } from '../conditions.ts';
+import { seeSameRows } from '../conflicts.ts';
 import { type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
 import { isValueTerm, type Term } from '../statements/statement.ts';
 
 /** For a read and a write that perhaps conflict. */
 export function isPresumedToCover(read: RowAccess, write: RowAccess): boolean {
-  if (read.schema !== write.schema) return false;
+  if (seeSameRows(read, write) !== 'yes') return false;
   if (write.statement.verb !== 'insert') return read.statement.isAggregate || read.content.count !== 1;
   const [row] = writtenRowsOf(write);
   const values = row.size === 0 ? write.content.inputs : [...row.values()];

@@ -67,7 +67,7 @@ function isTurnedByRows({ read, change }: StaleRead, use: Use): boolean {
   // That a count is not zero can still hold with one row less.
   if (read.statement.isAggregate) return change.addsRow || use.kind !== 'tested';
   if (use.column !== undefined) return change.addsRow && read.content.count === 0;
-  const isAboutCount = use.kind === 'compared';
+  const isAboutCount = use.kind === 'compared' && use.isForZero === undefined;
   if (change.addsRow) return isAboutCount || read.content.count === 0;
   return isAboutCount || read.content.count === 1;
 }

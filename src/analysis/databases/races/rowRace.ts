@@ -48,6 +48,8 @@ export interface RowRace {
   readonly column: string;
   /** Whether there is evidence of harm. */
   readonly isHarmful: boolean;
+  /** Set if a constraint that the run does not rule out would prevent that harm. */
+  readonly mayBeConstrained?: boolean;
   /** Whether the accesses are about the same rows. `presumed`: see `presumedRows.ts`. */
   readonly rows: 'same' | 'presumed' | 'perhaps';
   readonly presumedLevel: IsolationLevel | undefined;

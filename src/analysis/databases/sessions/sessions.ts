@@ -1,12 +1,13 @@
-// Tells what the other commands of its connection mean for a command: its schema, which writes it sees, and whether it was committed.
+// Tells what the other commands of its connection mean for a command: its settings, which writes it sees, and whether it was committed.
 
+import type { ValueHash } from '../../../model/trace/commandContent.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { connectionsOf, hasFailed } from '../../attribution/commandFacts.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { readingOf } from '../statements/readings.ts';
 import { findCommits } from './commits.ts';
-import { ConnectionSettings, type IsolationLevel } from './settings.ts';
+import { ConnectionSettings, type Settings } from './settings.ts';
 
 /** The commands from a `BEGIN` to its end. */
 interface Block {
@@ -16,12 +17,11 @@ interface Block {
   isAborted: boolean;
 }
 
-export interface Session {
+export interface Session extends Settings {
   /** Identifies the connection within the trace. */
   readonly connection: number;
-  readonly schema: string;
-  /** Undefined if it is the default of the server, which no command shows. */
-  readonly isolation: IsolationLevel | undefined;
+  /** As the start of the connection names it; undefined if that is not recorded. */
+  readonly database: ValueHash | undefined;
   /** Undefined outside of a transaction. */
   readonly block: Block | undefined;
   /** Outside of a transaction, that is the command itself. Null if it has failed, was undone, or is still open. */
@@ -38,15 +38,16 @@ export const sessionsOf: (trace: Trace) => ReadonlyMap<Command, Session> = onceP
 function followConnection(trace: Trace, connection: number, commands: readonly Command[], sessions: Map<Command, Session>): void {
   const commits = findCommits(trace, commands);
   const settings = new ConnectionSettings(commands[0].service);
+  const database = commands[0].role === 'connect' && commands[0].service === 'Postgres' ? commands[0].content?.database : undefined;
   let block: Block | undefined;
   let hasError = false;
   for (const command of commands) {
     const commit = commits.get(command) ?? null;
     if (hasFailed(trace, command)) hasError = true;
-    else settings.apply(command);
+    else settings.apply(command, commit !== null);
     if (command.isInTransaction) block ??= { opening: undefined, isAborted: false };
     if (block !== undefined && block.opening === undefined && takesSnapshot(trace, command)) block.opening = command;
-    sessions.set(command, { connection, ...settings.current, block, commit });
+    sessions.set(command, { connection, database, ...settings.current, block, commit });
     if (command.isInTransaction) continue;
 
     if (block !== undefined) block.isAborted = hasError && commit === null;

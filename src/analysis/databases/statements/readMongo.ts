@@ -3,6 +3,9 @@
 import { attempt } from '../../../model/attempt.ts';
 import { createOpaqueTerm, createStatement, type Operand, operandOf, type Reading, type Statement, type Term } from './statement.ts';
 
+/** The last stage of the pipeline that `countDocuments` sends. */
+const countsDocuments = /^\{"\$group":\{"_id":"\$\d+","n":\{"\$sum":"\$\d+"\}\}\}$/;
+
 type Document = Readonly<Record<string, unknown>>;
 
 /** These set a field without regard to its old value. All other operators are relative. */
@@ -21,9 +24,12 @@ export function readMongo(shape: string): Reading {
     case 'find':
       return [createStatement({ verb: 'read', table, ...readFilter(command.filter), returnsAll: !hasProjection(command) })];
     case 'count':
-      return [createStatement({ verb: 'read', table, ...readFilter(command.query), isAggregate: true })];
-    case 'aggregate':
-      return [createStatement({ verb: 'read', table, ...readFilter(documentsOf(command.pipeline)[0]?.$match), isAggregate: true })];
+      return [createStatement({ verb: 'read', table, ...readFilter(command.query), isAggregate: true, isCount: true })];
+    case 'aggregate': {
+      const stages = documentsOf(command.pipeline);
+      const isCount = countsDocuments.test(JSON.stringify(stages.at(-1)));
+      return [createStatement({ verb: 'read', table, ...readFilter(stages[0]?.$match), isAggregate: true, isCount })];
+    }
     case 'insert':
       return [createStatement({ verb: 'insert', table, condition: null, inserted: documentsOf(command.documents).map(readFields) })];
     case 'update':

@@ -15,10 +15,13 @@ const ofCatalog = /\bFROM ["`]?(?:pg_|information_schema|sqlite_)/i;
 export function readSql(shape: string, dialect: SqlDialect): Reading {
   const [, schema = '', table] = tableLock.exec(shape.toLowerCase()) ?? [];
   if (table !== undefined) return [createStatement({ verb: 'lock', schema, table })];
-  const isMigration = /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(shape);
-  if (isMigration || ofCatalog.test(shape) || !usesData.test(shape)) return 'no data';
+  if (isMigration(shape) || ofCatalog.test(shape) || !usesData.test(shape)) return 'no data';
   const statements = attempt(() => readStatements(shape, dialect));
   return statements?.length === 0 ? 'no data' : (statements ?? 'not understood');
+}
+
+export function isMigration(shape: string): boolean {
+  return /^(?:CREATE|DROP|ALTER|TRUNCATE)\b/i.test(shape);
 }
 
 function readStatements(shape: string, dialect: SqlDialect): readonly Statement[] {

@@ -3,7 +3,7 @@
 //     SELECT u.m AS x FROM (SELECT mail AS m FROM users WHERE id = $1) u      users: id is one of $1, and x is mail
 
 import { readCondition, someOfTheRows } from './readSqlCondition.ts';
-import { canBeOf, columnsIn, type Item, nodesIn, type Query, type Select, type Source, subqueriesIn } from './sqlTree.ts';
+import { canBeOf, columnsIn, type Expression, type Item, nodesIn, type Query, type Select, type Source, subqueriesIn } from './sqlTree.ts';
 import { createStatement, type Statement } from './statement.ts';
 
 type Result = Pick<Statement, 'aliases' | 'isJoined'>;
@@ -15,8 +15,8 @@ const maxSources = 200;
 
 /** @throws RangeError if it has too many sources */
 export function readQuery(query: Query, budget: Budget = { sources: maxSources }): readonly Statement[] {
-  const readSummarized = (queries: readonly Query[]): readonly Statement[] =>
-    queries.flatMap((each) => readQuery(each, budget)).map((each) => ({ ...each, isAggregate: true }));
+  const readSummarized = (queries: readonly Query[], isCount: boolean = false): readonly Statement[] =>
+    queries.flatMap((each) => readQuery(each, budget)).map((each) => ({ ...each, isAggregate: true, isCount }));
   if (query.kind === 'compound') return readSummarized(query.parts);
   budget.sources -= query.sources.length;
   if (budget.sources < 0) throw new RangeError('Too many sources');
@@ -25,25 +25,32 @@ export function readQuery(query: Query, budget: Budget = { sources: maxSources }
   if (statements.length > 0) return statements;
   // As in `SELECT EXISTS (SELECT …)`.
   const values = query.items.map(({ value }) => value);
-  return readSummarized([...values, ...(query.where ? [query.where] : [])].flatMap(subqueriesIn));
+  return readSummarized([...values, ...(query.where ? [query.where] : [])].flatMap(subqueriesIn), !query.where && values.every(isCounting));
 }
 
 /** `inner`: the statements of a source that is a query. */
 function readSource(select: Select, source: Source, inner: readonly Statement[]): readonly Statement[] {
   const nodes = select.items.flatMap(({ value }) => nodesIn(value));
   const isAggregate = nodes.some((node) => node.kind === 'operation' && aggregate.test(node.name));
+  const isCount = select.items.every(({ value }) => isCounting(value));
   const selected = readCondition(select, source);
   const result = readResult(select, source);
   const lock = select.locks.get(source.name) ?? 'none';
-  if (source.table) return [createStatement({ verb: 'read', ...source.table, ...selected, ...result, isAggregate, lock })];
+  if (source.table) return [createStatement({ verb: 'read', ...source.table, ...selected, ...result, isAggregate, isCount, lock })];
 
   return inner.map((each) => ({
     ...each,
     ...(isAggregate ? {} : resultThrough(result, each)),
     condition: selected.condition.length > 0 ? [...each.condition!, someOfTheRows] : each.condition,
     isAggregate: isAggregate || each.isAggregate,
+    isCount: isCount && !each.isAggregate,
     lock: lock === 'none' ? each.lock : lock,
   }));
+}
+
+function isCounting(value: Expression): boolean {
+  if (value.kind !== 'operation') return false;
+  return value.name.startsWith('cast ') ? isCounting(value.operands[0]) : value.name === 'count()' || value.name === 'exists()';
 }
 
 /** Of two columns with one name, only the first is known. */

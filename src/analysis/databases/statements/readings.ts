@@ -7,7 +7,7 @@ import { isWithinLimit } from '../../cutSearches.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { readMongo } from './readMongo.ts';
 import { readRedis } from './readRedis.ts';
-import { readSql } from './readSql.ts';
+import { isMigration, readSql } from './readSql.ts';
 import type { Reading } from './statement.ts';
 
 /** Of all shapes that are parsed. */
@@ -21,6 +21,7 @@ export function readingOf(trace: Trace, { service, content }: Command): Reading 
   const parsed = parsedOf(trace);
   const readings = entryOf(parsed.readings, service, () => new Map<string, Reading>());
   return entryOf(readings, shape, () => {
+    if (isMigration(shape)) return 'no data';
     parsed.length += shape.length;
     if (shape === '' || !isWithinLimit(trace, parsed.length, maxParsedLength, 'different statements')) return 'not understood';
     if (service === 'Redis') return readRedis(shape);

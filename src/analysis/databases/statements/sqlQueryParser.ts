@@ -6,6 +6,8 @@ import { type Expression, type Item, operation, type Query, type Select, type So
 
 const innerJoins = ['join', 'inner join', 'cross join', 'straight_join', ','];
 const leftJoins = ['left join', 'left outer join'];
+const rightJoins = ['right join', 'right outer join'];
+const joins = [...innerJoins, ...leftJoins, ...rightJoins, 'full join', 'full outer join'];
 const selectOptions = ['all', 'distinct', 'high_priority', 'straight_join', 'sql_calc_found_rows', 'sql_no_cache'];
 const sharedLocks = ['for share', 'for key share', 'lock in share mode'];
 const exclusiveLocks = ['for update', 'for no key update'];
@@ -74,12 +76,10 @@ export class SqlQueryParser {
   /** Joins in parentheses become part of the one list. */
   sources(): readonly Source[] {
     const sql = this.#sql;
-    const sources = [...this.#source()];
-    for (let join = sql.take(...innerJoins, ...leftJoins); join !== undefined; join = sql.take(...innerJoins, ...leftJoins)) {
+    let sources = this.#source();
+    for (let join = sql.take(...joins); join !== undefined; join = sql.take(...joins)) {
       const joined = this.#source();
-      const on = this.#joinCondition(sources, joined);
-      const isOuter = leftJoins.includes(join);
-      sources.push(...joined.map((each) => ({ ...each, on: [...each.on, ...on], isOuter: each.isOuter || isOuter })));
+      sources = joinSources(join, sources, joined, this.#joinCondition(sources, joined));
     }
     return sources;
   }
@@ -165,4 +165,21 @@ export class SqlQueryParser {
     sql.take('nowait', 'skip locked');
     return new Map(names.map((name) => [name, sharedLocks.includes(phrase) ? 'shared' : 'exclusive']));
   }
+}
+
+/** The condition of an outer join selects rows only on the side that can be missing. That of a `FULL JOIN` selects none. */
+function joinSources(join: string, left: readonly Source[], right: readonly Source[], on: readonly Expression[]): readonly Source[] {
+  if (innerJoins.includes(join)) return [...left, ...right.map((each) => ({ ...each, on: [...each.on, ...on] }))];
+  if (leftJoins.includes(join)) return [...left, ...asOuter(right, on)];
+  if (rightJoins.includes(join)) return [...asOuter(left, [...innerConditionsOf(left), ...on]), ...right];
+  return [left, right].flatMap((side) => asOuter(side, innerConditionsOf(side)));
+}
+
+/** The inner joins within a side still hold for each of its sources. */
+function innerConditionsOf(side: readonly Source[]): readonly Expression[] {
+  return side.flatMap((each) => (each.isOuter ? [] : each.on));
+}
+
+function asOuter(side: readonly Source[], on: readonly Expression[]): readonly Source[] {
+  return side.map((each) => ({ ...each, on: [...new Set([...each.on, ...on])], isOuter: true }));
 }

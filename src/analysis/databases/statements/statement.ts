@@ -55,6 +55,8 @@ export interface Statement {
   readonly returnsAll: boolean;
   /** Whether the result is computed from all matching rows, as `count(*)` is. */
   readonly isAggregate: boolean;
+  /** Whether that result is only the number of those rows, or whether there are any. */
+  readonly isCount: boolean;
   /** Whether it is a further table of a join. Only the columns with an alias are then known to be its own. */
   readonly isJoined: boolean;
   /** The lock that a read takes on its rows. */
@@ -81,6 +83,7 @@ export function createStatement(facts: Pick<Statement, 'verb' | 'table'> & Parti
     aliases: new Map(),
     returnsAll: false,
     isAggregate: false,
+    isCount: false,
     isJoined: false,
     lock: 'none',
     isConditional: false,

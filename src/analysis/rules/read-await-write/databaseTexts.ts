@@ -17,6 +17,7 @@ export function messageOf(trace: Trace, race: RowRace, isCauseOfFailure: boolean
   if (race.rows === 'presumed') message = translatableText('{0} The check is presumed to cover those rows.', message);
   if (race.presumedLevel !== undefined)
     message = translatableText('{0} The isolation level is presumed to be {1}.', message, race.presumedLevel.toUpperCase());
+  if (race.mayBeConstrained) message = translatableText('{0} That does harm unless a CHECK constraint enforces the same limit.', message);
   if (isCauseOfFailure) return translatableText('{0} It is the likely cause of a request that has failed.', message);
   return race.isHarmful ? message : translatableText('{0} That order can be intended.', message);
 }

@@ -36,7 +36,11 @@ export function noteUncheckedCommands(trace: Trace): void {
   note(trace, 'These statements were not understood, and so not checked for races', unread);
 
   const withUnknownKey = findRowRaces(trace).flatMap((race) => (isOnlyNoted(race) ? race.write.command : []));
-  note(trace, 'These writes were not checked for races, because their schema or a part of their key is unknown', withUnknownKey);
+  note(
+    trace,
+    'These writes were not checked for races, because their sessions differ, or their schema or a part of their key is unknown',
+    withUnknownKey,
+  );
 
   // A read of a table that nothing changes is in no race.
   const accesses = rowAccessesOf(trace);

@@ -70,8 +70,8 @@ export class PostgresDecoder implements Decoder {
   written(bytes: Buffer, length: number): void {
     if (this.#hasStarted) return this.#split(this.#out, clientTypes, bytes, length);
     this.#hasStarted = true;
-    this.#content?.startup(bytes, startupHeaderBytes, length);
     this.#send(connect);
+    this.#content?.startup(bytes, startupHeaderBytes, length);
   }
 
   read(bytes: Buffer, length: number): void {

@@ -77,6 +77,13 @@ await runCases({
       await both();
       if (rows.length === 0) await pool.query("INSERT INTO hits (page, n) VALUES ('a', 1) ON CONFLICT (page) DO UPDATE SET n = hits.n + 1");
     });
+    await overlap(async (n, both) => {
+      const { rows } = await pool.query("SELECT n FROM hits WHERE page = 'b'");
+      await both();
+      if (rows.length > 0) return await pool.query('INSERT INTO hits (page) VALUES ($1)', [n]);
+      await pool.query("INSERT INTO hits (page) VALUES ('b') ON CONFLICT DO NOTHING");
+      await pool.query('INSERT INTO hits (page) VALUES ($1)', [n]);
+    });
     await overlap(async (_, both) => {
       const client = await pool.connect();
       for (let batch = 0; batch < 2; batch++) {
@@ -87,6 +94,53 @@ await runCases({
         await client.query('COMMIT');
       }
       client.release();
+    });
+  },
+
+  async sessions() {
+    const pool = await pgPool();
+    await pool.query(`CREATE SCHEMA shop; CREATE TABLE shop.tills AS SELECT 1 AS id, 0 AS n; CREATE TABLE tills AS TABLE shop.tills;
+      CREATE TABLE meters AS SELECT unnest('{t1,t2}'::text[]) AS owner, 1 AS id, 0 AS n; ALTER TABLE meters ENABLE ROW LEVEL SECURITY;
+      CREATE ROLE t1 LOGIN; CREATE ROLE t2 LOGIN; CREATE ROLE app LOGIN; GRANT ALL ON meters TO PUBLIC;
+      CREATE POLICY own ON meters USING (owner IN (current_user, current_setting('app.tenant', true)))`);
+    async function open(options, ...start) {
+      const client = new pool.Client({ database: 'postgres', ...pool.options, ...options });
+      await client.connect();
+      if (start.length > 0) await client.query(...start);
+      return client;
+    }
+    const inShop = { options: '-c search_path=shop,public' };
+    const apart = [
+      async (n) => [await open({ user: 'app' }, `SET app.tenant = t${n}`), 'meters'],
+      async (n) => [await open({ user: 'app' }, 'SELECT set_config($1, $2, false)', ['app.tenant', `t${n}`]), 'meters'],
+      async (n) => [await open({ user: 'app', options: `-c app.tenant=t${n}` }), 'meters'],
+      async (n) => [await open({}, `SET ROLE t${n}`), 'meters'],
+      async (n) => [await open({ user: `t${n}` }), 'meters'],
+      async () => [await open({}, 'CREATE TEMP TABLE tills AS SELECT 1 AS id, 0 AS n'), 'tills'],
+      async (n) => [await open(inShop), n === 1 ? 'tills' : 'public.tills'],
+    ];
+    for (const start of apart)
+      await overlap(async (n, both) => {
+        const [client, table] = await start(n);
+        const { rows } = await client.query(`SELECT n FROM ${table} WHERE id = 1`);
+        await both();
+        await client.query(`UPDATE ${table} SET n = $1 WHERE id = 1`, [rows[0].n + 1]);
+        await client.end();
+      });
+    await overlap(async (n, both) => {
+      const client = await open(n === 1 ? inShop : {});
+      const table = n === 1 ? 'tills' : 'shop.tills';
+      const { rows } = await client.query(`SELECT n FROM ${table} WHERE id = 1`);
+      await both();
+      await client.query(`UPDATE ${table} SET n = $1 WHERE id = 1`, [rows[0].n + n]); // sessions warning: An update of tills.n was lost
+      await client.end();
+    });
+    await overlap(async (n, both) => {
+      const client = await open({ user: 'app' }, 'SELECT set_config($1, $2, false)', ['app.tenant', 't1']);
+      const { rows } = await client.query('SELECT n FROM meters WHERE id = 1');
+      await both();
+      await client.query('UPDATE meters SET n = $1 WHERE id = 1', [rows[0].n + n]); // sessions warning: An update of meters.n was lost
+      await client.end();
     });
   },
 

@@ -21,7 +21,7 @@ import {
   type Shaper,
   type SqlShape,
 } from './draft.ts';
-import { hashOfDatabase } from './postgresStartup.ts';
+import { readStartup } from './postgresStartup.ts';
 import { hashOnlyItem, hashValues, typesById, type ValueType } from './postgresValues.ts';
 import { inputsOf, unreadable } from './sqlShaper.ts';
 
@@ -73,7 +73,15 @@ export class PostgresContent {
   }
 
   startup(bytes: Buffer, start: number, end: number): void {
-    this.#database = hashOfDatabase(this.#tools.hasher, bytes, start, end);
+    const { database, databaseWithPath, sql } = readStartup(this.#tools.hasher, bytes, start, end);
+    this.#database = databaseWithPath;
+    const draft = this.#writing?.draft;
+    if (draft === undefined) return;
+    const shape = this.#shaper.ofText(sql);
+    if (shape.text === '') return;
+    draft.shape = shape.text;
+    draft.inputs = inputsOf(shape, none);
+    draft.database = database;
   }
 
   /** To be called before the first message of each command. */

@@ -2,13 +2,14 @@
 //
 //     UPDATE t SET a = 'x' /* why */ WHERE b = $1      UPDATE t SET a = $1 WHERE b = $2      $1 is the hash of x, and $2 is parameter 0
 //     CREATE USER ann PASSWORD 'x'; COMMIT             CREATE; COMMIT
+//     SET app.tenant = acme                            SET app.tenant = $1                   in a setting, a word is a value too
 
-import { unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
+import { choosesRows, unknownHash, type ValueHash } from '../../../../model/trace/commandContent.ts';
 import { apply } from '../../../base/intrinsics.ts';
 import { makeRoom } from '../../../base/refusals.ts';
 import { maxKeptBytes } from '../frames.ts';
 import { isVerb } from '../sqlStatements.ts';
-import { maxInputs, type Shaper, type Slot, type SqlShape } from './draft.ts';
+import { isIdentifier, maxInputs, type Shaper, type Slot, type SqlShape } from './draft.ts';
 import { type Dialect, SqlTokens, type Token } from './sqlTokens.ts';
 import type { ValueHasher } from './valueHasher.ts';
 
@@ -18,11 +19,13 @@ const maxCached = 500;
 const shapedVerbs: ReadonlySet<string> = new Set(
   'SELECT INSERT UPDATE DELETE REPLACE MERGE WITH TRUNCATE LOCK UNLOCK BEGIN COMMIT END ROLLBACK ABORT SAVEPOINT'.split(' '),
 );
-/** Of the other statements, those with these starts keep their shapes, because they decide which rows a later one sees. */
+/** Of the other statements, those with these starts keep their shapes, because they decide which rows a later one sees or can write. */
 const shapedStarts: ReadonlySet<string> = new Set(
   `START TRANSACTION,SET TRANSACTION,SET SESSION TRANSACTION,SET SESSION CHARACTERISTICS,SET SCHEMA,SET SEARCH_PATH,\
-SET SESSION SEARCH_PATH,SET LOCAL SEARCH_PATH,RESET SEARCH_PATH,RESET ALL,DISCARD ALL`.split(','),
+SET SESSION SEARCH_PATH,SET LOCAL SEARCH_PATH,RESET SEARCH_PATH,RESET ALL,DISCARD ALL,CREATE TABLE,CREATE TEMP,CREATE TEMPORARY,\
+CREATE LOCAL,CREATE GLOBAL,CREATE UNLOGGED,ALTER TABLE,DROP TABLE,DROP TEMPORARY`.split(','),
 );
+const wordsOfSettings: ReadonlySet<string> = new Set(['TO', 'DEFAULT', 'NONE']);
 // Captured at startup, because the program may replace it.
 const { utf8Slice } = Buffer.prototype as unknown as { utf8Slice(start: number, end: number): string };
 
@@ -62,6 +65,10 @@ export function inputsOf({ slots }: SqlShape, parameters: readonly ValueHash[]):
   return inputs;
 }
 
+function isScope(word: string): boolean {
+  return word.toUpperCase() === 'SESSION' || word.toUpperCase() === 'LOCAL';
+}
+
 class ShapeBuilder {
   readonly #tokens: SqlTokens;
   readonly #dialect: Dialect;
@@ -72,7 +79,9 @@ class ShapeBuilder {
   #inputs = 0;
   #parameters = 0;
   /** Of the current statement. */
-  #part: 'before verb' | 'after verb' | 'shaped' | 'omitted' = 'before verb';
+  #part: 'before verb' | 'after verb' | 'shaped' | 'setting' | 'value' | 'omitted' = 'before verb';
+  /** From a call of `set_config` until its last argument. */
+  #isInSetConfig = false;
   /** Its verb in upper case, and the words after it that are not in the shape yet. */
   #verb = '';
   #words = '';
@@ -95,7 +104,10 @@ class ShapeBuilder {
       if (token === 'symbol' && tokens.text === ';') {
         this.#append(';');
         this.#part = 'before verb';
+        this.#isInSetConfig = false;
       } else if (this.#part === 'shaped') this.#add(token, tokens.text);
+      else if (this.#part === 'setting') this.#addToSetting(token, tokens.text);
+      else if (this.#part === 'value') this.#addToValue(token, tokens.text);
       else if (this.#part === 'after verb') this.#addToStart(token, tokens.text);
       else if (this.#part === 'before verb' && !this.#start(token, tokens.text)) return unreadable;
     }
@@ -122,16 +134,43 @@ class ShapeBuilder {
   }
 
   #addToStart(token: Token, text: string): void {
-    const isSecond = this.#words === '';
-    this.#words += isSecond ? text : ` ${text}`;
-    if (token === 'word' && shapedStarts.has(`${this.#verb} ${this.#words.toUpperCase()}`)) {
-      this.#part = 'shaped';
-      this.#append(this.#words);
-    } else if (!isSecond || token !== 'word') this.#part = 'omitted';
+    const isSetting = this.#verb === 'SET' || this.#verb === 'RESET';
+    const name = this.#words.slice(this.#words.lastIndexOf(' ') + 1);
+    const isFirstName = this.#words === '' || isScope(name);
+    this.#words += this.#words !== '' && this.#tokens.isAfterSpace ? ` ${text}` : text;
+    if (token === 'word' && shapedStarts.has(`${this.#verb} ${this.#words.toUpperCase()}`)) this.#keepStart('shaped');
+    else if (!isSetting) this.#part = 'omitted';
+    else if (token === 'name' || token === 'word') {
+      const setting = text.toLowerCase() === 'authorization' ? 'session_authorization' : text.toLowerCase();
+      if (name === '@' || (isFirstName && choosesRows(setting))) this.#keepStart('value');
+      else if (!isFirstName) this.#part = 'omitted';
+    } else if (token === 'symbol' && text === '.' && this.#dialect === 'Postgres') this.#keepStart('setting');
+    else if (this.#words !== '@') this.#part = 'omitted';
+  }
+
+  #keepStart(part: 'shaped' | 'setting' | 'value'): void {
+    this.#part = part;
+    this.#tokens.isAfterSpace = true;
+    this.#append(this.#words);
+  }
+
+  /** For the rest of a name with dots. */
+  #addToSetting(token: Token, text: string): void {
+    const isOfName = token === 'symbol' ? text === '.' : this.#last.endsWith('.') && (token === 'word' || token === 'name');
+    if (isOfName) return this.#append(text);
+    this.#part = 'value';
+    this.#addToValue(token, text);
+  }
+
+  #addToValue(token: Token, text: string): void {
+    if (token === 'name') this.#addLiteral(this.#hasher.ofValue(text.slice(1, -1)));
+    else if (token !== 'word') this.#add(token, text);
+    else if (wordsOfSettings.has(text.toUpperCase())) this.#append(text);
+    else this.#addLiteral(this.#hasher.ofValue(text.toLowerCase()));
   }
 
   #add(token: Token, text: string): void {
-    if (token === 'word' || (token === 'literal' && this.#namesSearchPath(text))) this.#addWord(text);
+    if (token === 'word' || (token === 'literal' && this.#namesSetting(text))) this.#addWord(text);
     else if (token === 'symbol' || token === 'name') this.#append(text);
     else if (token === 'parameter') this.#addParameter(text);
     else if (token === 'number') this.#addNumber(text);
@@ -140,13 +179,19 @@ class ShapeBuilder {
   }
 
   /** In `set_config('search_path', …)`, this literal is a name. */
-  #namesSearchPath(text: string): boolean {
-    return text === 'search_path' && this.#last === '(' && this.#beforeLast.toLowerCase() === 'set_config';
+  #namesSetting(text: string): boolean {
+    return this.#isInSetConfig && this.#last === '(' && this.#beforeLast.toLowerCase() === 'set_config' && isIdentifier(text);
   }
 
   #addWord(text: string): void {
     const word = text.length === 4 || text.length === 5 ? text.toUpperCase() : '';
+    this.#isInSetConfig ||= text.length === 10 && text.toLowerCase() === 'set_config';
     if ((word !== 'TRUE' && word !== 'FALSE') || this.#isAfterIs()) return this.#append(text);
+    // That argument says whether the setting ends with its transaction.
+    if (this.#isInSetConfig && this.#last === ',') {
+      this.#isInSetConfig = false;
+      return this.#append(text);
+    }
     // Only Postgres has a type for these. The others store 1 and 0.
     const value = word === 'TRUE';
     this.#addLiteral(this.#hasher.ofValue(this.#dialect === 'Postgres' ? value : +value));
