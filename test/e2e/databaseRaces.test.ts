@@ -1,12 +1,14 @@
 // The races of SQL, and their correct look-alikes, in a plain run on SQLite.
 
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
+import { collectFindings } from '../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { expectAnnounced, sqlRaces } from '../support/databaseRaces.ts';
 import { seed } from '../support/seed.ts';
+import { recordProgram } from '../support/serviceCases.ts';
 import { byEffort } from '../support/thorough.ts';
 import { falseAmong, judgeGenerated } from '../support/transactionPrograms.ts';
 import { lazily } from './support/inTurn.ts';
@@ -27,6 +29,17 @@ const run = lazily(() =>
 );
 
 it('tells each race at its line, and no look-alike', async () => expectAnnounced(loadTrace((await run()).trace).trace, [sqlRaces]));
+
+it('warns of the races of synchronous statements, and of no look-alike', async () => {
+  const program = join(dirname(sqlRaces), 'synchronousRaces.mjs');
+  const folder = makeFolder();
+  const { trace } = await recordProgram(program, [join(folder, 'shop.db')], { services: {}, folder });
+  const announced = readFileSync(program, 'utf8')
+    .split('\n')
+    .flatMap((line, at) => (line.includes('// warning') ? at + 1 : []));
+  const warnings = collectFindings(trace).filter(({ rule, severity }) => rule === 'read-await-write' && severity === 'warning');
+  expect(warnings.map(({ location }) => location.line).sort()).toEqual(announced);
+});
 
 it('says which statement was not checked', async () => {
   const { cwd, trace } = await run();

@@ -37,7 +37,7 @@ export const contentsOfCase: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** `shape (inputs) count: cells` for each command that has inputs. Each different hash gets the next letter. */
+/** `shape (inputs) count: cells` for each command that has inputs, but in SQL only for reads and writes. Each different hash gets the next letter. */
 function describeContents(trace: Trace): readonly string[] {
   const labels = new Map([
     [unknownHash, 'unknown'],
@@ -45,12 +45,14 @@ function describeContents(trace: Trace): readonly string[] {
   ]);
   const nextLetter = (): string => 'abcdefghijklmnopqrstuvwxyz'[labels.size - 2]!;
   const labelOf = (hash: ValueHash): string => entryOf(labels, hash, () => (isDateHash(hash) ? `date-${nextLetter()}` : nextLetter()));
-  return commandsOf(trace).flatMap(({ content }) => {
-    if (!content?.inputs.length) return [];
-    const inputs = content.inputs.map(labelOf).join(' ');
-    const cells = content.cells.flatMap((row) => row.map((hash, at) => ` ${content.columns[at]}=${labelOf(hash)}`));
-    return `${content.shape} (${inputs}) ${content.count}:${cells.join('')}`;
-  });
+  return commandsOf(trace)
+    .filter(({ role, service }) => service === 'Redis' || service === 'MongoDB' || role === 'read' || role === 'write')
+    .flatMap(({ content }) => {
+      if (!content?.inputs.length) return [];
+      const inputs = content.inputs.map(labelOf).join(' ');
+      const cells = content.cells.flatMap((row) => row.map((hash, at) => ` ${content.columns[at]}=${labelOf(hash)}`));
+      return `${content.shape} (${inputs}) ${content.count}:${cells.join('')}`;
+    });
 }
 
 export async function checkContents(name: string, options: CaseOptions): Promise<void> {

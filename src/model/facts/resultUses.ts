@@ -34,6 +34,8 @@ export interface ResultUse {
    * returned value is truthy, for zero.
    */
   readonly isForZero?: boolean | undefined;
+  /** Set if a condition decides about only some of the synchronous writes at its positions. */
+  readonly isVague?: boolean | undefined;
 }
 
 export function isCondition({ kind }: Pick<ResultUse, 'kind'>): boolean {
@@ -60,13 +62,14 @@ export function encodeUses(uses: readonly ResultUse[]): string {
     use.callee,
     use.linesAbove || '',
     use.isForZero === undefined ? '' : Number(use.isForZero),
+    use.isVague ? 1 : '',
   ]);
   return [...new Set(texts.map((words) => words.join(' ').trimEnd()))].join();
 }
 
 export function decodeUses(text: string): readonly ResultUse[] {
   return text.split(',').flatMap((each) => {
-    const [code, first, last, fields, callee = '', linesAbove = 0, isForZero] = each.split(' ');
+    const [code, first, last, fields, callee = '', linesAbove = 0, isForZero, isVague] = each.split(' ');
     const kind = useKinds[Number(code)];
     if (kind === undefined || last === undefined) return [];
     return {
@@ -76,7 +79,8 @@ export function decodeUses(text: string): readonly ResultUse[] {
       fields: fields ? fields.split('.') : [],
       callee,
       linesAbove: Number(linesAbove),
-      isForZero: isForZero === undefined ? undefined : isForZero === '1',
+      isForZero: isForZero ? isForZero === '1' : undefined,
+      isVague: isVague === '1',
     };
   });
 }

@@ -19,10 +19,9 @@ import { closest, contains, exitOf } from '../paths.ts';
 import { keyOf } from '../state/writes.ts';
 import { is, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import type { IndexedPath } from '../treeIndex.ts';
+import type { BranchCalls, Range } from './branchCalls.ts';
 
-export type Range = Pick<Node, 'start' | 'end'>;
-
-export interface Body {
+export interface Body extends BranchCalls {
   readonly owner: IndexedPath['owner'];
   /** That of the `await` around a node, or else that of the code between two. */
   positionOf(node: Node): number;
@@ -30,13 +29,11 @@ export interface Body {
   identifiers(name: string): readonly IndexedPath[];
   /** The names of the members and of the keys of patterns within a node. */
   fieldsIn(node: Node): readonly string[];
-  /** The positions within one range of offsets whose calls the other range has too. */
-  repeatedPositions(own: Range, other: Range): readonly number[];
 }
 
 type Use = Omit<ResultUse, 'callee' | 'linesAbove'>;
 
-interface Flow extends Pick<Use, 'kind' | 'fields' | 'isForZero'> {
+interface Flow extends Pick<Use, 'kind' | 'fields' | 'isForZero' | 'isVague'> {
   /** Set once the value is within a literal, whose fields are not those of the result. */
   readonly isWrapped?: boolean;
   /** Set once a callback has picked among its items: the fields that this callback reads. */
@@ -147,30 +144,32 @@ class Follower {
       if (exit) return exit.type === 'ThrowStatement' ? endOfCallers : endOfFunction;
       return this.#body.positionAfter(own.end);
     };
-    this.#decide(flow, true, consequent.start, lastOf(consequent, alternate), this.#body.repeatedPositions(ifTrue, ifFalse));
+    this.#decide(flow, true, consequent.start, lastOf(consequent, alternate), [ifTrue, ifFalse]);
     if (!alternate && !exitOf(consequent)) return;
-    this.#decide(flow, false, consequent.end, lastOf(alternate ?? consequent, consequent), this.#body.repeatedPositions(ifFalse, ifTrue));
+    this.#decide(flow, false, consequent.end, lastOf(alternate ?? consequent, consequent), [ifFalse, ifTrue]);
   }
 
-  /** For the code from the offset `start`, which runs if the condition has this `outcome`. It decides nothing at the `repeated` positions. */
-  #decide(flow: Flow, outcome: boolean, start: number, last: number, repeated: readonly number[] = []): void {
+  /** For the code from the offset `start`, which runs if the condition has this `outcome`. `branches`: its own, and the other one. */
+  #decide(flow: Flow, outcome: boolean, start: number, last: number, branches?: readonly [Range, Range]): void {
     const isIfDifferent = flow.kind === 'matched' && outcome === flow.isNegated;
     // `if (row.name !== name) save(name)` only spares a write.
     if (isIfDifferent && !flow.isWithLiteral) return;
     const kind: UseKind = isCondition(flow) && !isIfDifferent ? flow.kind : 'tested';
     const fields = flow.searched === undefined ? flow.fields : [...flow.fields, encodeSearch(flow.searched)];
     const { isForZero } = outcome ? flow : negated(flow);
+    const repeated = branches ? this.#body.repeatedPositions(...branches) : [];
+    const check = { kind, fields, isForZero, isVague: branches && this.#body.hasUndecidedRun(...branches) };
     let first = this.#body.positionAfter(start);
     for (const position of repeated) {
-      if (position > first) this.#add({ kind, fields, isForZero }, first, position - 1);
+      if (position > first) this.#add(check, first, position - 1);
       first = position + 1;
     }
-    if (first <= last || repeated.length === 0) this.#add({ kind, fields, isForZero }, first, last);
+    if (first <= last || repeated.length === 0) this.#add(check, first, last);
   }
 
   #add(flow: Flow, first: number, last: number): void {
-    const { kind, fields } = flow;
-    this.uses.push({ kind, fields, first, last, isForZero: isCondition(flow) || first === toCaller ? flow.isForZero : undefined });
+    const { kind, fields, isVague } = flow;
+    this.uses.push({ kind, fields, isVague, first, last, isForZero: isCondition(flow) || first === toCaller ? flow.isForZero : undefined });
   }
 }
 

@@ -7,8 +7,8 @@ import { lastSegment } from '../names.ts';
 import { consumerOf, contains } from '../paths.ts';
 import { is, type Node, type NodeOf } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
+import { describeBranchCalls } from './branchCalls.ts';
 import { type Body, followResult } from './followResult.ts';
-import { createRepetitionFinder } from './repeatedCalls.ts';
 
 /** Longer functions are mostly tests or generated code. */
 const maxAwaits = 100;
@@ -49,7 +49,7 @@ function describeBody(tree: TreeIndex, source: string, owner: IndexedPath['owner
     owner,
     positionAfter: (offset) => 2 * countUpTo(offset) + 1,
     positionOf,
-    repeatedPositions: createRepetitionFinder(tree, source, owner, positionOf),
+    ...describeBranchCalls(tree, source, owner, positionOf),
     fieldsIn(node) {
       const members = inSubtree(tree.all('MemberExpression'), owner ?? tree.root).map((each) => each.node.property);
       const keys = inSubtree(tree.all('ObjectProperty'), owner ?? tree.root).map((each) => each.node.key);

@@ -71,7 +71,13 @@ function repeatsEffect(units: Units, { read, write, other, call }: Contest, uses
   if (usesOf(units.trace, write).some(isCondition)) return false;
   const shapes = new Set(units.unitAround(other, write, addsUp).flatMap((each) => (hasChanged(each) ? each.content.shape : [])));
   const isRepeated = ({ content }: CalledAccess): boolean => shapes.has(content.shape) && content.shape !== write.content.shape;
-  return units.changesAfter(call, read).some((effect) => isRepeated(effect) && uses.some((use) => reaches(units.trace, use, effect)));
+  return units.changesAfter(call, read).some((effect) => isRepeated(effect) && uses.some((use) => causes(units, use, effect)));
+}
+
+/** All code between two awaits has one position, so a condition there is not always that of a synchronous statement. */
+function causes({ trace }: Units, use: Use, effect: CalledAccess): boolean {
+  const isSynchronous = effect.callers.some(({ task, isWaiting }) => task === use.task && !isWaiting);
+  return reaches(trace, use, effect) && !(use.isVague && isSynchronous);
 }
 
 function hasFailedItsOwner({ trace }: Units, { command, callers, sentNs }: CalledAccess): boolean {
@@ -160,7 +166,7 @@ function hasFurtherEffect(units: Units, contest: Contest, checks: readonly Use[]
   // A function that claims a row returns it, and its caller acts on it.
   const decisive = !isRedis && isClaim(contest) ? usesOf(units.trace, read) : checks;
   const changes = [...new Set([call, ...decisive.map(({ task }) => task)])].flatMap((task) => units.changesAfter(task, read));
-  return changes.some((change) => (addsUp(change) || isRelease(change)) && decisive.some((use) => reaches(units.trace, use, change)));
+  return changes.some((change) => (addsUp(change) || isRelease(change)) && decisive.some((use) => causes(units, use, change)));
 }
 
 /** For two units that have each missed the write of the other, and have written different rows or columns. */
@@ -169,9 +175,10 @@ function judgeSkew(units: Units, contest: Contest): Verdict | undefined {
   const areInserts = canInsert(write) && canInsert(other) && change.addsRow;
   // Which row of a longer result the source has used is unknown.
   const isOfChangedRow = read.statement.isAggregate || read.content.count <= 1;
+  const needsSomeRows = contest.uses.some(({ isForZero, isVague }) => isForZero === false && !isVague);
   const isTurned = (use: Use): boolean => {
     // That there are some rows still holds with one more, and can hold with one less.
-    if (read.statement.isCount && use.isForZero === false) return false;
+    if (read.statement.isCount && (use.isForZero === false || (use.isVague && needsSomeRows))) return false;
     if (isAboutAmount(read, use) && isBehindCounter(units, contest)) return false;
     const searched = searchedFieldsOf(use);
     return searched === undefined ? isOfChangedRow || use.column === undefined : areInserts && agreeIn(searched, write, other);
@@ -192,15 +199,18 @@ function isAboutAmount({ statement }: RowAccess, { kind, column, isForZero }: Us
 }
 
 /**
- * Whether the unit has changed a counter after its read, and the answer to that has decided about the write, or about its commit. The
- * server has then kept the limit, and the read was only a first look.
+ * Whether the unit has changed a counter after its read, with a condition on it, or with an answer that has decided about the write or
+ * its commit. The server can then have kept the limit, so that the read was only a first look.
  */
 function isBehindCounter(units: Units, { read, write }: Contest): boolean {
   const { block } = write.session;
   const decides = (counter: CalledAccess): boolean => {
+    const { relative, tested } = counter.statement;
+    const isBefore = counter.sentNs < write.sentNs;
+    if (!isBefore && (block === undefined || counter.session.block !== block)) return false;
+    if ([...relative].some((column) => hasColumn(tested, column))) return true;
     const checks = usesOf(units.trace, counter).filter(isCondition);
-    if (counter.sentNs < write.sentNs) return checks.some((use) => reaches(units.trace, use, write));
-    return checks.length > 0 && block !== undefined && counter.session.block === block;
+    return checks.some((use) => !isBefore || reaches(units.trace, use, write));
   };
   const changes = write.callers.flatMap(({ task }) => units.changesAfter(task, read));
   return changes.some((each) => each.command !== write.command && hasIncrement(each) && decides(each));
