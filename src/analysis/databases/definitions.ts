@@ -30,10 +30,15 @@ const definitionsOf = oncePerTrace((trace): ReadonlyMap<string, ReadonlySet<stri
   return definitions;
 });
 
+const answersOf = oncePerTrace(() => new Map<string, boolean>());
+
 /** False only if the run shows that no constraint limits this number. */
 export function mayHaveConstraint(trace: Trace, { table, command }: RowAccess, column: string): boolean {
   if (command.service === 'Redis' || command.service === 'MongoDB') return false;
-  const texts = [...(definitionsOf(trace).get(table) ?? [])];
+  return entryOf(answersOf(trace), `${table} ${column}`, () => mayLimit([...(definitionsOf(trace).get(table) ?? [])], column));
+}
+
+function mayLimit(texts: readonly string[], column: string): boolean {
   if (texts.some((text) => borrowsConstraints.test(text))) return true;
   const parts = texts.flatMap(partsOf);
   const types = parts.flatMap((part) => (part.startsWith(`${column} `) ? part.slice(column.length + 1) : []));

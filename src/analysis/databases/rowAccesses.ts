@@ -55,7 +55,7 @@ function accessOf(trace: Trace, command: Command, statement: Statement): RowAcce
     statement,
     session,
     table: identifyTable(trace, command, statement.table),
-    schema: schemaOf(statement, session),
+    schema: schemaOf(command, statement, session),
     condition,
     named: condition === null ? [] : rowsNamedBy(condition),
     assigned: rowOf(statement.assigned, content.inputs),
@@ -70,8 +70,8 @@ export function identifyTable(trace: Trace, command: Command, name: string): str
 }
 
 /** A temporary table hides any other one of its name, unless the statement names that one's schema. */
-function schemaOf({ schema, table }: Statement, session: Session): string {
-  const isTemporary = session.temporaryTables.has(table) && ['', 'temp', 'pg_temp'].includes(schema);
+function schemaOf({ service }: Command, { schema, table }: Statement, session: Session): string {
+  const isTemporary = session.temporaryTables.has(table) && (schema === '' || schema === (service === 'SQLite' ? 'temp' : 'pg_temp'));
   return isTemporary ? `temporary ${session.connection}` : schema || session.schema;
 }
 

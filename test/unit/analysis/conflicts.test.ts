@@ -73,6 +73,7 @@ it.each([
   ['CREATE TEMP TABLE t (id int)', 'CREATE TEMP TABLE t (id int)', 'none'],
   ['CREATE LOCAL TEMPORARY TABLE IF NOT EXISTS "t" (id int)', 'SELECT 1', 'none'],
   ['CREATE TABLE pg_temp.t (id int)', 'SELECT 1', 'none'],
+  ['CREATE TABLE temp.t (id int)', 'CREATE TABLE my_temp.t (id int)', 'same row'],
   ['SELECT id INTO TEMP t FROM other', 'SELECT 1', 'none'],
   ['CREATE TEMP TABLE t (id int); DROP TABLE other, t', 'CREATE TEMP TABLE other (id int)', 'same row'],
   ['SET search_path = a; RESET search_path', "SET timezone = 'UTC'", 'same row'],

@@ -46,7 +46,7 @@ const endsWithTransaction = /^(?:set local|set transaction|begin|start)\b/;
 const assignment = /^(?:re)?set (?:local |session (?!authorization))?(session authorization|[\w.@$]+) ?(?::?=|to )? ?(.*)/;
 const byFunction = /\bset_config ?\( ?([^,]+), ?(.+?)(?:, ?(true|false|#[\w?]+)(?:::\w+)? ?\)|$)/g;
 const createsTemporary =
-  /(?:^create (?:\w+ )?temp(?:orary)? (?:table|view)|^create table(?=.{1,20}temp\.)|\binto temp(?:orary)?(?: table)?) /;
+  /(?:^create (?:\w+ )?temp(?:orary)? (?:table|view)|^create table(?= (?:if not exists )?pg_temp\.)|\binto temp(?:orary)?(?: table)?) /;
 const nameOfTable = /^(?:if (?:not )?exists )?(?:[\w$]+\.)?([\w$]+)/;
 
 export class ConnectionSettings {
@@ -91,15 +91,16 @@ export class ConnectionSettings {
   }
 }
 
-/** In lower case and without quotes. An input without a hash differs from all others. */
-function statementsOf({ content, span }: Command): readonly string[] {
+/** In lower case and without quotes, and with the name that Postgres has for the temporary schema. An input without a hash differs from all others. */
+function statementsOf({ content, span, service }: Command): readonly string[] {
   const { shape, inputs } = content!;
   const hashOf = (_: string, number: string): string => {
     const hash = inputs[Number(number) - 1] ?? unknownHash;
     return hash === unknownHash ? `#?${span}` : `#${hash}`;
   };
   const text = shape.toLowerCase().replaceAll(/["`]/g, '');
-  return text.replaceAll(/\$(\d+)/g, hashOf).split(/ ?; ?/);
+  const withOneSchemaName = service === 'SQLite' ? text.replaceAll(' temp.', ' pg_temp.') : text;
+  return withOneSchemaName.replaceAll(/\$(\d+)/g, hashOf).split(/ ?; ?/);
 }
 
 function changesBy(statement: string, values: Values): readonly Change[] {
