@@ -30,20 +30,23 @@ const definitionsOf = oncePerTrace((trace): ReadonlyMap<string, ReadonlySet<stri
   return definitions;
 });
 
-const answersOf = oncePerTrace(() => new Map<string, boolean>());
+/** Whether a constraint limits a number. */
+export type Constraint = 'present' | 'absent' | 'unknown';
 
-/** False only if the run shows that no constraint limits this number. */
-export function mayHaveConstraint(trace: Trace, { table, command }: RowAccess, column: string): boolean {
-  if (command.service === 'Redis' || command.service === 'MongoDB') return false;
-  return entryOf(answersOf(trace), `${table} ${column}`, () => mayLimit([...(definitionsOf(trace).get(table) ?? [])], column));
+const answersOf = oncePerTrace(() => new Map<string, Constraint>());
+
+export function constraintOn(trace: Trace, { table, command }: RowAccess, column: string): Constraint {
+  if (command.service === 'Redis' || command.service === 'MongoDB') return 'absent';
+  return entryOf(answersOf(trace), `${table} ${column}`, () => findConstraint([...(definitionsOf(trace).get(table) ?? [])], column));
 }
 
-function mayLimit(texts: readonly string[], column: string): boolean {
-  if (texts.some((text) => borrowsConstraints.test(text))) return true;
+function findConstraint(texts: readonly string[], column: string): Constraint {
   const parts = texts.flatMap(partsOf);
   const types = parts.flatMap((part) => (part.startsWith(`${column} `) ? part.slice(column.length + 1) : []));
   const isChecked = parts.some((part) => /\bcheck\b/.test(part) && part.split(/[^\w$]+/).includes(column));
-  return isChecked || types.length === 0 || !types.every((type) => plainNumber.test(type));
+  if (isChecked) return 'present';
+  if (texts.some((text) => borrowsConstraints.test(text))) return 'unknown';
+  return types.length > 0 && types.every((type) => plainNumber.test(type)) ? 'absent' : 'unknown';
 }
 
 /** The columns and the constraints, each without a leading `ADD COLUMN`. */

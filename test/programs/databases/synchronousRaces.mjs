@@ -6,7 +6,8 @@ import { overlap } from './sqlRaces.mjs';
 const file = process.argv[2];
 const database = new DatabaseSync(file);
 database.exec(`CREATE TABLE names (name text PRIMARY KEY); CREATE TABLE gifts (n int); CREATE TABLE seats (show int);
-  CREATE TABLE shows (id int, free int); INSERT INTO shows VALUES (1, 50)`);
+  CREATE TABLE shows (id int, free int); INSERT INTO shows VALUES (1, 50);
+  CREATE TABLE purses AS SELECT 1 AS id, 100 AS coins`);
 const find = database.prepare('SELECT name FROM names WHERE name = ?');
 const add = database.prepare('INSERT INTO names (name) VALUES (?) ON CONFLICT DO NOTHING');
 const give = database.prepare('INSERT INTO gifts (n) VALUES (?)');
@@ -17,6 +18,11 @@ await overlap(async function onlyIfNew(n, both) {
   if (row) return;
   add.run('a'); // warning: Two calls acted
   give.run(n);
+});
+await overlap(async function withUnknownConstraints(_, both) {
+  const { coins } = database.prepare('SELECT coins FROM purses WHERE id = 1').get();
+  await both();
+  if (coins >= 80) database.prepare('UPDATE purses SET coins = coins - 80 WHERE id = 1').run(); // warning: A check of purses.coins
 });
 await overlap(async function inBothBranches(n, both) {
   const row = find.get('b');

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { conflictOfCommands } from '../../../src/analysis/databases/conflicts.ts';
-import { mayHaveConstraint } from '../../../src/analysis/databases/definitions.ts';
+import { constraintOn } from '../../../src/analysis/databases/definitions.ts';
 import { rowAccessesOf } from '../../../src/analysis/databases/rowAccesses.ts';
 import { sessionsOf } from '../../../src/analysis/databases/sessions/sessions.ts';
 import { drawnCommands } from '../../support/drawnCommands.ts';
@@ -88,17 +88,17 @@ it('forgets a setting that a rollback has undone', () =>
   ));
 
 it.each([
-  ['CREATE TABLE t (id int CHECK (id > 0), n numeric(9, 2) NOT NULL)', false],
-  ['CREATE TABLE t (id int); ALTER TABLE t ADD COLUMN n int', false],
-  ['CREATE TABLE t (n int CHECK (n >= 0))', true],
-  ['CREATE TABLE t (n int); ALTER TABLE ONLY public.t ADD CONSTRAINT c CHECK ("n" >= 0)', true],
-  ['CREATE TABLE t (n int(11) unsigned)', true],
-  ['CREATE TABLE t (n positive)', true],
-  ['CREATE TABLE t (n int) INHERITS (other)', true],
-  ['CREATE TABLE other (n int)', true],
-])('knows after %s whether a constraint can limit a column: %s', (definition, expected) => {
+  ['CREATE TABLE t (id int CHECK (id > 0), n numeric(9, 2) NOT NULL)', 'absent'],
+  ['CREATE TABLE t (id int); ALTER TABLE t ADD COLUMN n int', 'absent'],
+  ['CREATE TABLE t (n int CHECK (n >= 0))', 'present'],
+  ['CREATE TABLE t (n int); ALTER TABLE ONLY public.t ADD CONSTRAINT c CHECK ("n" >= 0)', 'present'],
+  ['CREATE TABLE t (n int(11) unsigned)', 'unknown'],
+  ['CREATE TABLE t (n positive)', 'unknown'],
+  ['CREATE TABLE t (n int) INHERITS (other)', 'unknown'],
+  ['CREATE TABLE other (n int)', 'unknown'],
+])('knows after %s whether a constraint limits a column: %s', (definition, expected) => {
   const trace = drawnCommands([definition, update('id = 1')]);
-  expect(mayHaveConstraint(trace, rowAccessesOf(trace)[0], 'n')).toBe(expected);
+  expect(constraintOn(trace, rowAccessesOf(trace)[0], 'n')).toBe(expected);
 });
 
 describe('the writes that are committed', () => {

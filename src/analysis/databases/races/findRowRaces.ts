@@ -73,9 +73,9 @@ function rowsOfOverlap({ outward, returns }: Cycle, contest: Contest | undefined
   return hasChecked && returns.some(({ kind }) => kind === 'missed') ? contest.rows : undefined;
 }
 
-/** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level, or a possible constraint. */
-export function isWarning({ isHarmful, rows, presumedLevel, kind, mayBeConstrained }: RowRace): boolean {
-  return isHarmful && !mayBeConstrained && rows !== 'perhaps' && (presumedLevel === undefined || kind === 'readSkew');
+/** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level. */
+export function isWarning({ isHarmful, rows, presumedLevel, kind }: RowRace): boolean {
+  return isHarmful && rows !== 'perhaps' && (presumedLevel === undefined || kind === 'readSkew');
 }
 
 /** A warning about one column says more than one about whole rows. */

@@ -13,7 +13,7 @@ import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { conflictOf } from '../conflicts.ts';
-import { mayHaveConstraint } from '../definitions.ts';
+import { constraintOn } from '../definitions.ts';
 import { canInsert, columnOf, hasChanged, type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
 import { hasColumn } from '../statements/statement.ts';
 import { type CalledAccess, plainName, reaches, type Use, usesOf } from './callers.ts';
@@ -145,8 +145,8 @@ function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict |
   if (checks.length === 0) return undefined;
   if (hasFurtherEffect(units, contest, checks)) {
     // The server computes the new number, so a constraint on it would have the last word.
-    const mayBeConstrained = write.statement.relative.has(column) && mayHaveConstraint(units.trace, write, column);
-    return { ...harmful('staleCheck', column), mayBeConstrained };
+    const constraint = write.statement.relative.has(column) ? constraintOn(units.trace, write, column) : 'absent';
+    return { kind: 'staleCheck', column, isHarmful: constraint !== 'present', mayBeConstrained: constraint === 'unknown' };
   }
   if (read.command.service === 'Redis') return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
 

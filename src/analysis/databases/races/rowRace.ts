@@ -48,7 +48,7 @@ export interface RowRace {
   readonly column: string;
   /** Whether there is evidence of harm. */
   readonly isHarmful: boolean;
-  /** Set if a constraint that the run does not rule out would prevent that harm. */
+  /** Set if a constraint would prevent that harm, and the run does not show whether there is one. The finding says so. */
   readonly mayBeConstrained?: boolean;
   /** Whether the accesses are about the same rows. `presumed`: see `presumedRows.ts`. */
   readonly rows: 'same' | 'presumed' | 'perhaps';
