@@ -64,7 +64,7 @@ function accessOf(trace: Trace, command: Command, statement: Statement): RowAcce
   };
 }
 
-export function identifyTable(trace: Trace, command: Command, name: string): string {
+function identifyTable(trace: Trace, command: Command, name: string): string {
   const database = sessionsOf(trace).get(command)!.database ?? command.content!.database;
   return `${command.service} ${command.peer} ${database} ${name}`;
 }

@@ -296,9 +296,9 @@ export async function runRaces(query) {
       } else await query('INSERT INTO bills (number) VALUES (?)', [n]);
     },
     async keptByConstraint(_, both) {
-      if ((await query('SELECT coins FROM wallets WHERE id = 1'))[0].coins < 80) return;
+      if ((await query('SELECT coins FROM wallets WHERE id = 1'))[0].coins < 150) return;
       await both();
-      await query('UPDATE wallets SET coins = coins - 80 WHERE id = 1'); // information: A check of wallets.coins
+      await query('UPDATE wallets SET coins = coins - 150 WHERE id = 1').catch(() => {}); // overlap
     },
     async besideConstraint(_, both) {
       if ((await query('SELECT gems FROM wallets WHERE id = 1'))[0].gems < 80) return;

@@ -7,7 +7,7 @@ const file = process.argv[2];
 const database = new DatabaseSync(file);
 database.exec(`CREATE TABLE names (name text PRIMARY KEY); CREATE TABLE gifts (n int); CREATE TABLE seats (show int);
   CREATE TABLE shows (id int, free int); INSERT INTO shows VALUES (1, 50);
-  CREATE TABLE purses AS SELECT 1 AS id, 100 AS coins`);
+  CREATE TABLE purses (id int, coins int); INSERT INTO purses VALUES (1, 100)`);
 const find = database.prepare('SELECT name FROM names WHERE name = ?');
 const add = database.prepare('INSERT INTO names (name) VALUES (?) ON CONFLICT DO NOTHING');
 const give = database.prepare('INSERT INTO gifts (n) VALUES (?)');
@@ -19,10 +19,14 @@ await overlap(async function onlyIfNew(n, both) {
   add.run('a'); // warning: Two calls acted
   give.run(n);
 });
-await overlap(async function withUnknownConstraints(_, both) {
+const pay = database.prepare('UPDATE purses SET coins = coins - ? WHERE id = 1');
+// This error is not that of a constraint.
+database.exec('PRAGMA query_only = 1');
+await (async () => pay.run(1))().catch(() => database.exec('PRAGMA query_only = 0'));
+await overlap(async function overdraw(_, both) {
   const { coins } = database.prepare('SELECT coins FROM purses WHERE id = 1').get();
   await both();
-  if (coins >= 80) database.prepare('UPDATE purses SET coins = coins - 80 WHERE id = 1').run(); // warning: A check of purses.coins
+  if (coins >= 80) pay.run(80); // warning: A check of purses.coins
 });
 await overlap(async function inBothBranches(n, both) {
   const row = find.get('b');

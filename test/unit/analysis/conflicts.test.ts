@@ -2,8 +2,6 @@
 
 import { describe, expect, it } from 'vitest';
 import { conflictOfCommands } from '../../../src/analysis/databases/conflicts.ts';
-import { constraintOn } from '../../../src/analysis/databases/definitions.ts';
-import { rowAccessesOf } from '../../../src/analysis/databases/rowAccesses.ts';
 import { sessionsOf } from '../../../src/analysis/databases/sessions/sessions.ts';
 import { drawnCommands } from '../../support/drawnCommands.ts';
 
@@ -87,19 +85,8 @@ it('forgets a setting that a rollback has undone', () =>
     'same row',
   ));
 
-it.each([
-  ['CREATE TABLE t (id int CHECK (id > 0), n numeric(9, 2) NOT NULL)', 'absent'],
-  ['CREATE TABLE t (id int); ALTER TABLE t ADD COLUMN n int', 'absent'],
-  ['CREATE TABLE t (n int CHECK (n >= 0))', 'present'],
-  ['CREATE TABLE t (n int); ALTER TABLE ONLY public.t ADD CONSTRAINT c CHECK ("n" >= 0)', 'present'],
-  ['CREATE TABLE t (n int(11) unsigned)', 'unknown'],
-  ['CREATE TABLE t (n positive)', 'unknown'],
-  ['CREATE TABLE t (n int) INHERITS (other)', 'unknown'],
-  ['CREATE TABLE other (n int)', 'unknown'],
-])('knows after %s whether a constraint limits a column: %s', (definition, expected) => {
-  const trace = drawnCommands([definition, update('id = 1')]);
-  expect(constraintOn(trace, rowAccessesOf(trace)[0], 'n')).toBe(expected);
-});
+it('does not know the session of a transaction that has run a block of code', () =>
+  expect(conflictOf('BEGIN', 'DO', update('id = 1'), { sql: update('id = 1'), connection: 2 })).toBe('perhaps'));
 
 describe('the writes that are committed', () => {
   const failing = { sql: 'DELETE FROM failing', error: '23505' };

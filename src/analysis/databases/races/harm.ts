@@ -13,7 +13,6 @@ import { activityOutcomes } from '../../../model/vocabulary.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { conflictOf } from '../conflicts.ts';
-import { constraintOn } from '../definitions.ts';
 import { canInsert, columnOf, hasChanged, type RowAccess, writtenRowsOf } from '../rowAccesses.ts';
 import { hasColumn } from '../statements/statement.ts';
 import { type CalledAccess, plainName, reaches, type Use, usesOf } from './callers.ts';
@@ -132,7 +131,7 @@ function judgeStaleCheck(units: Units, contest: Contest): Verdict | undefined {
   if ((hasAnswer && usesOf(units.trace, write).some(isCondition)) || units.refusedShapes.has(write.content.shape)) return undefined;
 
   const verdicts = overwritten.flatMap((column) => judgeCheckOf(units, contest, column) ?? []);
-  return verdicts.find((each) => each.isHarmful && !each.mayBeConstrained) ?? verdicts.find((each) => each.isHarmful) ?? verdicts.at(0);
+  return verdicts.find((each) => each.isHarmful) ?? verdicts.at(0);
 }
 
 function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict | undefined {
@@ -145,8 +144,8 @@ function judgeCheckOf(units: Units, contest: Contest, column: string): Verdict |
   if (checks.length === 0) return undefined;
   if (hasFurtherEffect(units, contest, checks)) {
     // The server computes the new number, so a constraint on it would have the last word.
-    const constraint = write.statement.relative.has(column) ? constraintOn(units.trace, write, column) : 'absent';
-    return { kind: 'staleCheck', column, isHarmful: constraint !== 'present', mayBeConstrained: constraint === 'unknown' };
+    const hasConstraints = write.command.service !== 'Redis' && write.command.service !== 'MongoDB';
+    return { ...harmful('staleCheck', column), mayBeConstrained: hasConstraints && write.statement.relative.has(column) };
   }
   if (read.command.service === 'Redis') return { kind: read.content.count === 0 ? 'filledTwice' : 'staleCheck', column, isHarmful: false };
 

@@ -48,7 +48,7 @@ export interface RowRace {
   readonly column: string;
   /** Whether there is evidence of harm. */
   readonly isHarmful: boolean;
-  /** Set if a constraint would prevent that harm, and the run does not show whether there is one. The finding says so. */
+  /** Set if a constraint would prevent that harm. The finding says so, because the constraints of a table are unknown. */
   readonly mayBeConstrained?: boolean;
   /** Whether the accesses are about the same rows. `presumed`: see `presumedRows.ts`. */
   readonly rows: 'same' | 'presumed' | 'perhaps';

@@ -9,6 +9,7 @@
 
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
+import type { Command } from '../../../model/trace/commands.ts';
 import type { SpanIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { hasFailed } from '../../attribution/commandFacts.ts';
@@ -49,7 +50,7 @@ export class Units {
     for (const access of this.accesses) {
       for (const { task } of access.callers) entryOf(this.#byCall, task, () => []).push(access);
       if (access.request >= 0) entryOf(this.#byRequest, access.request, () => []).push(access);
-      if (isWrite(access) && hasFailed(trace, access.command)) this.refusedShapes.add(access.content.shape);
+      if (isWrite(access) && isRefusedByConstraint(trace, access.command)) this.refusedShapes.add(access.content.shape);
     }
   }
 
@@ -164,4 +165,11 @@ function around(accesses: readonly CalledAccess[], { sentNs }: CalledAccess, cou
 /** How many of them were sent until a time. */
 export function countUpTo(accesses: readonly CalledAccess[], atNs: number): number {
   return countBefore(accesses.length, (at) => accesses[at].sentNs <= atNs);
+}
+
+/** The codes with which Postgres, MySQL, MongoDB and SQLite say that a constraint, a trigger or a validator has refused a value. */
+const constraintErrors = /^(?:23\w{3}|P0001|error (?:121|1264|1644|1690|3819|4025)|SQLITE_CONSTRAINT)$/;
+
+function isRefusedByConstraint(trace: Trace, command: Command): boolean {
+  return hasFailed(trace, command) && constraintErrors.test(trace.strings[trace.spans.detail[command.span]]);
 }

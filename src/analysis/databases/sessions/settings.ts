@@ -40,7 +40,7 @@ const isolation = 'transaction_isolation';
 const temporary = 'temporary ';
 const roles = ['role', 'session_authorization'];
 
-const setsAnything = /(?:^|; ?)(?:SET|RESET|DISCARD|CREATE|DROP)\b|\b(?:ISOLATION|set_config|INTO TEMP)/i;
+const setsAnything = /(?:^|; ?)(?:SET|RESET|DISCARD|CREATE|DROP|DO|CALL)\b|\b(?:ISOLATION|set_config|INTO TEMP)/i;
 const isolationLevel = /^(?:set (?!global)|begin|start).*\bisolation level (read uncommitted|read committed|repeatable read|serializable)/;
 const endsWithTransaction = /^(?:set local|set transaction|begin|start)\b/;
 const assignment = /^(?:re)?set (?:local |session (?!authorization))?(session authorization|[\w.@$]+) ?(?::?=|to )? ?(.*)/;
@@ -71,7 +71,7 @@ export class ConnectionSettings {
     if (content === undefined || defaultSchemas[service] === undefined || !setsAnything.test(content.shape)) return;
     const isUndone = !isCommitted && service === 'Postgres';
     for (const statement of statementsOf(command))
-      for (const change of changesBy(statement, this.#values)) {
+      for (const change of changesBy(statement, this.#values, command)) {
         this.#values = this.#changed(this.#values, change);
         if (!change.isLocal && !isUndone) this.#ofSession = this.#changed(this.#ofSession, change);
         this.#current = undefined;
@@ -103,18 +103,20 @@ function statementsOf({ content, span, service }: Command): readonly string[] {
   return withOneSchemaName.replaceAll(/\$(\d+)/g, hashOf).split(/ ?; ?/);
 }
 
-function changesBy(statement: string, values: Values): readonly Change[] {
+function changesBy(statement: string, values: Values, { span }: Command): readonly Change[] {
   const isLocal = endsWithTransaction.test(statement);
   const reset = (names: readonly string[]): readonly Change[] => names.map((name) => ({ name, value: undefined, isLocal }));
   const level = isolationLevel.exec(statement)?.[1];
   if (level !== undefined) return [{ name: isolation, value: level, isLocal }];
+  // The code of a block or a procedure is not recorded, and can have set anything for its transaction.
+  if (statement === 'do' || statement === 'call') return [{ name: statement, value: `#?${span}`, isLocal: true }];
   if (statement === 'discard all') return reset([...values.keys()]);
   if (statement === 'reset all') return reset([...values.keys()].filter((name) => !roles.includes(name) && !name.startsWith(temporary)));
 
   const dropped = /^drop (?:temporary )?table (.*)/.exec(statement)?.[1];
   if (dropped !== undefined) return reset(dropped.split(/, ?/).map(nameOfTemporary));
   const created = statement.split(createsTemporary).at(1);
-  if (created !== undefined) return [{ name: nameOfTemporary(created), value: '', isLocal: / on commit drop\b/.test(created) }];
+  if (created !== undefined) return [{ name: nameOfTemporary(created), value: '', isLocal: false }];
 
   const [, words, value] = assignment.exec(statement) ?? [];
   if (words === undefined) return changesByFunctions(statement);

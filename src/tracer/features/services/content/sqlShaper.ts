@@ -19,11 +19,14 @@ const maxCached = 500;
 const shapedVerbs: ReadonlySet<string> = new Set(
   'SELECT INSERT UPDATE DELETE REPLACE MERGE WITH TRUNCATE LOCK UNLOCK BEGIN COMMIT END ROLLBACK ABORT SAVEPOINT'.split(' '),
 );
-/** Of the other statements, those with these starts keep their shapes, because they decide which rows a later one sees or can write. */
+/** Of the other statements, those with these starts keep their shapes, because they decide which rows a later one sees. */
 const shapedStarts: ReadonlySet<string> = new Set(
   `START TRANSACTION,SET TRANSACTION,SET SESSION TRANSACTION,SET SESSION CHARACTERISTICS,SET SCHEMA,SET SEARCH_PATH,\
-SET SESSION SEARCH_PATH,SET LOCAL SEARCH_PATH,RESET SEARCH_PATH,RESET ALL,DISCARD ALL,CREATE TABLE,CREATE TEMP,CREATE TEMPORARY,\
-CREATE LOCAL,CREATE GLOBAL,CREATE UNLOGGED,ALTER TABLE,DROP TABLE,DROP TEMPORARY`.split(','),
+SET SESSION SEARCH_PATH,SET LOCAL SEARCH_PATH,RESET SEARCH_PATH,RESET ALL,DISCARD ALL`.split(','),
+);
+/** Those with these starts keep their words up to the name of the table, which may be temporary. A later word can be a default value. */
+const tableStarts: ReadonlySet<string> = new Set(
+  'CREATE TABLE,CREATE TEMP,CREATE TEMPORARY,CREATE LOCAL,CREATE GLOBAL,DROP TABLE,DROP TEMPORARY'.split(','),
 );
 const wordsOfSettings: ReadonlySet<string> = new Set(['TO', 'DEFAULT', 'NONE']);
 // Captured at startup, because the program may replace it.
@@ -79,7 +82,7 @@ class ShapeBuilder {
   #inputs = 0;
   #parameters = 0;
   /** Of the current statement. */
-  #part: 'before verb' | 'after verb' | 'shaped' | 'setting' | 'value' | 'omitted' = 'before verb';
+  #part: 'before verb' | 'after verb' | 'shaped' | 'table' | 'setting' | 'value' | 'omitted' = 'before verb';
   /** From a call of `set_config` until its last argument. */
   #isInSetConfig = false;
   /** Its verb in upper case, and the words after it that are not in the shape yet. */
@@ -106,6 +109,7 @@ class ShapeBuilder {
         this.#part = 'before verb';
         this.#isInSetConfig = false;
       } else if (this.#part === 'shaped') this.#add(token, tokens.text);
+      else if (this.#part === 'table') this.#addToTable(token, tokens.text);
       else if (this.#part === 'setting') this.#addToSetting(token, tokens.text);
       else if (this.#part === 'value') this.#addToValue(token, tokens.text);
       else if (this.#part === 'after verb') this.#addToStart(token, tokens.text);
@@ -138,7 +142,9 @@ class ShapeBuilder {
     const name = this.#words.slice(this.#words.lastIndexOf(' ') + 1);
     const isFirstName = this.#words === '' || isScope(name);
     this.#words += this.#words !== '' && this.#tokens.isAfterSpace ? ` ${text}` : text;
-    if (token === 'word' && shapedStarts.has(`${this.#verb} ${this.#words.toUpperCase()}`)) this.#keepStart('shaped');
+    const start = token === 'word' ? `${this.#verb} ${this.#words.toUpperCase()}` : '';
+    if (shapedStarts.has(start)) this.#keepStart('shaped');
+    else if (tableStarts.has(start)) this.#keepStart('table');
     else if (!isSetting) this.#part = 'omitted';
     else if (token === 'name' || token === 'word') {
       const setting = text.toLowerCase() === 'authorization' ? 'session_authorization' : text.toLowerCase();
@@ -148,10 +154,16 @@ class ShapeBuilder {
     else if (this.#words !== '@') this.#part = 'omitted';
   }
 
-  #keepStart(part: 'shaped' | 'setting' | 'value'): void {
+  #keepStart(part: 'shaped' | 'table' | 'setting' | 'value'): void {
     this.#part = part;
     this.#tokens.isAfterSpace = true;
     this.#append(this.#words);
+  }
+
+  #addToTable(token: Token, text: string): void {
+    const isOfName = token === 'symbol' ? text === '.' || text === ',' : token === 'name' || token === 'word';
+    if (isOfName && text.toUpperCase() !== 'AS') this.#append(text);
+    else this.#part = 'omitted';
   }
 
   /** For the rest of a name with dots. */
