@@ -87,7 +87,7 @@ export async function checkFindings(program: string, names: readonly string[], o
 export const explanations: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   nestedReturned: [/db\.transaction\(/, /inner query/],
   nestedIsolated: [/db\.transaction\(/, /inner query/],
-  nestedNamed: [/function convertNamed/, /inner query/],
+  nestedNamed: [/db\.transaction\(/, /inner query/],
   endedClient: [/pool\.connect\(/, /released/],
   keptClient: [/pool\.connect\(/, /released/],
 };
