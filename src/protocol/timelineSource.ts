@@ -38,6 +38,7 @@ import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
+import type { RunTraits } from './firstView.ts';
 import type { LeftList } from './leftList.ts';
 import { isLocation } from './location.ts';
 import { type ComputedSummary, isProfileSubject, type ProfileSubject } from './profile.ts';
@@ -221,7 +222,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   ],
 };
 
-export interface Overview {
+export interface Overview extends Pick<RunTraits, 'hasActivities' | 'opensInMessages'> {
   readonly title: string;
   readonly startedAt: string;
   readonly level: TraceLevel;
@@ -250,8 +251,6 @@ export interface Overview {
   readonly fields?: TraceFields;
   /** Set if the run was recorded with `--variables`. `none`: the loaded part has no values all the same. */
   readonly values?: 'recorded' | 'none';
-  /** Set if a new view opens with the Messages view. */
-  readonly opensInMessages?: true;
   /** Set if the program has declared `title`. `range`: the first call of the function on which it wants the timeline to open. */
   readonly declared?: { readonly command: string; readonly range: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null };
   /** Set if `title` names the tests of this command. */

@@ -1,6 +1,5 @@
 // Computes the first answers of a run in advance, for windows of any size.
 
-import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
 import type { Tile } from '../layout/geometry.ts';
 import type { RowLayout, ViewHeight } from '../layout/rows/rowLayout.ts';
 import { layoutRows, newViewOptions } from '../layout/rows.ts';
@@ -10,10 +9,12 @@ import { TraceIndex } from '../layout/traceIndex.ts';
 import type { RecordedRun } from '../model/stored/recordedRun.ts';
 import { divideRun, maxLoadedRecords } from '../model/trace/excerpt.ts';
 import { type FirstAnswers, firstWindow, minimapColumns } from '../protocol/firstAnswers.ts';
+import { firstViewOf } from '../protocol/firstView.ts';
 import { maxRecordsAtOnce, recordsPerThread, replayFirstPart } from './firstPart.ts';
 import { minimapOf, viewStartOf } from './minimap.ts';
 import { overviewOf, rowListOf, type TraceOrigin } from './overview.ts';
 import { layoutSwimLanes } from './own/ownLanes.ts';
+import { traitsOf } from './runTraits.ts';
 
 /** In CSS pixels: a usual width of the lanes, and the greatest height of the window. */
 const tileSizes: Readonly<Record<ViewHeight, { readonly width: number; readonly height: number }>> = {
@@ -29,7 +30,7 @@ const tileSizes: Readonly<Record<ViewHeight, { readonly width: number; readonly 
 export function computeFirstAnswers(run: RecordedRun): ReadonlyMap<ViewHeight, FirstAnswers> {
   if (run.threads.length * recordsPerThread > maxRecordsAtOnce) return new Map();
   const { trace, origin } = replayFirstPart(run, divideRun(run, maxLoadedRecords).at(-1)!);
-  if (opensInMessages(trace)) return new Map();
+  if (firstViewOf(traitsOf(trace)) === 'messages') return new Map();
   const index = new TraceIndex(trace);
   return new Map((Object.keys(tileSizes) as ViewHeight[]).map((height) => [height, firstAnswersOf(index, origin, height)]));
 }

@@ -1,7 +1,7 @@
 // The overview of a trace: title, counts, how the program ended, and missing data.
 
 import { openingOf } from '../analysis/declared.ts';
-import { isAboutMessages, opensInMessages } from '../analysis/nodes/aboutMessages.ts';
+import { isAboutMessages } from '../analysis/nodes/aboutMessages.ts';
 import { verdictOf } from '../analysis/simulation.ts';
 import type { RowLayout } from '../layout/rows.ts';
 import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
@@ -17,6 +17,7 @@ import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
 import { titleOfTests } from '../text/testTitle.ts';
 import { reword, t } from '../text/translate.ts';
+import { traitsOf } from './runTraits.ts';
 import { countActivities } from './table/tableSpans.ts';
 
 export interface TraceOrigin extends Pick<Overview, 'numbering' | 'isPartial'> {
@@ -67,7 +68,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     },
     ...(Object.values(activities).some((count) => count > 0) && { activities }),
     ...(isAboutMessages(trace) && { isAboutMessages: true }),
-    ...(opensInMessages(trace) && { opensInMessages: true }),
+    ...traitsOf(trace),
     ...(Object.values(fields).some((names) => names.length > 0) && { fields }),
     ...(header.hasVariables && { values: trace.values === undefined ? 'none' : 'recorded' }),
     trigger: header.trigger ?? null,

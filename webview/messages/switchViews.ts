@@ -33,8 +33,7 @@ export class ViewSwitch {
       const isNew = now.selection !== before.selection || hasFindingArrived(now, before);
       if (isNew && now.selection !== null && now.selection !== this.#shared) this.#selected(now, now.selection);
     });
-    if (saved === null) this.#openIfMain();
-    else this.restore(saved);
+    if (saved !== null) this.restore(saved);
     const { source, onError } = parts.context;
     source.whenComplete().then(async (wasPartial) => (wasPartial ? this.shown?.control.reload() : undefined), onError);
   }
@@ -69,9 +68,8 @@ export class ViewSwitch {
     selecting.select(this.#shared, { reveal: 'zoom' }).catch(onError);
   }
 
-  #openIfMain(): void {
-    const { trace, context } = this.#parts;
-    if (!this.#hasChosen && trace.overview.opensInMessages && context.store.get().selection === null) this.#show(true);
+  showUnlessChosen(): void {
+    if (!this.#hasChosen) this.#show(true);
   }
 
   #excerptChanged(): void {
@@ -85,7 +83,6 @@ export class ViewSwitch {
     const isLive = this.#parts.context.host.live !== null;
     this.#isOutdated ||= isLive || before.story === null;
     if (this.#isShown) this.#refresh();
-    else this.#openIfMain();
   }
 
   /** A violated invariant is shown at its cut. Other findings are on the timeline, but a debugger does not change the view. */

@@ -26,6 +26,7 @@ import { createTimings } from '../view/timings.ts';
 import { followViewHeight } from '../view/viewHeight.ts';
 import { createViewPanels } from '../view/viewPanels.ts';
 import { applyArrangement, captureArrangement, inheritedMessages } from './arrangement.ts';
+import { openFirstView, watchInput } from './openFirstView.ts';
 import { addViewTools } from './viewTools.ts';
 
 /**
@@ -41,11 +42,13 @@ export async function startView(
 ): Promise<ViewParts & Pick<Tools, 'views'>> {
   const opening = first === null ? openView(source, host) : openFromAnswers(source, first);
   watchPresses();
+  const hasInput = watchInput();
   let tools: Tools | undefined;
   const parts: ViewParts = buildView(root, source, host, () => tools!);
   const opened = await opening;
   showOpenedTrace(parts, opened);
   tools = addViewTools(parts, opened.savedView?.messages ?? inheritedMessages(parts), () => saveView(parts, tools));
+  openFirstView(parts, tools.views, opened.savedView, hasInput);
   if (host.arrangement !== undefined) applyArrangement(parts, host.arrangement);
   // The splitters and the key that hides the panel change no state.
   new ResizeObserver(() => saveView(parts, tools)).observe(parts.area.lanes.timeline);

@@ -4,7 +4,9 @@ import { layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import { layoutRows, type RowLayout, type RowOptions } from '../../layout/rows.ts';
 import { earlierStartsOf } from '../../layout/threads/earlierStarts.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { firstViewOf } from '../../protocol/firstView.ts';
 import type { TraceOrigin } from '../overview.ts';
+import { traitsOf } from '../runTraits.ts';
 import { statisticsScopeOf, wholeScope } from '../statistics/scope.ts';
 import { layoutOnAxis } from '../swimLanes/chooseAxis.ts';
 import { rowsOfSmallRun, swimLaneRows } from '../swimLanes/swimLaneRows.ts';
@@ -35,5 +37,6 @@ export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options:
   // Only the overview folds the starts that a watcher has replaced.
   const hasEarlierStarts = earlierStartsOf(index.trace).size > 0;
   const rows = origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index);
-  return rows && layoutOnAxis(index, rows, options, earlier);
+  const view = firstViewOf({ hasActivities: traitsOf(index.trace).hasActivities, isSmall: rows !== null });
+  return view === 'steps' ? layoutOnAxis(index, rows!, options, earlier) : null;
 }

@@ -13,18 +13,21 @@ import { throttlePage } from '../../support/throttlePage.ts';
 import { type TrackedDocument, trackPendingWork } from './pendingWork.ts';
 import { writeOnce } from './writeOnce.ts';
 
+/** A page stays on the lanes of its whole run, as after any input of the user, unless it `opensOnFinding`. */
+type PageOptions = BrowserContextOptions & { readonly opensOnFinding?: boolean };
+
 export interface UiFixture {
   /** Temporary folder of the test file. */
   readonly folder: string;
   /** Opens an empty page. */
-  newPage(options?: BrowserContextOptions): Promise<OpenPage>;
-  openAddress(address: string, options?: BrowserContextOptions): Promise<OpenPage>;
+  newPage(options?: PageOptions): Promise<OpenPage>;
+  openAddress(address: string, options?: PageOptions): Promise<OpenPage>;
   /** Opens an HTML file. */
-  openFile(file: string, options?: BrowserContextOptions): Promise<OpenPage>;
+  openFile(file: string, options?: PageOptions): Promise<OpenPage>;
   /** Opens the page of a recording of `media/sample`, and waits until the trace has been read. */
-  openSample(options?: BrowserContextOptions): Promise<OpenPage>;
+  openSample(options?: PageOptions): Promise<OpenPage>;
   /** The same for any trace file. */
-  openTrace(trace: string, options?: BrowserContextOptions): Promise<OpenPage>;
+  openTrace(trace: string, options?: PageOptions): Promise<OpenPage>;
   stop(): Promise<void>;
 }
 
@@ -62,7 +65,7 @@ export async function createUiFixture(): Promise<UiFixture> {
   launched ??= chromium.launch({ executablePath: process.env.CHROMIUM_PATH ?? '/usr/bin/chromium', args: launchArguments });
   const browser = await launched;
 
-  const newPage = async (options: BrowserContextOptions = {}): Promise<OpenPage> => {
+  const newPage = async ({ opensOnFinding, ...options }: PageOptions = {}): Promise<OpenPage> => {
     const context = await browser.newContext({
       viewport: { width: 1400, height: 860 },
       colorScheme: 'dark',
@@ -72,6 +75,7 @@ export async function createUiFixture(): Promise<UiFixture> {
     context.setDefaultTimeout(timeoutMs);
     const page = await context.newPage();
     await page.addInitScript(trackPendingWork);
+    if (!opensOnFinding) await page.addInitScript(touchView);
     await throttlePage(page);
     const pageErrors: string[] = [];
     const requests: string[] = [];
@@ -86,13 +90,13 @@ export async function createUiFixture(): Promise<UiFixture> {
     return { page, pageErrors, requests };
   };
 
-  const openAddress = async (address: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
+  const openAddress = async (address: string, options: PageOptions = {}): Promise<OpenPage> => {
     const opened = await newPage(options);
     await opened.page.goto(address);
     return opened;
   };
 
-  const openTrace = async (trace: string, options: BrowserContextOptions = {}): Promise<OpenPage> => {
+  const openTrace = async (trace: string, options: PageOptions = {}): Promise<OpenPage> => {
     const file = join(folder, `${basename(trace)}.html`);
     const write = () => writeFile(file, standalonePage('dist/timeline.html.br', readRecordedRun(trace)));
     await (trace === sampleTrace ? writeOnce(trace, file, write) : write());
@@ -114,6 +118,16 @@ export async function createUiFixture(): Promise<UiFixture> {
       await rm(folder, { recursive: true, force: true });
     },
   };
+}
+
+/** Runs in the page. Its event moves nothing. */
+function touchView(): void {
+  const observer = new MutationObserver(() => {
+    if (document.querySelector('.view') === null) return;
+    observer.disconnect();
+    document.dispatchEvent(new Event('wheel'));
+  });
+  observer.observe(document, { childList: true, subtree: true });
 }
 
 /** Waits for a performance entry of the page. By default, Playwright would poll with frames, which take more CPU time. */

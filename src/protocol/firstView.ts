@@ -1,0 +1,37 @@
+// The rule for what a run opens on, as long as the user has chosen nothing.
+
+import type { NumberedFinding } from './runStory.ts';
+
+/** `activities`: a lane for each request or test. `steps`: the swim-lanes of all calls. */
+export type FirstView = 'finding' | 'activities' | 'messages' | 'steps' | 'overview';
+
+/** A caller leaves out what it can't know yet, or can't show. The rows, for example, are chosen before the findings are known. */
+export interface RunTraits {
+  /** See {@link openingFinding}. */
+  readonly hasFinding?: boolean | undefined;
+  /** Whether it has requests from outside, or tests. */
+  readonly hasActivities?: boolean | undefined;
+  readonly isRunning?: boolean | undefined;
+  /** Whether its nodes exchange messages. */
+  readonly opensInMessages?: boolean | undefined;
+  readonly isSmall?: boolean | undefined;
+}
+
+export function firstViewOf(run: RunTraits): FirstView {
+  // The picture of a finding would hide the requests and tests that are still to come.
+  const expectsActivities = run.isRunning && run.hasActivities;
+  if (run.hasFinding && !expectsActivities) return 'finding';
+  if (run.hasActivities) return 'activities';
+  if (run.opensInMessages) return 'messages';
+  return run.isSmall ? 'steps' : 'overview';
+}
+
+type Candidate = Pick<NumberedFinding, 'severity' | 'involved' | 'isIntended'>;
+
+/** The first race, deadlock or failure. */
+export function openingFinding<Found extends Candidate>(findings: readonly Found[]): Found | undefined {
+  return findings.find(({ severity, involved = [], isIntended }) => {
+    const isRace = severity === 'warning' && involved.length > 1;
+    return !isIntended && (severity === 'error' || isRace);
+  });
+}

@@ -1,0 +1,41 @@
+// Moves a new view to its finding or to Messages when the rule of `firstViewOf` says so, until the user does something.
+
+import { firstViewOf, openingFinding } from '../../src/protocol/firstView.ts';
+import type { SavedView } from '../host/savedView.ts';
+import type { ViewSwitch } from '../messages/switchViews.ts';
+import { createStoryActions } from '../panels/run/storyActions.ts';
+import type { ViewParts } from '../view/showTrace.ts';
+
+/** The result tells whether the user has pressed a key or a button, or has scrolled, since this call. */
+export function watchInput(): () => boolean {
+  let hasInput = false;
+  for (const type of ['pointerdown', 'keydown', 'wheel'])
+    document.addEventListener(type, () => (hasInput = true), { capture: true, passive: true, once: true });
+  return () => hasInput;
+}
+
+/** The source has applied the same rule to the rows. Findings come later, and a live run gains its traits as it goes on. */
+export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedView | null, hasInput: () => boolean): void {
+  const { context, trace, live, frame } = parts;
+  const { store } = context;
+  // A live view is opened again from its file when the run ends.
+  const wasWatching = saved === null || (saved.following && saved.selection === null);
+  let mayShowFinding = wasWatching && !(views.shown !== null && !trace.overview.opensInMessages);
+  context.host.sharing.onView(() => (mayShowFinding = false));
+
+  const isUntouched = (): boolean => {
+    const { rowOptions, selection } = store.get();
+    const hasFirstRows = rowOptions.swimLanes === 'ifSmall' && rowOptions.subject === undefined && rowOptions.filter === '';
+    return hasFirstRows && selection === null && !frame.element.classList.contains('debugged');
+  };
+  const apply = (): void => {
+    const finding = mayShowFinding && !hasInput() && isUntouched() ? openingFinding(store.get().story?.findings ?? []) : undefined;
+    const view = firstViewOf({ ...trace.overview, hasFinding: finding !== undefined, isRunning: live.updates?.state.live });
+    if (view === 'messages' && store.get().selection === null) views.showUnlessChosen();
+    if (view !== 'finding') return;
+    mayShowFinding = false;
+    createStoryActions(context).showFinding(finding!);
+  };
+  store.subscribe((now, before) => now.story !== before.story && now.story !== null && queueMicrotask(apply));
+  apply();
+}
