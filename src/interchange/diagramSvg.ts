@@ -22,7 +22,7 @@ export function diagramSvg(title: string, diagram: Diagram, slice: DiagramSlice,
 
 /** A reader of the picture alone must see that it is a part. */
 function describePart(diagram: Diagram, { fromX, toX, dots }: DiagramSlice): string {
-  const axis = diagram.axis === 'real' ? t('Real time') : t('Logical time');
+  const axis = diagram.axis === 'real' ? t('Time') : t('Steps');
   const { hasEarlier, hasLater } = findMore(diagram, { fromX, toX });
   if (!(hasEarlier || hasLater) || dots.length === 0) return axis;
   const times = Float64Array.from(dots, ({ timeNs }) => timeNs).sort();

@@ -24,7 +24,7 @@ export function stepsSvg(title: string, rows: readonly Row[], picture: StepPictu
   const left = Math.max(0, ...labels.map(({ x, text }) => x + textWidth(text))) + 2 * sizes.indent;
   const bars = rows.map(({ hue }, at) => ({ top: at * sizes.row + (sizes.row - sizes.bar) / 2, height: sizes.bar, hue }));
   const frame = { fromX: 0, toX: picture.width, width: picture.width, height: rows.length * sizes.row, bars, measure: textWidth };
-  const subtitle = `${t('Logical time')} · ${t('A solid bar runs, a pale one waits, and a hatched one is ready.')}`;
+  const subtitle = `${t('Steps')} · ${t('A solid bar runs, a pale one waits, and a hatched one is ready.')}`;
   return shapesSvg({
     title,
     subtitle,

@@ -23,6 +23,8 @@ export type FindingList = Pick<RangeStory, 'findings' | 'findingCount'>;
 
 export interface RunStory extends RangeStory {
   readonly headline: string;
+  /** Set if the headline only says how long the run took, and why. */
+  readonly isAboutDuration?: true;
   /** The findings of the starts that a watcher has replaced. Absent if there are none. */
   readonly earlierStarts?: FindingList;
   readonly lastOutput: { readonly text: string; readonly select: StoryItem } | null;

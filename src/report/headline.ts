@@ -38,11 +38,18 @@ const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
-  const headline = describeRun(trace, findings, parts);
+  const durationNs = runLengthOf(trace, threadOfLastRun(trace));
+  const headline = describeRun(trace, findings, parts) ?? explainDuration(trace, formatDuration(durationNs), durationNs, parts, findings);
   return trace.header.isUninstrumented ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
 }
 
-function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
+/** Whether the headline only says how long the run took, and why. */
+export function isAboutDuration(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): boolean {
+  return !trace.header.isUninstrumented && describeRun(trace, findings, parts) === null;
+}
+
+/** Null if nothing matters more than the duration. */
+function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string | null {
   const { excerpt, ended, trigger } = trace.header;
   if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const verdict = verdictOf(trace);
@@ -74,7 +81,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
     (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
     (handledStopOf(trace) === null
-      ? explainDuration(trace, duration, durationNs, parts, findings)
+      ? null
       : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
 }

@@ -21,11 +21,14 @@ export interface SavedView extends ViewSnapshot, Pick<Overview, 'numbering'> {
   readonly messages?: StoredMessages;
 }
 
+/** Whether the panel of details is open, in each of the two layouts of a view. */
+export type OpenDetails = Readonly<Record<'wideAndLow' | 'other', boolean>>;
+
 /** What the user has arranged. The view of the next run takes it over. It is never stored, so it has no version. */
 export interface Arrangement {
   /** The CSS variables that the splitters have set. */
   readonly sizes: string;
-  readonly isPanelHidden: boolean;
+  readonly openDetails: OpenDetails;
   /** The command whose next run opens in the Messages view; null if the timeline was shown. */
   readonly messagesOf: string | null;
   /** For another run of the same command; null unless the user has zoomed or panned. */

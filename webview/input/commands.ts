@@ -1,6 +1,6 @@
 // The commands of both views with their default keys, shared by the keyboard, the toolbar and the list of shortcuts.
 
-import { translatable } from '../../src/text/translate.ts';
+import { t, translatable } from '../../src/text/translate.ts';
 
 export interface Command {
   readonly id: CommandId;
@@ -112,11 +112,11 @@ export const commands: readonly Command[] = [
   { id: 'follow', title: translatable('Follow the latest events'), group: 'Move', keys: ['g'] },
   { id: 'pause', title: translatable('Freeze the view while recording goes on'), group: 'View', keys: ['u'] },
   { id: 'lookCloser', title: translatable('Record in full detail for a few seconds'), group: 'View', keys: ['k'] },
-  { id: 'panel', title: translatable('Show or hide the panel'), group: 'View', keys: ['v'] },
+  { id: 'panel', title: translatable('Show or hide the details'), group: 'View', keys: ['v'] },
   { id: 'table', title: translatable('Show or hide the table of requests'), group: 'View', keys: ['q'] },
   { id: 'ownLanes', title: translatable('Show only the selected request or test'), group: 'View', keys: ['z'] },
-  { id: 'swimLanes', title: translatable('Switch between swim-lanes and overview'), group: 'View', keys: ['h'] },
-  { id: 'messages', title: translatable('Switch between timeline and messages'), group: 'View', keys: ['t', 'Shift+t'] },
+  { id: 'swimLanes', title: translatable('Switch between Lanes and Overview'), group: 'View', keys: ['h'] },
+  { id: 'messages', title: translatable('Switch to Messages and back'), group: 'View', keys: ['t', 'Shift+t'] },
   { id: 'legend', title: translatable('Legend'), group: 'View', keys: ['l'] },
   { id: 'theme', title: translatable('Change theme'), group: 'View', keys: ['Shift+l'] },
   { id: 'measure', title: translatable('Measure between two points'), group: 'Select', keys: ['m'] },
@@ -129,7 +129,7 @@ export const commands: readonly Command[] = [
   { id: 'fold', title: translatable('Fold or unfold idle time or routine messages'), group: 'View', keys: ['Shift+f'] },
   { id: 'output', title: translatable('Show or hide what the nodes print'), group: 'Messages', keys: ['Shift+o'] },
   { id: 'clocks', title: translatable('Show or hide the vector clock of each event'), group: 'View', keys: ['Shift+v'] },
-  { id: 'axis', title: translatable('Switch between logical and real time'), group: 'View', keys: ['Shift+r'] },
+  { id: 'axis', title: translatable('Switch between Steps and Time'), group: 'View', keys: ['Shift+r'] },
 ];
 
 export type KeyBindings = Readonly<Partial<Record<CommandId, readonly string[]>>>;
@@ -137,6 +137,12 @@ export type KeyBindings = Readonly<Partial<Record<CommandId, readonly string[]>>
 /** The commands with the given keys instead of the default ones. */
 export function withBindings(bindings: KeyBindings): readonly Command[] {
   return commands.map((command) => ({ ...command, keys: bindings[command.id] ?? command.keys }));
+}
+
+/** The title of a command with its first key: `Legend (L)`. */
+export function tooltipOf(wanted: CommandId, among: readonly Command[] = commands): string {
+  const { title, keys } = among.find(({ id }) => id === wanted)!;
+  return keys.length === 0 ? t(title) : `${t(title)} (${keyLabel(keys[0])})`;
 }
 
 const keyNames: Readonly<Record<string, string>> = {

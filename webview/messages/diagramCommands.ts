@@ -6,7 +6,7 @@ import type { Move } from '../../src/protocol/diagramFocus.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
-import { type CommandId, commands, type DiagramCommandId, keyLabel } from '../input/commands.ts';
+import { type CommandId, type DiagramCommandId, tooltipOf } from '../input/commands.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { CurrentTrace } from '../view/currentTrace.ts';
 import type { ViewParts } from '../view/showTrace.ts';
@@ -27,7 +27,7 @@ export function createDiagramTools(
   { context, theme, trace }: ViewParts,
   control: DiagramControl,
   canvas: DiagramCanvas,
-  panel: HTMLElement,
+  togglePanel: () => void,
 ): DiagramTools {
   const { store } = control;
   const step = (move: Move) => (): void => void control.step(move);
@@ -58,7 +58,7 @@ export function createDiagramTools(
     effect: step('effect'),
     play: player.toggle,
     reveal,
-    panel: () => panel.toggleAttribute('hidden'),
+    panel: togglePanel,
     fold: toggleFolds,
     output: toggleOutput,
     clocks: toggleClocks,
@@ -76,21 +76,12 @@ export function createDiagramTools(
     legend: () => showLegend(theme.colors),
   };
   const outlined = { class: 'outlined' };
-  const axes = (['logical', 'real'] as const).map((axis) =>
-    button(
-      { ...outlined, title: tooltipOf('axis') },
-      () => void control.reload({ axis }),
-      axis === 'real' ? t('Real time') : t('Logical time'),
-    ),
-  );
   const folds = button({ ...outlined, title: tooltipOf('fold') }, toggleFolds, t('Fold'));
   const output = button({ ...outlined, title: tooltipOf('output') }, toggleOutput, t('Output'));
   const clocks = button({ ...outlined, title: tooltipOf('clocks') }, toggleClocks, t('Clocks'));
   store.subscribe(({ options }) => {
     clocks.ariaPressed = String(options.showsClocks);
     output.ariaPressed = String(options.showsOutput);
-    axes[0].ariaPressed = String(options.axis === 'logical');
-    axes[1].ariaPressed = String(options.axis === 'real');
     folds.ariaPressed = String(options.folds && options.unfolded.length === 0);
     folds.disabled = options.axis === 'real';
   });
@@ -100,7 +91,7 @@ export function createDiagramTools(
     iconButton('expand', t('Next event'), step('next'), outlined),
   ];
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
-  const bar = element('div', { class: 'diagram-tools' }, group(...axes), folds, output, clocks, group(...steps), find);
+  const bar = element('div', { class: 'diagram-tools' }, folds, output, clocks, group(...steps), find);
   return { bar, actions, reveal, stopPlaying: player.stop };
 }
 
@@ -118,11 +109,6 @@ async function switchClocks(
   if (rows > maxClockRows) announcer.showToast(t('Too many nodes to write all clocks. Select an event.'));
   const factor = (width - left) / (toX - fromX) / clockSpacing(state.slice?.dots ?? []);
   if (state.options.axis === 'logical' && factor < 1) zoom(factor);
-}
-
-function tooltipOf(wanted: DiagramCommandId): string {
-  const { title, keys } = commands.find(({ id }) => id === wanted)!;
-  return `${t(title)} (${keyLabel(keys[0])})`;
 }
 
 /** Moves the cut through the run, one event at a time. */

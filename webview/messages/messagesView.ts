@@ -1,5 +1,6 @@
 // The Messages view: creates its parts, and connects them with the panel.
 
+import type { DiagramFocus } from '../../src/protocol/diagramFocus.ts';
 import { formatCount } from '../../src/text/format.ts';
 import { t, translatable } from '../../src/text/translate.ts';
 import { afterPress } from '../dom/afterPress.ts';
@@ -7,6 +8,7 @@ import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
 import { type CommandId, keyLabel } from '../input/commands.ts';
+import { createDetailsBar } from '../panels/detailsBar.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
@@ -40,7 +42,7 @@ const hints: readonly (readonly [keys: string, action: string])[] = [
   ['[ ]', translatable('follow causes')],
   ['w s', translatable('zoom')],
   ['Enter', translatable('line')],
-  ['t', translatable('timeline')],
+  ['t', translatable('lanes')],
   ['l', translatable('legend')],
 ];
 
@@ -52,7 +54,10 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const { editor, simulation } = context.host;
   const showMenus = createNodeMenus(canvas.overlay, (action, start) => editor?.actOnNode(action, start));
   const { panel, showPages } = createPanel(parts, control);
-  const tools = createDiagramTools(parts, control, canvas, panel);
+  const details = createDetailsBar(panel);
+  const tools = createDiagramTools(parts, control, canvas, details.toggle);
+  // The steps of a simulation are chosen in the details.
+  if (simulation !== undefined) details.open();
   const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
   const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
   const offer = element('div', { class: 'node-offer' });
@@ -66,7 +71,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     canvas.element,
     footer,
   );
-  const root = element('section', { class: 'workspace messages', 'aria-label': t('Messages') }, stage, panel);
+  const root = element('section', { class: 'workspace messages', 'aria-label': t('Messages') }, stage, details.element, panel);
   const paintNow = (): void => canvas.paint(withPendingArrows(control.store.get(), simulation?.steps.get().state?.pending ?? []));
   const paint = (): void => context.frames.request(paintNow);
   control.store.subscribe((now, before) => {
@@ -75,9 +80,10 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();
+    if (now.focus !== before.focus) details.showSummary([element('span', {}, focusText(now.focus))]);
     if (now.focus === null || (now.focus.event === before.focus?.event && now.focus.title === before.focus.title)) return;
     canvas.scrollToRow(now, now.focus.row);
-    context.announcer.announce([`${now.focus.title}.`, ...now.focus.sentences].join(' '));
+    context.announcer.announce(focusText(now.focus));
   });
   if (simulation !== undefined) root.append(createSimulationMenu(canvas, control, simulation));
   simulation?.steps.subscribe(() => {
@@ -99,6 +105,10 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     run: (command) => tools.actions[command]?.(),
     stopPlaying: tools.stopPlaying,
   };
+}
+
+function focusText(focus: DiagramFocus | null): string {
+  return focus === null ? '' : [`${focus.title}.`, ...focus.sentences].join(' ');
 }
 
 /** The tab Events has the selected event or else the story of the run, and the tab Messages has the names and values. */

@@ -4,8 +4,11 @@ import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
+import { isWideAndLow } from '../dom/wideAndLow.ts';
 import type { ViewState } from '../state/viewState.ts';
 import { shownAnswer } from '../state/viewState.ts';
+import { createDetailsBar, type DetailsBar } from './detailsBar.ts';
+import { detailsSummary } from './detailsSummary.ts';
 import type { ViewContext } from './viewContext.ts';
 
 type RunPageName = 'run' | 'time';
@@ -17,6 +20,9 @@ const unknownCount = '–';
 export interface SidePanel {
   /** Scrolls, and can have the focus. */
   readonly element: HTMLElement;
+  readonly bar: DetailsBar;
+  /** Opens the panel on the tab Findings, and moves the focus into it. */
+  showFindings(): void;
   /** Containers for a `pageHeading` and `section`s, which flow in columns in a wide panel. Their siblings are on the same page. */
   readonly pages: Readonly<Record<PageName, HTMLElement>>;
   /** Containers for the section "Computed", which loads its own data. Each page places its own among its sections. */
@@ -38,7 +44,14 @@ function isNewlySelected(now: ViewState, before: ViewState): boolean {
   return isChanged || now.answers.length !== before.answers.length || (now.position !== null && before.position === null);
 }
 
-export function createSidePanel({ store, selecting, asking }: ViewContext): SidePanel {
+/** Only the panel has the statistics of an area and the order of two items. A click on a bar must not move the lanes. */
+function hasAskedForDetails(now: ViewState, before: ViewState): boolean {
+  return (now.range !== null && before.range === null) || (now.pair !== null && before.pair === null);
+}
+
+const summarized = ['story', 'detail', 'position', 'range', 'answers', 'swimLanes'] as const;
+
+export function createSidePanel({ store, selecting, asking, links }: ViewContext): SidePanel {
   const pages = { run: element('div'), time: element('div'), area: element('div'), selection: element('div'), answer: element('div') };
   const frames = Object.entries(pages).map(([name, page]) =>
     element('div', { class: 'page', 'data-page': name, hidden: name !== 'run' }, page),
@@ -64,6 +77,21 @@ export function createSidePanel({ store, selecting, asking }: ViewContext): Side
     if (name !== null || !isOfRun(shown)) turnTo(name ?? left?.name ?? 'run');
     tabs.setDisabled('selection', name === null);
   });
+  const bar = createDetailsBar(panel);
+  const showFindings = (): void => {
+    bar.open();
+    turnTo('run');
+    panel.focus({ preventScroll: true });
+  };
+  const values = { run: element('div'), selection: element('div') };
+  const showOutput = (): void => {
+    showFindings();
+    values.run.scrollIntoView({ block: 'nearest' });
+  };
+  store.subscribe((now, before) => {
+    if (summarized.some((key) => now[key] !== before[key])) bar.showSummary(detailsSummary(now, links, showOutput));
+    if (isWideAndLow() && hasAskedForDetails(now, before)) bar.open();
+  });
   function turnTo(name: PageName): void {
     const focused = panel.querySelector<HTMLElement>(':focus');
     if (isOfRun(shown)) left = { name: shown, scrollTop: panel.scrollTop, focused };
@@ -79,8 +107,10 @@ export function createSidePanel({ store, selecting, asking }: ViewContext): Side
   }
   return {
     element: panel,
+    bar,
+    showFindings,
     pages,
-    values: { run: element('div'), selection: element('div') },
+    values,
     computed: { run: element('div'), area: element('div'), selection: element('div') },
   };
 }

@@ -10,17 +10,17 @@ export function captureArrangement(parts: ViewParts, messages: StoredMessages | 
   const inherited = navigation.canRestore('undo') ? null : (host.arrangement?.zoom ?? null);
   return {
     sizes: parts.frame.element.style.cssText,
-    isPanelHidden: parts.panels.side.element.hasAttribute('hidden'),
+    openDetails: parts.panels.side.bar.capture(),
     messagesOf: messages?.isShown ? commandOf(parts) : null,
     zoom: navigation.isChosen ? { command: commandOf(parts), window: store.get().window } : inherited,
   };
 }
 
 /** The zoom returns when the run has ended, unless the user has gone elsewhere by then. Until then, the view follows the program. */
-export function applyArrangement(parts: ViewParts, { sizes, isPanelHidden, zoom }: Arrangement): void {
+export function applyArrangement(parts: ViewParts, { sizes, openDetails, zoom }: Arrangement): void {
   const { store, navigation } = parts.context;
   parts.frame.element.style.cssText = sizes;
-  parts.panels.side.element.hidden = isPanelHidden;
+  parts.panels.side.bar.restore(openDetails);
   if (zoom === null) return;
   let hasReturned = false;
   // A short run can have ended before its view is built.

@@ -104,9 +104,10 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);
   });
   const selectionText = showSelectionDetails(context, panels, live, trace);
-  showStory(context, panels);
+  const findingLines = showStory(context, panels);
   const frame = createFrame({
     toolbar: panels.toolbar.element,
+    findingLines,
     minimap: panels.minimap.element,
     caption: panels.minimap.caption,
     corner: corner.element,
@@ -114,6 +115,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     table: panels.table.element,
     lanes: area.lanes.element,
     outline: createOutline(context, panels.runCommand),
+    detailsBar: panels.side.bar.element,
     panel: panels.side.element,
     footer: createFooter(panels.commands, panels.status.notice),
     floating: [

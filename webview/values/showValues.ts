@@ -68,7 +68,7 @@ function showAnswer({ context, panels, trace }: ViewParts, asked: AskedQuestion,
     const hadFocus = panel.contains(document.activeElement);
     const offer = trace.overview.values === 'recorded' ? null : recordingOffer(trace.overview, context);
     replaceChildren(pages.answer, ...answerPage(asked, { ...context, numbering, showInSource }), offer);
-    panel.hidden = false;
+    panels.side.bar.open();
     panel.scrollTop = 0;
     if (hadFocus) panel.focus({ preventScroll: true });
   }

@@ -1,11 +1,11 @@
-// The buttons above the labels: they switch between the lists of rows and between their axes, show clocks, and open the table.
+// The buttons above the labels: they lead back to all lanes, show clocks, and open the table.
 
 import { type TableKind, tableKinds } from '../../src/protocol/activityTable.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
-import { type CommandId, keyLabel } from '../input/commands.ts';
+import { type CommandId, keyLabel, tooltipOf } from '../input/commands.ts';
 import { countOfKind } from '../panels/table/tableTexts.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
@@ -42,25 +42,15 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
   table.onToggle((isOpen) => {
     opener.ariaExpanded = String(isOpen);
   });
-  const commandButton = (id: CommandId, ...content: readonly Element[]): HTMLButtonElement => {
-    const tooltip = withKey(t(commands.find((command) => command.id === id)!.title), id);
-    return button({ class: `outlined switch-${id}`, title: tooltip, hidden: true }, () => runCommand(id), ...content);
-  };
-  const lanes = commandButton('swimLanes');
-  const clocks = commandButton('clocks', icon('clock'), element('span', {}, t('Clocks')));
-  const axis = commandButton('axis', icon('steps'), element('span', {}, t('Steps')));
+  const clocks = button({ class: 'outlined', title: tooltipOf('clocks', commands), hidden: true }, () => runCommand('clocks'), t('Clocks'));
   store.subscribe(({ rowOptions, rows, swimLanes }, before) => {
     if (rowOptions === before.rowOptions && rows === before.rows) return;
     back.hidden = rowOptions.subject === undefined;
-    lanes.hidden = !back.hidden;
-    lanes.textContent = swimLanes === null ? t('Swim-lanes') : t('Overview');
-    axis.hidden = swimLanes === null;
-    axis.ariaPressed = String(swimLanes?.picture !== undefined);
     clocks.hidden = swimLanes === null || !back.hidden;
     clocks.ariaPressed = String(rowOptions.showsClocks === true);
   });
   return {
-    element: element('div', { class: 'corner' }, back, lanes, axis, clocks, opener),
+    element: element('div', { class: 'corner' }, back, clocks, opener),
     show({ activities }) {
       kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
       opener.hidden = kind === undefined;

@@ -7,6 +7,7 @@ import { emptyState, progressState, waitingState } from '../panels/states.ts';
 
 interface FrameParts {
   readonly toolbar: HTMLElement;
+  readonly findingLines: HTMLElement;
   readonly minimap: HTMLElement;
   /** At the left of the minimap. */
   readonly caption: HTMLElement;
@@ -16,6 +17,7 @@ interface FrameParts {
   readonly lanes: HTMLElement;
   readonly outline: HTMLElement;
   readonly table: HTMLElement;
+  readonly detailsBar: HTMLElement;
   readonly panel: HTMLElement;
   readonly footer: HTMLElement;
   /** Elements outside the top-to-bottom layout, such as dialogs and live regions. */
@@ -52,8 +54,8 @@ export function createFrame(parts: FrameParts): PageFrame {
     parts.table,
     parts.footer,
   );
-  const workspace = element('div', { class: 'workspace' }, stage, ...panelSplitters(view, parts.panel), parts.panel);
-  view.append(parts.toolbar, workspace, ...parts.floating);
+  const workspace = element('div', { class: 'workspace' }, stage, ...panelSplitters(view, parts.panel), parts.detailsBar, parts.panel);
+  view.append(parts.toolbar, parts.findingLines, workspace, ...parts.floating);
   // Everything but the progress message, which screen readers have to reach.
   const inertParts = [view, workspace, stage, lanes]
     .flatMap((parent) => [...parent.children] as HTMLElement[])

@@ -1,4 +1,4 @@
-// Keeps the pages of the run up to date, and shows a finding above the details while its evidence is selected.
+// Keeps the pages and the lines of the run up to date, and shows a finding above the details while its evidence is selected.
 
 import { formatCount } from '../../src/text/format.ts';
 import { t, translateCount } from '../../src/text/translate.ts';
@@ -6,7 +6,9 @@ import { afterPress } from '../dom/afterPress.ts';
 import { updatePage } from '../dom/disclosure.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { keyHint } from '../dom/sections.ts';
+import { followWideAndLow, isWideAndLow } from '../dom/wideAndLow.ts';
 import { keyLabel } from '../input/commands.ts';
+import { findingLines, type LineActions } from '../panels/run/findingLines.ts';
 import { fullFinding } from '../panels/run/findingList.ts';
 import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
@@ -15,7 +17,9 @@ import { currentFinding } from '../state/currentFinding.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
-export function showStory(context: ViewContext, { side: { pages, computed, values, element: panel }, commands }: ViewPanels): void {
+/** Returns the lines that a wide and low view has above its lanes. */
+export function showStory(context: ViewContext, { side, commands }: ViewPanels): HTMLElement {
+  const { pages, computed, values, element: panel } = side;
   const { store, announcer } = context;
   const actions = createStoryActions(context);
   const key = commands.find(({ id }) => id === 'nextFinding')?.keys.at(0);
@@ -27,7 +31,7 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
   const showPages = (state: ViewState): void => {
     const sections = {
       hint: hint(),
-      sinceLastRun: context.host.editor?.sinceLastRun ?? null,
+      sinceLastRun: isWideAndLow() ? null : (context.host.editor?.sinceLastRun ?? null),
       wrongResult: values.run,
       computed: computed.run,
     };
@@ -35,6 +39,7 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
     afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections, openRequest)));
   };
   showPages(store.get());
+  followWideAndLow(() => showPages(store.get()));
   const point = createPointing(context);
   store.subscribe((now, before) => {
     const { story, detail } = now;
@@ -47,6 +52,27 @@ export function showStory(context: ViewContext, { side: { pages, computed, value
       `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
     );
   });
+  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings });
+}
+
+function createFindingLines({ store, host }: ViewContext, actions: LineActions): HTMLElement {
+  const lines = element('div');
+  const region = element('section', { class: 'finding-lines', 'aria-label': t('Result') }, lines);
+  const show = (): void => {
+    const state = store.get();
+    const content = isWideAndLow() ? findingLines(state.story, currentFinding(state)?.finding, actions) : [];
+    afterPress(lines, () => updatePage(lines, ...content));
+  };
+  const arrange = (): void => {
+    if (isWideAndLow() && host.editor !== null) region.append(host.editor.sinceLastRun);
+    show();
+  };
+  arrange();
+  followWideAndLow(arrange);
+  store.subscribe((now, before) => {
+    if (now.story !== before.story || now.selection !== before.selection || now.visitedFinding !== before.visitedFinding) show();
+  });
+  return region;
 }
 
 /**

@@ -4,6 +4,7 @@ import { legendHue } from '../draw/drawRows.ts';
 import { type Command, type CommandId, withBindings } from '../input/commands.ts';
 import { createHelp } from '../panels/dialogs.ts';
 import { createRunStatus, type RunStatus } from '../panels/header/status.ts';
+import { createSwitches, type Switches } from '../panels/header/switches.ts';
 import { createToolbar, type Toolbar } from '../panels/header/toolbar.ts';
 import { createLegend } from '../panels/legend/legend.ts';
 import { createMinimapPanel, type MinimapPanel } from '../panels/minimap/minimapPanel.ts';
@@ -22,6 +23,7 @@ export interface ViewPanels {
   readonly runCommand: (id: CommandId) => void;
   readonly search: SearchBox;
   readonly toolbar: Toolbar;
+  readonly switches: Switches;
   readonly status: RunStatus;
   readonly minimap: MinimapPanel;
   readonly side: SidePanel;
@@ -51,7 +53,7 @@ export function createViewPanels(
     ...actions,
     lanes,
     tiles,
-    togglePanel: () => side.element.toggleAttribute('hidden'),
+    togglePanel: side.bar.toggle,
     toggleTable: table.toggle,
     appearance: theme.appearance,
     openHelp: () => help.showModal(),
@@ -64,11 +66,13 @@ export function createViewPanels(
   });
   const search = connectSearch(context, { lanes, tiles });
   const summaries = showSummaries({ ...context, theme }, side, (query) => search.setQuery(query));
+  const switches = createSwitches(context, commands, runCommand);
   return {
     commands,
     runCommand,
     search,
-    toolbar: createToolbar(status.element, search.element, commands, runCommand, (command) => host.editor?.run(command)),
+    toolbar: createToolbar(status.element, switches.elements, search.element, commands, runCommand, (command) => host.editor?.run(command)),
+    switches,
     status,
     minimap: createMinimapPanel((window) => navigation.show(window), links.select),
     side,

@@ -18,7 +18,7 @@ import { markKinds } from '../../model/vocabulary.ts';
 import type { RangeStory, RunStory } from '../../protocol/runStory.ts';
 import { countActivities, describeFailedRequests } from '../../report/activityCounts.ts';
 import { describeCauseOfShortage, isShortOfCpus } from '../../report/cpuShortage.ts';
-import { gotStuck, hasFailed, headlineOf } from '../../report/headline.ts';
+import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/headline.ts';
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
@@ -80,7 +80,8 @@ export function* createStory(
   const binNs = runDuration(trace.header) / binsPerBand;
   const whole = ofRange(allTime);
   yield;
-  const headline = headlineOf(trace, findings, totalsByAction(path, allTime));
+  const pathParts = totalsByAction(path, allTime);
+  const headline = headlineOf(trace, findings, pathParts);
   yield;
   const program = binSteps(programSteps(trace, loadedNs), binNs);
   yield;
@@ -96,6 +97,7 @@ export function* createStory(
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
     ...(ofEarlierStarts.length > 0 && { earlierStarts: numberFindings(trace, ofEarlierStarts, allTime) }),
     headline,
+    ...(isAboutDuration(trace, findings, pathParts) && { isAboutDuration: true as const }),
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.

@@ -130,7 +130,7 @@ export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
     !isCut && trace.header.ended !== null && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
   return {
     ...bands,
-    rows: isCut ? [{ kind: 'heading', label: t('Swim-lanes'), note }, ...bands.rows] : bands.rows,
+    rows: isCut ? [{ kind: 'heading', label: t('Lanes'), note }, ...bands.rows] : bands.rows,
     swimLanes: { durationNs: trace.header.durationNs, folds: isFolded ? findFolds(trace, calls, events) : [] },
   };
 }

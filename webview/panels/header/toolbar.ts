@@ -1,11 +1,11 @@
-// The header: the status of the run, the controls of a live trace, the search field, the main commands and a menu with the rest.
+// The header: the status of the run, the controls of a live trace, the switches, the search field, the main commands and a menu with the rest.
 
 import { t, translatable } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { icon, iconButton } from '../../dom/icons.ts';
 import { handleMenuKey } from '../../dom/menuKeys.ts';
 import type { HostCommand } from '../../host/host.ts';
-import { type Command, type CommandId, isInBothViews, keyLabel } from '../../input/commands.ts';
+import { type Command, type CommandId, isInBothViews, keyLabel, tooltipOf } from '../../input/commands.ts';
 
 /** On a narrow page, these are in the menu. */
 const mainCommands: readonly (readonly [CommandId, string])[] = [
@@ -17,7 +17,7 @@ const mainCommands: readonly (readonly [CommandId, string])[] = [
 const menuGroups: readonly (readonly CommandId[])[] = [
   ['measure', 'note'],
   ['fitAll', 'fitSelection', 'undo', 'redo'],
-  ['swimLanes', 'fold', 'table', 'hideIdle', 'panel', 'legend', 'theme'],
+  ['fold', 'table', 'hideIdle', 'panel', 'legend', 'theme'],
 ];
 
 /** `hasWords`: whether the title is beside the icon, if the page is wide enough. */
@@ -48,6 +48,7 @@ type Run = (id: CommandId) => void;
 
 export function createToolbar(
   status: HTMLElement,
+  switches: readonly HTMLElement[],
   search: HTMLElement,
   commands: readonly Command[],
   run: Run,
@@ -64,13 +65,8 @@ export function createToolbar(
   const menu = createMenu(groups, run);
   const hostButtons = (Object.keys(hostCommands) as HostCommand[]).map((id) => [id, hostButton(id, runInHost)] as const);
   const hostTools = element('div', { class: 'host-tools', hidden: true }, ...hostButtons.map(([, each]) => each));
-  const views = [t('Timeline'), t('Messages')].map((label, at) => {
-    const attributes = { class: 'outlined', title: `${label} (T)`, 'aria-label': label, 'aria-pressed': String(at === 0) };
-    return button(attributes, (): unknown => views[at].ariaPressed === 'true' || run('messages'), label);
-  });
   return {
     showMessagesShown(isShown) {
-      for (const [at, each] of views.entries()) each.ariaPressed = String(isShown === (at === 1));
       for (const { id } of groups.flat()) menu.item(id).hidden = isShown && !isInBothViews(id);
     },
     element: element(
@@ -81,7 +77,7 @@ export function createToolbar(
       live,
       main,
       hostTools,
-      element('div', { class: 'views segments', role: 'group' }, ...views),
+      ...switches,
       search,
       menu.element,
     ),
@@ -110,9 +106,9 @@ function hostButton(id: HostCommand, run: (command: HostCommand) => void): HTMLB
   return created;
 }
 
-function toolButton({ id, title, keys }: Command, run: Run, ...content: readonly Child[]): HTMLButtonElement {
-  const tooltip = keys.length === 0 ? t(title) : `${t(title)} (${keyLabel(keys[0])})`;
-  return button({ class: 'outlined', title: tooltip, 'data-command': id }, () => run(id), ...content);
+function toolButton(command: Command, run: Run, ...content: readonly Child[]): HTMLButtonElement {
+  const { id } = command;
+  return button({ class: 'outlined', title: tooltipOf(id, [command]), 'data-command': id }, () => run(id), ...content);
 }
 
 interface Menu {

@@ -28,7 +28,7 @@ function stepsSection(): HTMLElement {
     t('A solid bar runs, a pale one waits, and a hatched one is ready.'),
     t('The row of a thread names the queue that ran each step. A red frame marks the steps of a race, and a dashed arrow wakes a call.'),
   ];
-  return element('section', {}, element('h2', {}, t('Logical time')), element('p', {}, sentences.join(' ')));
+  return element('section', {}, element('h2', {}, t('Steps')), element('p', {}, sentences.join(' ')));
 }
 
 /** The samples have the first hue, so it trades places with that of the bars. */

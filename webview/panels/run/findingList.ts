@@ -73,7 +73,7 @@ export function badgeClass({ severity, isIntended }: NumberedFinding): string {
   return `finding-number ${severity}${isIntended ? ' intended' : ''}`;
 }
 
-function badge(finding: NumberedFinding): HTMLElement {
+export function badge(finding: NumberedFinding): HTMLElement {
   const attributes = { class: badgeClass(finding), title: t(severityLabels[finding.severity]), 'aria-hidden': 'true' };
   return element('span', attributes, String(finding.number));
 }

@@ -7,6 +7,7 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { ViewState } from '../../state/viewState.ts';
+import { verdictOf } from './findingLines.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
 import { routeSection } from './routeSection.ts';
@@ -31,10 +32,10 @@ export function findingsPage(
 ): Child[] {
   if (story === null) return [pageHeading(t('The run'), t('Analyzing the trace'))];
   return [
-    pageHeading(element('span', {}, ...withDurations(story.headline)), outputLink(story, actions)),
+    pageHeading(element('span', {}, ...withDurations(verdictOf(story))), durationLine(story), outputLink(story, actions)),
     sinceLastRun,
-    story.hasValues ? wrongResult : null,
     story.findingCount > 0 ? findingSection(story, actions, hint) : null,
+    story.hasValues ? wrongResult : null,
     earlierStartsSection(story, actions),
     isLeftUnusual(story) ? leftSection(story, pointed, actions) : null,
     story.findingCount > 0 ? null : noFindingsSection(story),
@@ -59,13 +60,20 @@ export function timePage(
   ];
 }
 
+function durationLine({ headline, isAboutDuration }: RunStory): Child {
+  return isAboutDuration ? element('span', { class: 'duration-line' }, ...withDurations(headline)) : null;
+}
+
 function isLeftUnusual({ left, waiting }: RunStory): boolean {
   return waiting.length > 0 || left.pids.length > 0 || (left.count > 0 && left.foldedBecause === undefined);
 }
 
-function noFindingsSection({ noFindings, missing, isAllClear }: RunStory): Child {
+function noFindingsSection({ noFindings, missing, isAllClear, isAboutDuration }: RunStory): Child {
   const limits = isAllClear ? [...missing, t('The rules cannot tell whether a result is right.')] : missing;
-  return section(t('Findings'), null, element('p', {}, noFindings), ...limits.map((text) => element('p', { class: 'dim' }, text)));
+  // The heading of the page may have that sentence.
+  const result = isAboutDuration ? null : element('p', {}, noFindings);
+  if (result === null && limits.length === 0) return null;
+  return section(t('Findings'), null, result, ...limits.map((text) => element('p', { class: 'dim' }, text)));
 }
 
 function earlierStartsSection({ earlierStarts }: RunStory, actions: StoryActions): Child {

@@ -15,7 +15,7 @@ export function swimLaneCommands(context: ViewContext): Record<'swimLanes' | 'cl
     play: createPlayer(context),
     clocks() {
       const { swimLanes, rowOptions } = store.get();
-      if (swimLanes === null) announcer.showToast(t('The swim-lanes and the Messages view show clocks.'));
+      if (swimLanes === null) announcer.showToast(t('Switch to Lanes or Messages to see clocks.'));
       else rowControl.setSwimLanes({ showsClocks: !rowOptions.showsClocks }).catch(onError);
     },
     fold() {
@@ -34,9 +34,9 @@ async function switchAxis(context: ViewContext): Promise<void> {
   await rowControl.setAxis({ axis: wasLogical ? 'real' : 'logical' });
   const { subject, swimLaneArea } = store.get().rowOptions;
   if (wasLogical && subject === undefined) navigation.goToSelection(swimLaneArea ?? navigation.bounds);
-  if (wasLogical) announcer.announce(t('Real time'));
+  if (wasLogical) announcer.announce(t('Time'));
   else if (pictureOf(store.get()) === undefined) announcer.showToast(t('No step of your code is recorded here.'));
-  else announcer.announce(t('Logical time'));
+  else announcer.announce(t('Steps'));
 }
 
 /** Returns the command that starts or stops taking one step after another. Any other selection stops it too. */
@@ -51,7 +51,7 @@ function createPlayer({ store, selecting, announcer, onError }: ViewContext): ()
     if (playing === own) playing = null;
   };
   return () => {
-    if (pictureOf(store.get()) === undefined) return announcer.showToast(t('Only logical time has steps to play.'));
+    if (pictureOf(store.get()) === undefined) return announcer.showToast(t('Switch to Steps to play them.'));
     playing = playing === null ? {} : null;
     if (playing !== null) play(playing).catch(onError);
   };
@@ -65,5 +65,5 @@ async function switchLanes({ store, rowControl, navigation, announcer }: ViewCon
   store.update({ range: null, scrollTop: 0 });
   if (area !== undefined) navigation.goToSelection(fitInterval(area, navigation.bounds));
   await rowControl.setSwimLanes({ swimLanes: swimLanes === null ? 'always' : undefined, swimLaneArea: area, filter: '' });
-  announcer.announce(swimLanes === null ? t('Swim-lanes') : t('Overview'));
+  announcer.announce(swimLanes === null ? t('Lanes') : t('Overview'));
 }

@@ -1,0 +1,38 @@
+// The line that stands for the details of the timeline: about the selection, or else about the run.
+
+import { type SourceLocation, shortLocation } from '../../src/model/trace/sourceLocation.ts';
+import type { RunStory } from '../../src/protocol/runStory.ts';
+import { t } from '../../src/text/translate.ts';
+import { button, type Child, element } from '../dom/element.ts';
+import { currentStepOf } from '../state/currentStep.ts';
+import { pictureOf, shownAnswer, type ViewState } from '../state/viewState.ts';
+import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
+import { hasVerdictLine } from './run/findingLines.ts';
+import { stepText } from './selection/stepSection.ts';
+
+export function detailsSummary(state: ViewState, links: LinkActions, showOutput: () => void): Child[] {
+  const { detail, story } = state;
+  const line = (location: SourceLocation | null, ...text: readonly Child[]): Child[] => [
+    element('span', {}, ...text),
+    location && sourceLink(location, links.reveal, shortLocation(location)),
+  ];
+  const picture = pictureOf(state);
+  const step = detail === null ? -1 : currentStepOf(state);
+  if (picture !== undefined && step >= 0) return line(picture.steps[step].location, stepText(picture, step));
+  if (detail !== null) {
+    const lead = detail.lead.length === 0 ? [] : [' · ', ...phraseNodes(detail.lead[0], links)];
+    return line(detail.source, detail.title, ...lead);
+  }
+  if (state.range !== null) return line(null, t('Selected area'));
+  const asked = shownAnswer(state);
+  if (asked !== null) return line(null, asked.answer.title);
+  if (story === null) return [];
+  const question = story.hasValues ? button({ class: 'link' }, showOutput, t('Wrong result?')) : null;
+  return [element('span', {}, runSummary(story)), question];
+}
+
+function runSummary(story: RunStory): string {
+  const isHeadlineAbove = hasVerdictLine(story) && !story.isAboutDuration;
+  const output = story.lastOutput === null ? [] : [t('Last output: “{0}”', story.lastOutput.text)];
+  return [...(isHeadlineAbove ? [] : [story.headline]), ...output].join(' · ');
+}

@@ -1,0 +1,62 @@
+// The lines above the lanes of a wide and low view: the verdict, and the first findings.
+
+import { withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
+import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
+import type { NumberedFinding, RunStory } from '../../../src/protocol/runStory.ts';
+import { formatCount } from '../../../src/text/format.ts';
+import { t, translateCount, translateText } from '../../../src/text/translate.ts';
+import { button, type Child, element } from '../../dom/element.ts';
+import { sourceLink } from '../phrases.ts';
+import { badge, findingText } from './findingList.ts';
+import type { StoryActions } from './storyActions.ts';
+
+/** More would take the room of the lanes. */
+const maxLines = 3;
+
+export interface LineActions extends StoryActions {
+  showAllFindings(): void;
+}
+
+/** The headline, unless that only says where the time went. */
+export function verdictOf({ headline, isAboutDuration, findingCount, noFindings }: RunStory): string {
+  if (!isAboutDuration) return headline;
+  return findingCount === 0 ? noFindings : translateCount(findingCount, 'finding', 'findings');
+}
+
+/** A first finding that needs action is the verdict of the lines. Other runs have a line for theirs. */
+export function hasVerdictLine({ findings }: RunStory): boolean {
+  return findings.length === 0 || findings[0].severity === 'information';
+}
+
+/** @param story - null while the trace is being analyzed */
+export function findingLines(story: RunStory | null, current: NumberedFinding | undefined, actions: LineActions): Child[] {
+  if (story === null) return [element('p', { class: 'verdict-line dim' }, t('Analyzing the trace'))];
+  const shown = withoutRepeatedSuggestions(story.findings).slice(0, hasVerdictLine(story) ? maxLines - 1 : maxLines);
+  const restCount = story.findingCount - shown.length;
+  const more = button({ class: 'link more-findings', 'data-key': 'more' }, actions.showAllFindings, t('{0} more', formatCount(restCount)));
+  const lines = shown.map((finding) => findingLine(finding, finding.id === current?.id, actions));
+  const list = element('div', { class: 'first-findings' }, element('ol', {}, ...lines), restCount > 0 ? more : null);
+  return [hasVerdictLine(story) ? verdictLine(story) : null, lines.length > 0 ? list : null];
+}
+
+function verdictLine(story: RunStory): HTMLElement {
+  const verdict = verdictOf(story);
+  const note = story.findingCount === 0 && verdict !== story.noFindings ? story.noFindings : '';
+  const title = [verdict, note].join('\n').trim();
+  return element('p', { class: 'verdict-line', title }, element('strong', {}, verdict), ' ', element('span', { class: 'dim' }, note));
+}
+
+function findingLine(finding: NumberedFinding, isCurrent: boolean, actions: StoryActions): HTMLElement {
+  const { id, location } = finding;
+  const message = translateText(finding.message);
+  const suggestion = finding.suggestion ? translateText(finding.suggestion) : '';
+  const attributes = { class: 'link covering', 'data-key': id, 'aria-label': findingText(finding), title: `${message}\n${suggestion}`.trim() };
+  return element(
+    'li',
+    { 'aria-current': isCurrent && 'true' },
+    badge(finding),
+    button(attributes, () => actions.showFinding(finding), element('span', {}, message)),
+    element('span', { class: 'suggestion' }, element('span', {}, suggestion)),
+    location && sourceLink(location, actions.reveal, shortLocation(location)),
+  );
+}
