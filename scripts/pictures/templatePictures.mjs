@@ -39,7 +39,7 @@ async function showMessages(browser, name) {
   const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: 200 + 85 * nodes });
   if (select !== undefined) await findEvent(page, select);
   if (find === undefined) {
-    await page.getByRole('button', { name: 'Real time' }).click();
+    await page.getByRole('button', { name: 'Time', exact: true }).click();
     await page.locator('.diagram').press('0', { delay: 300 });
   }
   return takeScreenshot(page);

@@ -80,9 +80,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
     headlineFor('result', trace, findings.filter(needsAction)) ??
     (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
-    (handledStopOf(trace) === null
-      ? null
-      : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
+    (handledStopOf(trace) === null ? null : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
 }
 

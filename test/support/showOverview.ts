@@ -1,10 +1,11 @@
-// Asks for the overview of a small run, which opens as swim-lanes.
+// Asks for the overview of a run that opens with its lanes.
 
 import type { Frame, Page } from 'playwright-core';
 
 /** Does nothing if the run has opened with its overview. */
 export async function showOverview(view: Page | Frame): Promise<void> {
-  const button = (name: RegExp) => view.locator('.corner').getByRole('button', { name });
-  if ((await button(/^(Overview|Swim-lanes)$/).textContent()) === 'Overview') await button(/^Overview$/).click();
-  await button(/^Swim-lanes$/).waitFor();
+  const views = view.locator('.view:not([aria-busy]) .views');
+  const overview = views.locator('button', { hasText: 'Overview' });
+  if ((await overview.getAttribute('aria-pressed')) !== 'true') await overview.click();
+  await views.locator('[aria-pressed=true]', { hasText: 'Overview' }).waitFor({ state: 'attached' });
 }

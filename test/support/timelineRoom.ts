@@ -20,11 +20,14 @@ export function measureRoom(view: Page | Frame): Promise<Room> {
       );
     };
     const rows = [...document.querySelectorAll('.row[data-kind=tasks]:not(.starts-block, .secondary)')];
-    const [text, line] = ['.findings .covering', '.findings [data-link=source]'].map((selector) => document.querySelector(selector));
+    const place = document.querySelector('.first-findings') === null ? '.panel' : '.finding-lines';
+    const [text, line] = ['.covering', '[data-link=source]'].map((part) =>
+      document.querySelector(`${place} ol > li:has(.finding-number) ${part}`),
+    );
     return {
       lanes: document.querySelector('.lanes')!.clientHeight / innerHeight,
       functions: rows.filter((row) => isInside(row, '.lanes')).map((row) => row.querySelector('.name')!.textContent),
-      findingLine: isInside(text, '.panel') && isInside(line, '.panel') ? line!.textContent : null,
+      findingLine: isInside(text, place) && isInside(line, place) ? line!.textContent : null,
     };
   });
 }

@@ -20,11 +20,13 @@ beforeAll(async () => {
     record([resolve('test/fixtures/election.mjs')], { node: process.execPath }),
   ]);
   ({ page, pageErrors } = await fixture.openTrace(trace, { viewport: { width: 900, height: 500 } }));
+  await openDetails();
 });
 afterAll(() => fixture.stop());
 
 const patient = { timeout: timeoutMs };
 const headline = () => expect.poll(() => page.locator('.headline:visible').innerText(), patient);
+const openDetails = () => page.locator('.messages').getByRole('button', { name: 'Details', expanded: false }).click();
 const openTab = (name: string) => page.getByRole('tab', { name }).click();
 const table = () => page.locator('.cut-table tbody tr').allInnerTexts();
 
@@ -35,7 +37,7 @@ async function find(text: string): Promise<void> {
 }
 
 async function savedSvg(): Promise<string> {
-  await page.getByRole('button', { name: 'Export…' }).click();
+  await page.keyboard.press('Shift+E');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'SVG' }).click()]);
   return readFileSync(await download.path(), 'utf8');
 }
@@ -65,12 +67,13 @@ it('keys find an event and follow its causes, and a screen reader hears each', a
 
 it('the selection stays in real time, without a name, and on the way to the timeline and back', async () => {
   await page.keyboard.press('Shift+R');
-  await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
+  await page.locator('[aria-pressed=true]', { hasText: 'Time' }).waitFor();
   await openTab('Messages');
   await page.getByRole('checkbox', { name: 'heartbeat' }).uncheck();
   await openTab('Events');
   await expect.poll(table, patient).toEqual(['a\t1\tleader\t1', 'b\t4\tcandidate\t2', '<i>c</i>\t3\tfollower\t1']);
   await page.keyboard.press('t');
+  await page.keyboard.press('v');
   await page.locator('[data-page=selection]:visible', { hasText: 'election.mjs:9' }).waitFor();
   await page.keyboard.press('t');
   expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
@@ -87,8 +90,9 @@ it('a link opens the same view: its axis, its hidden names and its selection', a
   const link = await page.title();
   await page.goto('about:blank');
   await page.goto(link);
+  await openDetails();
   await headline().toBe('a came back');
-  await page.locator('[aria-pressed=true]', { hasText: 'Real time' }).waitFor();
+  await page.locator('[aria-pressed=true]', { hasText: 'Time' }).waitFor();
   await openTab('Messages');
   expect(await page.getByRole('checkbox', { name: 'heartbeat' }).isChecked()).toBe(false);
   await openTab('Events');
@@ -140,7 +144,7 @@ it('a wheel that counts in pages pans by more than a few pixels', async () => {
 });
 
 async function changePanel(): Promise<void> {
-  const toggle = page.locator('[aria-pressed]', { hasText: 'Logical time' });
+  const toggle = page.locator('[aria-pressed]', { hasText: 'Steps' });
   const before = await toggle.getAttribute('aria-pressed');
   await page.keyboard.press('Shift+R');
   await expect.poll(() => toggle.getAttribute('aria-pressed'), patient).not.toBe(before);
@@ -226,7 +230,7 @@ if (isThorough)
     const texts = JSON.parse(readFileSync(`l10n/bundle.l10n.${language}.json`, 'utf8'));
     const translated = await openRunPage(fixture, readRecordedRun(trace), { language, texts });
     await translated.setViewportSize({ width: 360, height: 640 });
-    await translated.getByRole('button', { name: texts['Logical time'] }).waitFor();
+    await translated.getByRole('button', { name: texts['Steps'] }).waitFor();
     const ends = await translated.locator('.messages button').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().right));
     expect(Math.max(...ends)).toBeLessThanOrEqual(360);
   });

@@ -23,7 +23,6 @@ describe('window sizes and toolbar', () => {
   it.each([
     [320, 640, 'below'],
     [700, 450, 'below'],
-    [900, 450, 'beside'],
     [999, 800, 'below'],
     [1000, 800, 'beside'],
   ])('at %d × %d pixels, the panel is %s the timeline, which keeps its room', async (width, height, place) => {

@@ -119,7 +119,7 @@ it('a selected area of a large run has its own swim-lanes, and undo leaves them'
   await large.mouse.down();
   await large.mouse.move(lanes.x + lanes.width * 0.6, row.y + 6, { steps: 2 });
   await large.mouse.up();
-  await large.locator('.corner').getByRole('button', { name: 'Swim-lanes' }).click();
+  await large.locator('.views').getByRole('button', { name: 'Lanes' }).click();
   await waitForPaint(large);
   const calls = await large.locator('.swim-lanes .labels [data-kind=tasks] .name').allTextContents();
   expect(new Set(calls.map((name) => name.split(/\W/)[0]))).toEqual(new Set(['fetchPage']));

@@ -107,7 +107,7 @@ it('hands the choice of a view over at once, because the page may be closed next
   await openRun('words');
   await press('Messages');
   await shown('.messages');
-  const handedOver = await page.getByRole('button', { name: 'Timeline', exact: true }).evaluate((button: HTMLElement) => {
+  const handedOver = await page.getByRole('button', { name: 'Lanes', exact: true }).evaluate((button: HTMLElement) => {
     const [send, sent] = [globalThis.toExtension, []];
     globalThis.toExtension = (text) => sent.push(text) && send(text);
     button.click();

@@ -65,19 +65,25 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       const selected = { step: selectedStep, messages: selectedMessages };
       const taken = scale.picture ? paintSteps(sceneContext, scale.picture, selected, scale, theme) : [];
       if (tile === null) return taken;
-      const labels = scale.picture ? [] : drawTile(sceneContext, tile, scene, scale, theme);
+      const texts = scale.picture ? { labels: [], names: taken } : drawTile(sceneContext, tile, scene, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));
-      tags = labels;
-      return taken;
+      tags = texts.labels;
+      return texts.names;
     },
     drawFocus: (data, scale, theme) => drawFocus(focusContext, data, scale, theme, tags),
   };
 }
 
-/** Returns the names of marks and measures that it has drawn. */
-function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): readonly Tag[] {
+interface DrawnTexts {
+  /** The names of marks and measures. */
+  readonly labels: readonly Tag[];
+  /** The room of the names on the strips of threads. */
+  readonly names: readonly Box[];
+}
+
+function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): DrawnTexts {
   const { background, selectedMessages } = scene;
-  if (scale.folds) return drawSwimLanes(ctx, tile, selectedMessages, scale, theme);
+  if (scale.folds) return { labels: drawSwimLanes(ctx, tile, selectedMessages, scale, theme), names: [] };
   const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
   // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
   if (!areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);
@@ -85,7 +91,7 @@ function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale
   if (areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);
   drawLifeLines(ctx, tile, scale, theme);
   const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
-  drawThreadColumns(ctx, { ...tile, threads }, scale, theme);
+  const names = drawThreadColumns(ctx, { ...tile, threads }, scale, theme);
   drawCounters(ctx, tile, scale, theme);
   drawCounterScales(ctx, background.rows, scale, theme);
   drawCharts(ctx, tile, scale, theme);
@@ -100,7 +106,7 @@ function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale
   drawMatches(ctx, tile, scale, theme);
   const matching = new Set(tile.matchingMessages);
   if (matching.size <= maxMatchingLines) drawSelectedMessages(ctx, messages, matching, theme);
-  return labels;
+  return { labels, names };
 }
 
 export function context2d(canvas: HTMLCanvasElement, settings: CanvasRenderingContext2DSettings): CanvasRenderingContext2D {

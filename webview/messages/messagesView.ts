@@ -80,7 +80,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();
-    if (now.focus !== before.focus) details.showSummary([element('span', {}, focusText(now.focus))]);
+    if (now.diagram !== before.diagram || now.focus !== before.focus) details.showSummary([element('span', {}, focusText(now.focus))]);
     if (now.focus === null || (now.focus.event === before.focus?.event && now.focus.title === before.focus.title)) return;
     canvas.scrollToRow(now, now.focus.row);
     context.announcer.announce(focusText(now.focus));
@@ -108,7 +108,7 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
 }
 
 function focusText(focus: DiagramFocus | null): string {
-  return focus === null ? '' : [`${focus.title}.`, ...focus.sentences].join(' ');
+  return focus === null ? t('Nothing selected') : [`${focus.title}.`, ...focus.sentences].join(' ');
 }
 
 /** The tab Events has the selected event or else the story of the run, and the tab Messages has the names and values. */

@@ -3,7 +3,7 @@
 import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import type { Theme } from '../../theme/theme.ts';
-import { barHeightOf, barTopOf, type Scale } from '../scale.ts';
+import { barHeightOf, barTopOf, type Scale, visibleRowRange } from '../scale.ts';
 import { setFont } from '../text.ts';
 import { slowPaths, type VisibleMessages } from './drawMessages.ts';
 import type { MessagePath } from './messagePaths.ts';
@@ -28,13 +28,23 @@ export function drawMessageLabels(
     if (text === undefined) continue;
     const places = placesBeside(path, { text, width: tagWidth(ctx, text) }, messages, scale);
     const [best] = places
-      .filter((place) => fitsAmong(place, tags, scale))
+      .filter((place) => fitsAmong(place, tags, scale) && !coversStrip(place, scale))
       .map((tag) => ({ tag, covered: coveredLines(tag, messages) }))
       .sort((a, b) => a.covered - b.covered);
     if (best === undefined) continue;
     tags.push(best.tag);
     drawTag(ctx, best.tag, theme.foreground, theme);
   }
+}
+
+/** The gaps between the strips of a low view have no room for a label. */
+function coversStrip({ top }: Tag, scale: Scale): boolean {
+  const { first, end } = visibleRowRange(scale);
+  for (let row = first; row < end; row++) {
+    const overlap = Math.min(top + tagHeight, bottomOf(scale, row)) - Math.max(top, barTopOf(scale, row));
+    if (scale.rows[row].kind === 'thread' && overlap > 1) return true;
+  }
+  return false;
 }
 
 function coveredLines({ left, top, width }: Tag, { paths }: VisibleMessages): number {

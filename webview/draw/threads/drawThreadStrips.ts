@@ -1,23 +1,19 @@
 // Draws the strips of threads: a tint while the thread exists, and in each pixel a column as high as the share of time it ran.
 // The time in which it was blocked in a call is stacked on that, and then its wait for a CPU.
 
+import type { Box } from '../../../src/layout/diagram/shapes.ts';
 import type { Tile } from '../../../src/layout/geometry.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
-import type { Interval, ShareColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
+import type { ShareColumns, ThreadStrip } from '../../../src/layout/threads/threadGeometry.ts';
 import { countBefore } from '../../../src/model/columns/binarySearch.ts';
 import type { Theme } from '../../theme/theme.ts';
 import { type ColumnLayer, fillColumns } from '../fillColumns.ts';
 import { barHeightOf, barTopOf, isRowVisible, type Scale, xOf } from '../scale.ts';
-import { fitText, setFont, textWidth } from '../text.ts';
+import { drawStripNames, pixelsOf } from './drawStripNames.ts';
 
 /** So that the shortest slice is still visible. */
 const minColumnHeight = 2;
 const minSolidWidth = 3;
-/** The first few letters of a name say nothing. */
-const minShortenedWidth = 56;
-const textPadding = 5;
-/** Keeps a name readable on the patterns of states. */
-const haloWidth = 4;
 
 /** By pixel. Shared by all strips, because allocating them takes longer than filling them. */
 interface Buffers {
@@ -34,27 +30,24 @@ export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, scree
   for (const strip of tile.threads) if (isRowVisible(scale, strip.row)) drawLives(ctx, strip, scale, theme);
 }
 
-export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): void {
+/** Returns the room of the names on the strips. */
+export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): readonly Box[] {
   const scale = scaleOf(tile, screen);
   const pixels = Math.ceil(scale.width);
   const [shares, ...stateShares] = Array.from({ length: 5 }, () => new Float32Array(pixels));
   const [busy, user, ...stateHeights] = Array.from({ length: 6 }, () => new Uint8Array(pixels));
   const buffers = { shares, busy, user, stateShares, stateHeights };
+  const names: Box[] = [];
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
     drawColumns(ctx, strip, buffers, scale, theme);
-    drawNames(ctx, strip, buffers.busy, scale, theme);
+    names.push(...drawStripNames(ctx, strip, { solid: busy, marks: tile.marks }, scale, theme));
   }
+  return names;
 }
 
 function scaleOf(tile: Tile, screen: Scale): Scale {
   return { ...screen, fromNs: screen.fromNs - tile.originNs, scrollTop: Math.round(screen.scrollTop) };
-}
-
-/** Ends just outside of the canvas, so that no edge appears where an interval continues. */
-function pixelsOf({ from, to }: Interval, scale: Scale): readonly [left: number, width: number] {
-  const left = Math.max(-1, Math.round(xOf(scale, from)));
-  return [left, Math.min(scale.width + 1, Math.round(xOf(scale, to))) - left];
 }
 
 function drawLives(ctx: CanvasRenderingContext2D, { row, hue, lives }: ThreadStrip, scale: Scale, theme: Theme): void {
@@ -156,34 +149,4 @@ function heightsOfStates({ row, states }: ThreadStrip, { stateShares, stateHeigh
 /** In a pixel that has states, code is only as high as the thread has really run. */
 function limitHeights(heights: Uint8Array, running: Uint8Array, allStates: Uint8Array): void {
   for (let x = 0; x < heights.length; x++) if (allStates[x] > 0 && heights[x] > running[x]) heights[x] = running[x];
-}
-
-/** `solid`: by pixel, the height of the running code. */
-function drawNames(ctx: CanvasRenderingContext2D, strip: ThreadStrip, solid: Uint8Array, scale: Scale, theme: Theme): void {
-  const [top, height] = [barTopOf(scale, strip.row), barHeightOf(scale, strip.row)];
-  if (strip.labels.length === 0) return;
-  setFont(ctx, `600 12px ${theme.font}`);
-  ctx.textBaseline = 'middle';
-  for (const label of strip.labels) {
-    const [left, width] = pixelsOf(label, scale);
-    const room = width - 2 * textPadding;
-    if (room <= 0) continue;
-    const colors = theme.hues[label.isUserCode ? strip.hue : grayHue];
-    // Separates the slice from the next one.
-    ctx.fillStyle = colors.calling;
-    ctx.fillRect(left + width - 1, top, 1, height);
-    const whole = label.texts.find((text) => textWidth(ctx, text) <= room);
-    const text = whole ?? (room < minShortenedWidth ? '' : fitText(ctx, label.texts.at(-1)!, room));
-    if (text === '') continue;
-    const textLeft = left + textPadding + 1;
-    const isOnFill = solid
-      .subarray(Math.max(0, textLeft), textLeft + textWidth(ctx, text))
-      .every((each) => each >= height - minColumnHeight);
-    ctx.strokeStyle = colors.idle;
-    ctx.lineWidth = haloWidth;
-    ctx.lineJoin = 'round';
-    if (!isOnFill) ctx.strokeText(text, textLeft, top + height / 2 + 0.5);
-    ctx.fillStyle = isOnFill ? colors.text : theme.foreground;
-    ctx.fillText(text, textLeft, top + height / 2 + 0.5);
-  }
 }

@@ -8,6 +8,7 @@ import { isSlim, type Scale, timeAt, visibleRowRange, yOf } from '../../draw/sca
 import { runsInTime } from '../../draw/visibleRuns.ts';
 import { selectedRowOf, type ViewState } from '../../state/viewState.ts';
 import { createItem, type LabelActions, showFacts } from './labelItem.ts';
+import { shortenName } from './shortenName.ts';
 
 export type { LabelActions };
 
@@ -81,6 +82,7 @@ function place(item: HTMLElement, rows: readonly Row[], at: number, scale: Scale
   item.classList.toggle('stuck', scale.stuck?.has(at) === true);
   item.classList.toggle('slim', isSlim(rows[at]));
   showFacts(item, rows[at]);
+  shortenName(item, rows, at);
 }
 
 /** In row order, which is also the reading order of screen readers. Doesn't move the items that stay. */

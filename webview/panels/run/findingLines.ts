@@ -50,7 +50,12 @@ function findingLine(finding: NumberedFinding, isCurrent: boolean, actions: Stor
   const { id, location } = finding;
   const message = translateText(finding.message);
   const suggestion = finding.suggestion ? translateText(finding.suggestion) : '';
-  const attributes = { class: 'link covering', 'data-key': id, 'aria-label': findingText(finding), title: `${message}\n${suggestion}`.trim() };
+  const attributes = {
+    class: 'link covering',
+    'data-key': id,
+    'aria-label': findingText(finding),
+    title: `${message}\n${suggestion}`.trim(),
+  };
   return element(
     'li',
     { 'aria-current': isCurrent && 'true' },
