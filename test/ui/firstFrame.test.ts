@@ -64,7 +64,7 @@ async function middleOf(page: Page, name: string): Promise<number> {
 
 it.each(
   byEffort(
-    [[760, 520]],
+    [[700, 520]],
     [
       [760, 520],
       [1400, 860],

@@ -85,7 +85,7 @@ it('the selection stays in real time, without a name, and on the way to the time
 
 it('a link opens the same view: its axis, its hidden names and its selection', async () => {
   await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: async (title: string) => Object.assign(document, { title }) }));
-  await page.getByRole('button', { name: 'Export…' }).click();
+  await page.keyboard.press('Shift+E');
   await page.getByRole('button', { name: /link/i }).click();
   const link = await page.title();
   await page.goto('about:blank');
@@ -204,7 +204,7 @@ it('a paragraph of the panel does not continue in another column', async () => {
 });
 
 it('PNG saves the picture', async () => {
-  await page.getByRole('button', { name: 'Export…' }).click();
+  await page.keyboard.press('Shift+E');
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'PNG' }).click()]);
   expect(readFileSync(await download.path(), 'latin1').slice(1, 4)).toBe('PNG');
 });

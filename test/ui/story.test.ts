@@ -14,7 +14,7 @@ let pageErrors: readonly string[];
 beforeAll(async () => {
   fixture = await createUiFixture();
   ({ page, pageErrors } = await fixture.openSample());
-  await page.getByRole('heading', { name: /went into/ }).waitFor();
+  await page.locator('.page-heading', { hasText: /^2 findings.*went into/ }).waitFor();
 });
 afterEach(async () => {
   await page.locator('.timeline').press('Escape');

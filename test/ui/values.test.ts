@@ -133,7 +133,7 @@ describe('the page of a trace with values', () => {
 
   it('says that it holds values, and has no tick for "No findings"', async () => {
     expect(await page.locator('.holds-values').isVisible()).toBe(true);
-    expect(await page.getByRole('region', { name: 'Findings' }).locator('p').first().innerText()).toMatch(/^No problems found/);
+    expect(await page.locator('[data-page=run] .headline').innerText()).toMatch(/^No problems found/);
   });
 
   it('warns that a copy of the page has the values', async () => {

@@ -63,7 +63,8 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   expect((await w.answer('Select what to record')).items.filter(({ picked }) => picked)).toMatchObject([{ label: 'Variables' }]);
   await press('Find a Failure');
   await w.answer('may come from another machine');
-  await press('Compare…');
+  await press('More');
+  await page.locator('.menu [data-command=compare]').click();
   await w.answer('Select the run to compare with');
   await page.locator('.timeline').press('Shift+M');
   const field = page.getByRole('textbox', { name: 'Note' });
@@ -73,7 +74,8 @@ it('has buttons that run again, compare and export, and saves its notes in the e
   await w.execute('exportTrace');
   await press('Other formats…');
   await w.answer('Select the export format');
-  await press('Export…');
+  await press('More');
+  await page.locator('.menu [data-command=share]').click();
   await page.getByRole('button', { name: 'Save HTML file' }).click();
   await w.answer('words.html');
 });

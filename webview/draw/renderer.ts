@@ -21,7 +21,7 @@ import { drawMessageLabels } from './threads/drawMessageLabels.ts';
 import { areSparse, drawLifeLines, drawMessages, drawSelectedMessages } from './threads/drawMessages.ts';
 import { drawThreadColumns, drawThreadTints } from './threads/drawThreadStrips.ts';
 import { messagePaths } from './threads/messagePaths.ts';
-import type { Tag } from './threads/tags.ts';
+import { type Tag, tagHeight } from './threads/tags.ts';
 
 /** More strong lines would hide the threads. */
 const maxMatchingLines = 40;
@@ -77,13 +77,16 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
 interface DrawnTexts {
   /** The names of marks and measures. */
   readonly labels: readonly Tag[];
-  /** The room of the names on the strips of threads. */
+  /** The room of the texts that flags must leave free. */
   readonly names: readonly Box[];
 }
 
 function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale: Scale, theme: Theme): DrawnTexts {
   const { background, selectedMessages } = scene;
-  if (scale.folds) return { labels: drawSwimLanes(ctx, tile, selectedMessages, scale, theme), names: [] };
+  if (scale.folds) {
+    const captions = drawSwimLanes(ctx, tile, selectedMessages, scale, theme);
+    return { labels: captions, names: captions.map(({ left, top, width }) => ({ x: left, y: top, width, height: tagHeight })) };
+  }
   const messages = { lines: scene.hasChain ? { ...tile.messages, labels: [] } : tile.messages, paths: messagePaths(tile, scale) };
   // A few lines cross idle threads, so that their receivers are clear. Many would look like work.
   if (!areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);

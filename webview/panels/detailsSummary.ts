@@ -4,6 +4,7 @@ import { type SourceLocation, shortLocation } from '../../src/model/trace/source
 import type { RunStory } from '../../src/protocol/runStory.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
+import { withoutShownFinding } from '../state/currentFinding.ts';
 import { currentStepOf } from '../state/currentStep.ts';
 import { pictureOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
@@ -20,7 +21,8 @@ export function detailsSummary(state: ViewState, links: LinkActions, showOutput:
   const step = detail === null ? -1 : currentStepOf(state);
   if (picture !== undefined && step >= 0) return line(picture.steps[step].location, stepText(picture, step));
   if (detail !== null) {
-    const lead = detail.lead.length === 0 ? [] : [' · ', ...phraseNodes(detail.lead[0], links)];
+    const [sentence] = withoutShownFinding(detail, state).lead;
+    const lead = sentence === undefined ? [] : [' · ', ...phraseNodes(sentence, links)];
     return line(detail.source, detail.title, ...lead);
   }
   if (state.range !== null) return line(null, t('Selected area'));

@@ -6,7 +6,7 @@ import { captureArrangement, inheritedMessages } from '../../../webview/start/ar
 const viewOf = (title: string, arrangement?: object) => ({
   context: { host: { arrangement }, navigation: { canRestore: () => false } },
   frame: { element: { style: {} } },
-  panels: { side: { element: { hasAttribute: () => false } } },
+  panels: { side: { bar: { capture: () => ({ wideAndLow: false, other: true }) } } },
   trace: { overview: { title } },
 });
 
