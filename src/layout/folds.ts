@@ -7,8 +7,11 @@ import type { Nanoseconds } from '../model/units.ts';
 import { spanOf, type TimeWindow, wholeRun } from './timeWindow.ts';
 
 export interface Fold extends TimeWindow {
-  /** The margins of a run and the columns of logical time are `undrawn`. */
-  readonly kind: 'starting' | 'waiting' | 'undrawn';
+  /**
+   * A `pause` is between requests or tests, and a running server is `idle` after its last request.
+   * The margins of a run and the columns of logical time are `undrawn`.
+   */
+  readonly kind: 'starting' | 'waiting' | 'pause' | 'idle' | 'undrawn';
   /** Its length in folded time. */
   readonly shownNs: Nanoseconds;
 }

@@ -3,6 +3,7 @@
 import type { LaneIndex, SpanIndex, TaskIndex } from '../model/trace/indexes.ts';
 import type { CssPixels, Nanoseconds } from '../model/units.ts';
 import type { ArrowLines, MessageLines, ThreadLines, ThreadStrip } from './threads/threadGeometry.ts';
+import type { TimeWindow } from './timeWindow.ts';
 
 /** A row of the timeline. Concurrent calls of a function take several thin rows, its tracks, which share the label of the first. */
 export interface Row {
@@ -50,6 +51,19 @@ export interface Row {
   readonly item?: RowItem;
   /** In the swim-lanes: the `itemKey` of each call on the row. */
   readonly callKeys?: readonly number[];
+  /** On the lane of a request or test: its status, such as `404`. */
+  readonly result?: { readonly text: string; readonly isFailure: boolean };
+  readonly caption?: RowCaption;
+}
+
+/** What matters about a request or test. `text` can be empty. */
+export interface RowCaption {
+  readonly text: string;
+  readonly bar: TimeWindow;
+  /** The part of the bar that the text is about. */
+  readonly part?: TimeWindow;
+  /** Set if it may have arrived from this time on, while its thread could not read it. */
+  readonly unreadFromNs?: Nanoseconds;
 }
 
 export type RowItem = { readonly kind: 'task'; readonly index: TaskIndex } | { readonly kind: 'span'; readonly index: SpanIndex };

@@ -39,12 +39,13 @@ export function layoutTile(index: TraceIndex, layout: RowLayout, request: TileRe
 
 function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, matches?: Highlights): Tile {
   const window = windowOf(layout, request);
+  const swimLanes = layout.own?.swimLanes;
   const names = new TileNames();
   const slices = new SliceColumns(window);
   const strips = new StripColumns(window);
   const waits = new WaitColumns(window);
   // Beside a long fold, a pixel is far less than the window divided by any number of columns. Such a run has few slices.
-  const fine = layout.own?.swimLanes?.folds.length ? { ...window, stepNs: Math.max(1, request.nsPerPixel) } : window;
+  const fine = swimLanes?.folds.length ? { ...window, stepNs: Math.max(1, request.nsPerPixel) } : window;
   for (let row = window.firstRow; row < window.endRow; row++) {
     const { lane, rowInGroup, hue, task } = layout.rows[row];
     const isLastOfLane = layout.rows[row + 1]?.lane !== lane;
@@ -64,11 +65,9 @@ function gatherTile(index: TraceIndex, layout: RowLayout, request: TileRequest, 
     strips: strips.take(),
     waits: shownWaits,
     waitLabels: labelWaits(index.trace, layout, fine, shownWaits),
-    ...(layout.own?.swimLanes && {
-      runLabels: labelRuns(index.trace, layout, fine, shown),
-      wakeUps: gatherWakeUps(index.trace, layout.own, window),
-    }),
-    spans: gatherSpans(index, layout, window, names),
+    ...(swimLanes && { runLabels: labelRuns(index.trace, layout, fine, shown) }),
+    ...(swimLanes && !swimLanes.activities && { wakeUps: gatherWakeUps(index.trace, layout.own!, window) }),
+    spans: gatherSpans(index, layout, fine, names),
     threads: gatherThreadStrips(index, layout, window),
     messages,
     lifeLines: gatherLifeLines(index, layout, window),
@@ -83,8 +82,10 @@ function windowOf(layout: RowLayout, request: TileRequest): TileWindow {
   const step = request.nsPerPixel > 0 ? request.nsPerPixel : Number.MIN_VALUE;
   const width = Math.max(step, request.toNs - request.fromNs);
   const clampRow = (row: number): number => Math.max(0, Math.min(layout.rows.length, Math.floor(row)));
+  // Offsets are most precise near the origin. After hours of folded pauses, the latest requests need that.
+  const latestNs = layout.own?.swimLanes?.activities && layout.rows.findLast(({ caption }) => caption)?.caption?.bar.fromNs;
   return {
-    originNs: request.fromNs,
+    originNs: latestNs === undefined ? request.fromNs : Math.max(request.fromNs, Math.min(request.fromNs + width, latestNs)),
     fromNs: request.fromNs,
     toNs: request.fromNs + width,
     stepNs: Math.max(step, width / maxColumns) as Nanoseconds,

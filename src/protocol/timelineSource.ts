@@ -38,7 +38,6 @@ import { type Bookmark, isBookmark, type RowsBookmark } from './bookmark.ts';
 import type { Causes, OutlinePage, PairOrder } from './causes.ts';
 import type { BreakpointOffer } from './debugMessages.ts';
 import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOptions, isFocusTarget } from './diagramFocus.ts';
-import type { RunTraits } from './firstView.ts';
 import type { LeftList } from './leftList.ts';
 import { isLocation } from './location.ts';
 import { type ComputedSummary, isProfileSubject, type ProfileSubject } from './profile.ts';
@@ -165,6 +164,7 @@ const isRowOptions: Check<RowOptions> = shape({
   showsClocks: optional(isBoolean),
   axis: optional(oneOf(['auto', 'logical', 'real'] as const)),
   showsRepetitions: optional(isBoolean),
+  isHeld: optional(isBoolean),
 });
 
 export const isRowsBookmark: Check<RowsBookmark> = shape({ options: isRowOptions, lanes: listOf(text()), subject: optional(isBookmark) });
@@ -222,7 +222,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   ],
 };
 
-export interface Overview extends Pick<RunTraits, 'hasActivities' | 'opensInMessages'> {
+export interface Overview {
   readonly title: string;
   readonly startedAt: string;
   readonly level: TraceLevel;
@@ -251,6 +251,9 @@ export interface Overview extends Pick<RunTraits, 'hasActivities' | 'opensInMess
   readonly fields?: TraceFields;
   /** Set if the run was recorded with `--variables`. `none`: the loaded part has no values all the same. */
   readonly values?: 'recorded' | 'none';
+  /** These two are traits of the run for `firstViewOf`. */
+  readonly hasActivities?: true;
+  readonly opensInMessages?: true;
   /** Set if the program has declared `title`. `range`: the first call of the function on which it wants the timeline to open. */
   readonly declared?: { readonly command: string; readonly range: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null };
   /** Set if `title` names the tests of this command. */
@@ -291,6 +294,8 @@ export interface Minimap {
   readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
   /** Where the window of a new view begins: after loading if that takes much of the run, otherwise at 0. */
   readonly workStartNs: Nanoseconds;
+  /** When user code last ran, or a request last ended. Absent if the run has ended, or that is unknown. */
+  readonly lastActiveNs?: Nanoseconds;
 }
 
 /** A line in an editor. */

@@ -12,6 +12,7 @@ import { divideRun, excerptOf, maxLoadedRecords } from '../model/trace/excerpt.t
 import type { Area } from '../protocol/statistics.ts';
 import type { Selection, TimelineSource } from '../protocol/timelineSource.ts';
 import { replay } from '../replay/replay.ts';
+import { locateInRows } from './activities/locateInActivities.ts';
 import { bookmarkOf, bookmarkRows, findBookmark, findRows } from './bookmarks.ts';
 import { breakpointOffers } from './breakpointOffers.ts';
 import { causesOf } from './causes/causesOf.ts';
@@ -24,7 +25,6 @@ import { createDiagramSource } from './diagram/diagramSource.ts';
 import { findBySource } from './findBySource.ts';
 import type { Findings } from './findings.ts';
 import { firstTileOf } from './firstAnswers.ts';
-import { locateSelection } from './locate.ts';
 import { minimapOf } from './minimap.ts';
 import { neighborOf } from './neighbor.ts';
 import type { OpenTrace } from './openTrace.ts';
@@ -97,7 +97,7 @@ export function createTimelineSource(
     causes: async (selection) => causesOf(current(), checked(selection)),
     order: async (a, b) => orderOfPair(current(), checked(a), checked(b)),
     outline: async (parent, fromNs, skipped) => outlineOf(current().index, parent && checked(parent), fromNs, skipped),
-    locate: async (selection) => locateSelection(current().index, layout(), checked(selection)),
+    locate: async (selection) => locateInRows(current().index, layout(), checked(selection)),
     neighbor: async (selection, direction) => neighborOf(current().index, checked(selection), direction),
     siteTimings: async () => siteTimings(current().index.trace),
     search: async (query, limit) => current().search(query).list(current().index, limit),

@@ -1,5 +1,6 @@
 // Computes the first answers of a run in advance, for windows of any size.
 
+import { foldWindow, withMargins } from '../layout/folds.ts';
 import type { Tile } from '../layout/geometry.ts';
 import type { RowLayout, ViewHeight } from '../layout/rows/rowLayout.ts';
 import { layoutRows, newViewOptions } from '../layout/rows.ts';
@@ -51,6 +52,14 @@ export function firstTileOf(index: TraceIndex, origin: TraceOrigin, layout: RowL
   const { viewHeight } = layout.options;
   const { width, height } = tileSizes[viewHeight ?? 'normal'];
   const window = firstWindow(overviewOf(index.trace, origin), viewStartOf(index));
-  const endRow = layout.rows.findLastIndex(({ y }) => y <= height) + 1;
-  return layoutTile(index, layout, { ...window, firstRow: 0, endRow, nsPerPixel: spanOf(window) / width });
+  const { rows, own } = layout;
+  // The latest requests are at the end of their list.
+  const top = own?.swimLanes?.activities?.kind === 'request' ? (rows.at(-1)?.y ?? 0) - height : 0;
+  const firstRow = Math.max(
+    0,
+    rows.findIndex(({ y }) => y >= top),
+  );
+  const endRow = rows.findLastIndex(({ y }) => y <= top + height) + 1;
+  const shown = own?.swimLanes?.activities ? foldWindow(withMargins(own.swimLanes.folds, own.swimLanes.durationNs), window) : window;
+  return layoutTile(index, layout, { ...window, firstRow, endRow, nsPerPixel: spanOf(shown) / width });
 }

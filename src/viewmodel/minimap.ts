@@ -7,11 +7,27 @@ import type { Trace } from '../model/trace/trace.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { isUserCall } from '../model/userCode.ts';
 import type { Minimap } from '../protocol/timelineSource.ts';
+import { traitsOf } from './runTraits.ts';
 import { rowsOfSmallRun } from './swimLanes/swimLaneRows.ts';
 
 /** O(columns × threads × log slices). */
 export function minimapOf(index: TraceIndex, columns: number): Minimap {
-  return { series: busyByProcess(index, columns), workStartNs: viewStartOf(index) };
+  const lastActiveNs = index.trace.header.ended === null ? lastActivityOf(index) : 0;
+  return { series: busyByProcess(index, columns), workStartNs: viewStartOf(index), ...(lastActiveNs > 0 && { lastActiveNs }) };
+}
+
+/** Of slices and of spans. Each update of a live trace waits for this search. */
+const maxSearched = 5000;
+
+/** 0 if the last rows of the trace have none. What has not ended is active now. */
+function lastActivityOf(index: TraceIndex): Nanoseconds {
+  const { slices, spans, tasks, header } = index.trace;
+  let lastNs = 0;
+  for (let slice = Math.max(0, slices.count - maxSearched); slice < slices.count; slice++)
+    if (index.isUserLane[tasks.lane[slices.task[slice]]] === 1) lastNs = Math.max(lastNs, slices.endNs.at(slice) || header.durationNs);
+  for (let span = Math.max(0, spans.count - maxSearched); span < spans.count; span++)
+    if (spans.lane[span] >= 0) lastNs = Math.max(lastNs, spans.endNs.at(span) || spans.startNs.at(span));
+  return lastNs;
 }
 
 /** The average number of running threads of each process, in each of `columns` equal parts of the run; 0 in parts that are not loaded. */
@@ -45,8 +61,9 @@ export function workStartOf(trace: Trace): Nanoseconds {
   return startNs >= durationNs * minLoading && startNs <= durationNs * maxLoading ? startNs : 0;
 }
 
-/** Like {@link workStartOf}, but a small run begins with the fold of its start, or else with its first lane. */
+/** Like {@link workStartOf}, but lanes begin with the fold of the start, or else with the first lane. */
 export function viewStartOf(index: TraceIndex): Nanoseconds {
+  if (traitsOf(index.trace).hasActivities) return 0;
   if (rowsOfSmallRun(index)?.swimLanes?.folds[0]?.fromNs === 0) return 0;
   const starts = rowsOfSmallRun(index)?.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.fromNs] : [])) ?? [];
   return starts.length > 0 ? Math.min(...starts) : workStartOf(index.trace);

@@ -1,12 +1,29 @@
 // Finds the traits of a run from which its first view follows.
 
 import { openingOf } from '../analysis/declared.ts';
-import { hasTests, opensInMessages } from '../analysis/nodes/aboutMessages.ts';
+import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import type { Trace } from '../model/trace/trace.ts';
-import type { RunTraits } from '../protocol/firstView.ts';
+import type { Overview } from '../protocol/timelineSource.ts';
+import { countActivities } from './table/tableSpans.ts';
 
-/** A program that has declared its view gets that one. */
-export function traitsOf(trace: Trace): Pick<RunTraits, 'hasActivities' | 'opensInMessages'> {
-  const hasActivities = !openingOf(trace)?.view && hasTests(trace);
+/** O(spans + messages). A program that has declared its view gets that one. */
+export const traitsOf: (trace: Trace) => Pick<Overview, 'hasActivities' | 'opensInMessages'> = oncePerTrace((trace) => {
+  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || hasRequestsFromOutside(trace));
   return { ...(hasActivities && { hasActivities }), ...(opensInMessages(trace) && { opensInMessages: true }) };
+});
+
+/** Whether a client that is not traced has sent one. A trace of another tool does not tell. */
+function hasRequestsFromOutside({ header, spans, messages }: Trace): boolean {
+  const { request, outgoing } = countActivities(spans);
+  if (request === 0 || header.imported !== undefined) return false;
+  let hasTracedClient = outgoing > 0;
+  for (let message = 0; message < messages.count; message++) {
+    const isReceivedRequest = messages.route[message] !== 0 && messages.status[message] === 0 && messages.receive[message] >= 0;
+    if (!isReceivedRequest) continue;
+    if (messages.send[message] < 0) return true;
+    hasTracedClient = true;
+  }
+  // Level watch leaves out messages.
+  return !hasTracedClient;
 }

@@ -63,9 +63,9 @@ function placeNow(line: HTMLElement, state: DebugState | null, view: ViewState, 
   line.style.left = `${fraction * 100}%`;
 }
 
-function resumeFollowing({ live, trace, context: { navigation, ownLanes, onError } }: ViewParts): void {
+function resumeFollowing({ live, trace, context: { store, navigation, ownLanes, onError } }: ViewParts): void {
   ownLanes.showStop(null).catch(onError);
-  if (!live.following.isActive) live.toggleFollowing(navigation, navigation.bounds, trace);
+  if (!live.following.isActive) live.toggleFollowing(navigation, { ...store.get(), window: navigation.bounds }, trace);
 }
 
 async function offerBreakpoints({ source, store, announcer }: ViewContext, post: Post): Promise<void> {

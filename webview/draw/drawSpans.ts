@@ -93,7 +93,7 @@ function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height,
   ctx.globalAlpha = 0.35;
   ctx.fillRect(left, top, width, height);
   ctx.globalAlpha = 1;
-  if (width < minNamedWidth || height < minNamedHeight) return;
+  if (width < minNamedWidth || height < minNamedHeight || name === '') return;
   setFont(ctx, `11px ${theme.font}`);
   ctx.textBaseline = 'middle';
   ctx.fillStyle = theme.foreground;

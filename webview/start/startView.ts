@@ -81,7 +81,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
   const area = createTimelineArea(context, () => frames.request(painter.paintScene));
   const panels = createViewPanels(context, area, theme, {
     tools,
-    toggleFollow: () => live.toggleFollowing(navigation, store.get().window, trace),
+    toggleFollow: () => live.toggleFollowing(navigation, store.get(), trace),
     togglePause: () => live.updates?.togglePause(),
   });
   const corner = createCorner(context, panels);
@@ -99,6 +99,7 @@ function buildView(root: HTMLElement, source: TimelineSource, host: ViewHost, to
     if (now.window !== before.window) loadVisibleExcerpt();
     if (now.rowOptions !== before.rowOptions) frame.element.classList.toggle('own-lanes', now.rowOptions.subject !== undefined);
     if (now.swimLanes !== before.swimLanes) frame.element.classList.toggle('swim-lanes', now.swimLanes !== null);
+    if (now.swimLanes !== before.swimLanes) frame.element.classList.toggle('activity-lanes', now.swimLanes?.activities !== undefined);
     if (now.story !== before.story) panels.status.showStory(now.story);
     if (now.story !== before.story || now.highlightedAction !== before.highlightedAction) painter.paintMinimap();
     frames.request(onlyPointerMoved(now, before) ? painter.paintPointerLayer : painter.paintScene);

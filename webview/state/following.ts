@@ -1,5 +1,7 @@
-// Follows a live trace: keeps the latest events at the right edge until the user navigates elsewhere.
+// Follows a live trace: keeps the last activity near the right edge until the user navigates elsewhere.
 
+import { foldWindow } from '../../src/layout/folds.ts';
+import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import { fitInterval, spanOf, type TimeWindow, wholeRun, windowFrom } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { TraceChange } from '../../src/protocol/liveSource.ts';
@@ -7,6 +9,9 @@ import type { Minimap, Overview } from '../../src/protocol/timelineSource.ts';
 
 /** Shows the whole run up to this duration, then only its last part. */
 const maxFullRunNs = 10e9;
+
+/** Of the visible range: the idle time that it shows after the last activity. */
+const idleShare = 0.2;
 
 /** State of a live trace, as the toolbar and the status bar show it. */
 export interface LiveState {
@@ -20,7 +25,7 @@ export interface LiveState {
 
 export interface FollowedRun {
   readonly overview: Pick<Overview, 'durationNs' | 'ended' | 'declared'>;
-  readonly minimap: Pick<Minimap, 'workStartNs'>;
+  readonly minimap: Pick<Minimap, 'workStartNs' | 'lastActiveNs'>;
 }
 
 export class Following {
@@ -39,10 +44,15 @@ export class Following {
   }
 
   /** The time range to show. Unless the user has chosen a length, a run that has ended is shown from the start of its work, or as it has declared. */
-  windowFor({ overview: { durationNs, ended, declared }, minimap: { workStartNs } }: FollowedRun): TimeWindow {
+  windowFor({ overview: { durationNs, ended, declared }, minimap }: FollowedRun, lanes: SwimLanes | null = null): TimeWindow {
     if (this.#spanNs === null && ended !== null && declared?.range) return fitInterval(declared.range, wholeRun(durationNs));
-    const whole = windowFrom(workStartNs, wholeRun(durationNs));
-    const span = this.#spanNs ?? (ended === null ? maxFullRunNs : Infinity);
-    return span >= spanOf(whole) ? whole : { fromNs: whole.toNs - span, toNs: whole.toNs };
+    const whole = windowFrom(minimap.workStartNs, wholeRun(durationNs));
+    // The lanes of requests and tests fold all that is before the first of them.
+    const isShort = lanes?.activities !== undefined || spanOf(foldWindow(lanes?.folds ?? [], whole)) <= maxFullRunNs;
+    const span = this.#spanNs ?? (ended !== null || isShort ? Infinity : maxFullRunNs);
+    if (span >= spanOf(whole)) return whole;
+    const afterActivityNs = (minimap.lastActiveNs ?? durationNs) + span * idleShare;
+    const toNs = Math.max(whole.fromNs + span, Math.min(whole.toNs, afterActivityNs));
+    return { fromNs: toNs - span, toNs };
   }
 }

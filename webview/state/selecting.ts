@@ -50,6 +50,8 @@ export function createSelectControl(
     // A later selection may be about to expand the same lanes, and toggling them twice would collapse them.
     if (position.row >= 0 || store.get().selection !== selection) return position;
     if (store.get().rowOptions.subject) return rowControl.setSubject(null).then(() => expandAndLocate(selection));
+    if (store.get().swimLanes?.activities && position.lanes.length > 0)
+      return rowControl.expand(position.lanes).then(() => source.locate(selection));
     if (store.get().swimLanes)
       return rowControl.setSwimLanes({ swimLanes: undefined, swimLaneArea: undefined }).then(() => expandAndLocate(selection));
     if (store.get().rowOptions.hideIdle) return rowControl.toggleIdle().then(() => expandAndLocate(selection));
@@ -77,7 +79,12 @@ export function createSelectControl(
     if (reveal === 'no') return;
     // Going down the rows must not move the view to the start of a long item.
     if (reveal === 'pan' && row !== undefined && part === undefined && isInView(store.get(), position)) navigation.scrollToRow(row);
-    else revealPosition(move === undefined ? position : positionOfStep(store.get(), move), reveal === 'zoom', goTo);
+    else
+      revealPosition(
+        move === undefined ? position : positionOfStep(store.get(), move),
+        reveal === 'zoom' && !hasOwnLane(store.get()),
+        goTo,
+      );
   };
   // A key can be pressed again before the causes of the last step have arrived.
   const steps = createSerialQueue();
@@ -118,4 +125,9 @@ function positionOfStep({ rows }: ViewState, { step: { from, to } }: Move): Time
 
 function isInView({ window }: ViewState, { fromNs, toNs }: TimelinePosition): boolean {
   return fromNs < window.toNs && toNs > window.fromNs;
+}
+
+/** The label of a request or test says enough, and a zoom would hide the others. */
+function hasOwnLane({ rows, position }: ViewState): boolean {
+  return rows[position?.row ?? -1]?.result !== undefined;
 }

@@ -24,7 +24,8 @@ export function labelWaits(trace: Trace, { rows }: RowLayout, { stepNs }: TileWi
   const labels: WaitLabel[] = [];
   for (let at = 0; at < wait.length; at++) {
     if (ready[at] === 1 || to[at] - from[at] < minWidth * stepNs || rows[row[at]].barHeight < minHeight) continue;
-    const texts = textsOf(trace, wait[at], minWidth * stepNs);
+    if (rows[row[at]].caption !== undefined) continue;
+    const texts = textsOfWait(trace, wait[at], minWidth * stepNs);
     if (texts.length === 0) continue;
     const calls = barLabels(trace, trace.waits.task[wait[at]]);
     const all = calls.length === 0 ? texts : [`${calls[0]}  ·  ${texts[0]}`, ...calls, ...texts];
@@ -34,17 +35,17 @@ export function labelWaits(trace: Trace, { rows }: RowLayout, { stepNs }: TileWi
 }
 
 /** The lengths of the slices in swim-lanes. */
-export function labelRuns(trace: Trace, { own }: RowLayout, { stepNs }: TileWindow, shown: Tile['slices']): readonly WaitLabel[] {
+export function labelRuns(trace: Trace, { rows, own }: RowLayout, { stepNs }: TileWindow, shown: Tile['slices']): readonly WaitLabel[] {
   const { startNs, endNs } = trace.slices;
   return Array.from(shown.slice).flatMap((slice, at) => {
     const [from, to, row, hue] = [shown.from[at], shown.to[at], shown.row[at], shown.hue[at]];
     const ns = endNs.at(slice) - Math.max(startNs.at(slice), own?.calls.get(row)?.fromNs ?? 0);
-    return ns >= minWidth * stepNs ? [{ from, to, row, hue, texts: [formatDuration(ns)] }] : [];
+    return ns >= minWidth * stepNs && rows[row].caption === undefined ? [{ from, to, row, hue, texts: [formatDuration(ns)] }] : [];
   });
 }
 
-/** @param minNs - a shorter wait is only one of many in its bar */
-function textsOf(trace: Trace, wait: WaitIndex, minNs: number): readonly string[] {
+/** Alternatives, longest first. @param minNs - a shorter wait is only one of many in its bar */
+export function textsOfWait(trace: Trace, wait: WaitIndex, minNs: number): readonly string[] {
   const { waits } = trace;
   const source = sourceLocation(trace, waits.source[wait]);
   const ns = waits.endNs.at(wait) - waits.startNs.at(wait);

@@ -1,7 +1,7 @@
 // Builds a row list from chosen calls and activities, each on a row of its own.
 
 import type { Step } from '../../analysis/steps/findSteps.ts';
-import type { EventIndex, MessageIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Row, RowItem } from '../geometry.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -13,10 +13,19 @@ import type { LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHeight } from './
 export type ChosenRow =
   | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string }
   | { readonly kind: 'thread'; readonly thread: ThreadIndex }
-  | ({ readonly kind: 'item'; readonly item: RowItem; readonly calls?: LaneCalls } & Pick<
-      Row,
-      'label' | 'facts' | 'level' | 'location' | 'startsBlock'
-    >);
+  | ChosenItem;
+
+/** A row that is `collapsible` is collapsed unless the user has toggled it. The caller leaves out the rows that it then hides. */
+interface ChosenItem
+  extends Pick<Row, 'label' | 'facts' | 'level' | 'location' | 'startsBlock' | 'result' | 'caption'>,
+    Partial<Pick<Row, 'key' | 'collapsible'>> {
+  readonly kind: 'item';
+  readonly item: RowItem;
+  /** The calls of a swim-lane, or the outermost ones of a request or test. */
+  readonly calls?: LaneCalls;
+  /** All of the equal calls or commands that it stands for. */
+  readonly sharedBy?: readonly RowItem[];
+}
 
 export interface ChosenRows {
   readonly rows: readonly ChosenRow[];
@@ -47,14 +56,17 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const calls = new Map<number, LaneCalls>();
   // While a program runs, each new lane could move the others.
   const maySpread = trace.header.ended !== null && options.subject === undefined;
-  const sizes = chosen.swimLanes && swimLaneSizes(chosen.rows, maySpread, options.viewHeight);
+  const areSwimLanes = chosen.swimLanes !== undefined && chosen.swimLanes.activities === undefined;
+  const sizes = areSwimLanes ? swimLaneSizes(chosen.rows, maySpread, options.viewHeight) : undefined;
   for (const row of chosen.rows) {
     if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
     else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
     else if (row.kind === 'heading') builder.add({ lane: -1, startsBlock: true, height: 18, barTop: 0, barHeight: 18, ...row }, 'nothing');
     else {
-      for (const each of row.calls?.tasks ?? [row.item.index]) rowsOf[row.item.kind].set(each, builder.rows.length);
-      if (row.calls !== undefined) calls.set(builder.rows.length, row.calls);
+      const drawn = callsOnRow(row);
+      for (const { kind, index: item } of row.sharedBy ?? [row.item]) rowsOf[kind].set(item, builder.rows.length);
+      for (const task of drawn?.tasks ?? []) rowsOf.task.set(task, builder.rows.length);
+      if (drawn !== undefined) calls.set(builder.rows.length, drawn);
       addItemRow(builder, index, row, sizes?.lane ?? (options.viewHeight === 'low' ? compactSize : normalSize));
     }
   }
@@ -75,6 +87,10 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   return { rows, contents, hiddenBy, rowOfLane, options, choices: earlier?.choices ?? builder.choices, own };
 }
 
+function callsOnRow({ item, calls, sharedBy }: ChosenItem): LaneCalls | undefined {
+  return sharedBy !== undefined && item.kind === 'task' ? { tasks: sharedBy.map(({ index }) => index as TaskIndex), fromNs: 0 } : calls;
+}
+
 function swimLaneSizes(
   rows: readonly ChosenRow[],
   maySpread: boolean,
@@ -91,15 +107,15 @@ function swimLaneSizes(
   };
 }
 
-function addItemRow(
-  builder: RowBuilder,
-  { trace }: TraceIndex,
-  { calls, ...row }: Extract<ChosenRow, { kind: 'item' }>,
-  size: RowSize,
-): void {
+function addItemRow(builder: RowBuilder, { trace }: TraceIndex, { calls, sharedBy: _, ...row }: ChosenItem, size: RowSize): void {
   const { item } = row;
-  const callKeys = calls?.tasks.map((index) => itemKey({ kind: 'task', index }));
-  const shared = { ...row, ...size, key: itemKey(item), ...(callKeys && { callKeys }) };
-  if (item.kind === 'task') builder.add({ ...shared, kind: 'tasks', lane: trace.tasks.lane[item.index], task: item.index }, 'oneTask');
-  else builder.add({ ...shared, kind: 'activity', lane: trace.spans.lane[item.index] }, 'nothing');
+  const shared = { key: itemKey(item), ...row, ...size, collapsed: true };
+  if (item.kind === 'task') {
+    const callKeys = calls?.tasks.map((index) => itemKey({ kind: 'task', index }));
+    builder.add(
+      { ...shared, ...(callKeys && { callKeys }), kind: 'tasks', lane: trace.tasks.lane[item.index], task: item.index },
+      'oneTask',
+    );
+  } else builder.add({ ...shared, kind: 'activity', lane: trace.spans.lane[item.index] }, calls === undefined ? 'nothing' : 'oneTask');
+  builder.endCollapsed(0);
 }

@@ -18,6 +18,11 @@ export function itemKey({ kind, index }: RowItem): number {
   return firstItemKey + 2 * index + Number(kind === 'span');
 }
 
+/** Of the row that equal calls share, from the first of them. */
+export function repeatKey(first: RowItem): number {
+  return itemKey(first) + 4 * firstItemKey;
+}
+
 export function isItemKey(key: number): boolean {
   return key >= firstItemKey;
 }

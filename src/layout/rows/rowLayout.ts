@@ -33,7 +33,10 @@ export interface StoredRowOptions {
   readonly viewHeight?: ViewHeight;
   /** Replaces all rows by the own lanes of an item: the waterfall of an activity, or the calls around a task in which a debugger has stopped. */
   readonly subject?: RowItem | undefined;
-  /** When swim-lanes replace the overview. A subject and a filter come first. */
+  /**
+   * When lanes replace the overview: those of the requests or tests, or else the swim-lanes of calls. With `ifSmall`, `firstViewOf` decides.
+   * A subject and a filter come first.
+   */
   readonly swimLanes?: 'ifSmall' | 'always' | undefined;
   /** Limits them to the calls in a time, on the rows of the overview with these keys. */
   readonly swimLaneArea?: (TimeRange & { readonly rows: readonly number[] | null }) | undefined;
@@ -48,6 +51,8 @@ export interface StoredRowOptions {
 /** The lanes of a race belong to an answer, which is not stored. */
 export interface RowOptions extends StoredRowOptions {
   readonly subject?: RowSubject | undefined;
+  /** For one update of a live trace: the user is looking at something, so the lanes that there are must stay. */
+  readonly isHeld?: boolean | undefined;
 }
 
 export const defaultRowOptions: RowOptions = {
@@ -112,6 +117,18 @@ export interface SwimLanes {
   readonly folds: readonly Fold[];
   /** Set if they are shown in logical time. */
   readonly picture?: StepPicture;
+  /** Set if they are the lanes of requests or tests, instead of those of calls. */
+  readonly activities?: ActivityList;
+}
+
+export interface ActivityList {
+  readonly kind: 'request' | 'test';
+  /** From top to bottom. */
+  readonly spans: readonly SpanIndex[];
+  /** The width of each fold. */
+  readonly foldNs: Nanoseconds;
+  /** Changes when a live trace has grown. */
+  readonly version: string;
 }
 
 /** What the next row list of a growing trace needs to keep its rows in place. */

@@ -9,6 +9,7 @@ import { isFailedActivity } from '../activityRows.ts';
 import { FloatColumn } from '../columns.ts';
 import { fairLimit } from '../fairLimit.ts';
 import type { Tile } from '../geometry.ts';
+import type { OwnRows } from '../rows/rowLayout.ts';
 import { type RowLayout, rowOfLane, rowOfThread, trackOfActivity } from '../rows.ts';
 import { spanName } from '../spanName.ts';
 import type { TraceIndex } from '../traceIndex.ts';
@@ -31,7 +32,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
     span: new IntegerColumn(),
     name: new IntegerColumn(),
   };
-  const rows = spansByRow(index, layout, window);
+  const rows = layout.own?.swimLanes?.activities ? listedSpansByRow(index, layout.own, window) : spansByRow(index, layout, window);
   const sizes = Array.from(rows.values(), (list) => list.length);
   const limit = fairLimit(sizes, maxSpans);
   for (const [row, list] of rows) {
@@ -42,7 +43,7 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
       columns.kind.push(spans.kind[span]);
       columns.outcome.push(spans.outcome[span]);
       columns.span.push(span);
-      columns.name.push(names.indexOf(layout.own?.rowOfSpan.has(span) ? exactNameOf(index.trace, span) : spanName(index.trace, span)));
+      columns.name.push(names.indexOf(nameOnBar(index, layout, row, span)));
     }
   }
   return {
@@ -54,6 +55,20 @@ export function gatherSpans(index: TraceIndex, layout: RowLayout, window: TileWi
     span: columns.span.take(),
     name: columns.name.take(),
   };
+}
+
+/** A row with a caption has the name in its label. */
+function nameOnBar({ trace }: TraceIndex, { rows, own }: RowLayout, row: number, span: SpanIndex): string {
+  if (rows[row].caption !== undefined) return '';
+  return own?.rowOfSpan.has(span) ? exactNameOf(trace, span) : spanName(trace, span);
+}
+
+/** For the lanes of requests or tests. O(their spans), however many the run has. */
+function listedSpansByRow(index: TraceIndex, { rowOfSpan }: OwnRows, window: TileWindow): ReadonlyMap<number, readonly number[]> {
+  const isInTime = (span: SpanIndex): boolean =>
+    index.trace.spans.startNs.at(span) <= window.toNs && endOfSpan(index, span) >= window.fromNs;
+  const shown = [...rowOfSpan.keys()].filter((span) => isVisible(window, rowOfSpan.get(span)!) && isInTime(span));
+  return Map.groupBy(shown, (span) => rowOfSpan.get(span)!);
 }
 
 /** The spans on each visible row. A collapsed process has those of all its threads. */

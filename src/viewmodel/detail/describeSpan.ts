@@ -1,5 +1,6 @@
 // Describes a span: garbage collection, a stall, a `performance.measure`, a gap in the recording or an activity.
 
+import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { describeParts, partsOfCall } from '../../analysis/calls/callParts.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
@@ -60,8 +61,24 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 /** The first lines about a request or test. */
 export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
   const traceId = index.trace.strings[index.trace.spans.traceId[span]];
-  const lines = [outcomePhrases(index, span), ...retryLead(index, span), traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }]];
+  const lines = [
+    outcomePhrases(index, span),
+    ...retryLead(index, span),
+    arrivalPhrases(index, span),
+    traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }],
+  ];
   return lines.filter((line) => line.length > 0);
+}
+
+function arrivalPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
+  const stall = stallBeforeRequest(trace, span);
+  if (stall < 0) return [];
+  const blocked = formatDuration(trace.spans.endNs.at(stall) - trace.spans.startNs.at(stall));
+  const link: Phrase = { text: blocked, select: { kind: 'span', index: stall } };
+  return translatePhrases(
+    'It was read right after the event loop had been blocked for {0}. Its client may have waited that much longer.',
+    link,
+  );
 }
 
 function retryLead({ trace }: TraceIndex, span: SpanIndex): Phrase[][] {

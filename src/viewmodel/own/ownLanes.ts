@@ -5,6 +5,7 @@ import { layoutRows, type RowLayout, type RowOptions } from '../../layout/rows.t
 import { earlierStartsOf } from '../../layout/threads/earlierStarts.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { firstViewOf } from '../../protocol/firstView.ts';
+import { layoutActivities } from '../activities/activityLanes.ts';
 import type { TraceOrigin } from '../overview.ts';
 import { traitsOf } from '../runTraits.ts';
 import { statisticsScopeOf, wholeScope } from '../statistics/scope.ts';
@@ -22,21 +23,31 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
   if (subject?.calls !== undefined) return layoutOnAxis(index, involvedRows(index, subject), options, earlier);
   if (subject?.kind === 'task' && subject.index < tasks.count) return layoutOnAxis(index, stopRows(index, subject.index), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
-  return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index), options, earlier) : null;
+  return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index, options.toggled), options, earlier) : null;
 }
 
 /** Null if the overview is to be shown. A live run that has outgrown its swim-lanes does not return to them. */
 export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options: RowOptions, earlier?: RowLayout): RowLayout | null {
   const { swimLanes, swimLaneArea: area, filter } = options;
   if (swimLanes === undefined || filter !== '') return null;
+  const hasActivities = canShowActivities(index, options, earlier);
   if (swimLanes === 'always') {
+    if (hasActivities) return layoutActivities(index, origin, options, earlier);
     const scope = area === undefined ? wholeScope(index.trace) : statisticsScopeOf(index.trace, layoutRows(index, options, earlier), area);
     return layoutOnAxis(index, swimLaneRows(index, scope), options, earlier);
   }
   const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
   // Only the overview folds the starts that a watcher has replaced.
   const hasEarlierStarts = earlierStartsOf(index.trace).size > 0;
-  const rows = origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index);
-  const view = firstViewOf({ hasActivities: traitsOf(index.trace).hasActivities, isSmall: rows !== null });
+  const rows = hasActivities || origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index);
+  const view = firstViewOf({ hasActivities, isSmall: rows !== null });
+  if (view === 'activities') return layoutActivities(index, origin, options, earlier);
   return view === 'steps' ? layoutOnAxis(index, rows!, options, earlier) : null;
+}
+
+/** Only calls have steps, and an area is one of calls. The first request of a live run does not take away what the user is looking at. */
+function canShowActivities({ trace }: TraceIndex, { axis, swimLaneArea, isHeld }: RowOptions, earlier: RowLayout | undefined): boolean {
+  if (axis === 'logical' || swimLaneArea !== undefined) return false;
+  if (isHeld && earlier !== undefined && earlier.own?.swimLanes?.activities === undefined) return false;
+  return traitsOf(trace).hasActivities === true;
 }

@@ -5,7 +5,6 @@ import { ownerOfStart } from '../../analysis/attribution/remoteWork.ts';
 import { startsOf } from '../../analysis/attribution/startedSpans.ts';
 import { type Waterfall, waterfallOf } from '../../analysis/attribution/waterfall.ts';
 import { isWatched } from '../../analysis/coverage.ts';
-import { unheldTime } from '../../analysis/time/heldTime.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -13,22 +12,21 @@ import { spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
-import { timeOf } from '../locate.ts';
 import { commandOfSpan, commandsOfTransaction } from '../table/commandCells.ts';
-import { type ItemRow, itemRow, section, threadOfItem, threadRows } from './rowParts.ts';
+import { section, threadOfItem, threadRows } from './rowParts.ts';
+import { rowOfWork, workRows } from './workRows.ts';
 
 const maxRows = 2000;
 
-export function waterfallRows(index: TraceIndex, span: SpanIndex): ChosenRows {
+export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: readonly number[]): ChosenRows {
   const { trace } = index;
   const { work, messages } = trace.spans.kind[span] === spanCode.command ? aboveCommand(trace, span) : waterfallOf(trace, span);
-  const shown = work.slice(0, maxRows);
-  const rows = shown.map(
-    (each): ChosenRow => ({ ...rowOf(index, each), startsBlock: each.item.kind === 'span' && each.item.index === span }),
-  );
+  const all = workRows(index, work, toggled);
+  const shown = all.slice(0, maxRows);
+  const rows = shown.map((row): ChosenRow => ({ ...row, startsBlock: row.item.kind === 'span' && row.item.index === span }));
   const ends = messages.flatMap(({ message }) => [trace.messages.send[message], trace.messages.receive[message]]);
   const threads = new Set([
     ...shown.map(({ item }) => threadOfItem(index, item)),
@@ -36,7 +34,7 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex): ChosenRows {
   ]);
   return {
     rows: [
-      { kind: 'heading', label: spanKindLabel(trace.spans.kind[span]), ...noteOn(trace, span, work.length, shown.length) },
+      { kind: 'heading', label: spanKindLabel(trace.spans.kind[span]), ...noteOn(trace, span, all.length, shown.length) },
       ...rows,
       ...transactionRows(index, span),
       { kind: 'heading', label: t('Threads'), note: t('These strips also show the work for other requests and calls') },
@@ -44,12 +42,6 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex): ChosenRows {
     ],
     messages,
   };
-}
-
-function rowOf(index: TraceIndex, { item, depth, basis }: Waterfall['work'][number]): ItemRow {
-  const [fromNs, toNs] = timeOf(index, item);
-  const duration = formatDuration(unheldTime(index.trace, threadOfItem(index, item), fromNs, toNs));
-  return itemRow(index, item, depth, basis === 'presumed' ? `${t('presumed')} · ${duration}` : duration);
 }
 
 function noteOn(trace: Trace, span: SpanIndex, count: number, shown: number): { readonly note?: string } {
@@ -76,6 +68,8 @@ function aboveCommand(trace: Trace, span: SpanIndex): Waterfall {
 /** The other commands of its transaction, which other calls may have sent. */
 function transactionRows(index: TraceIndex, span: SpanIndex): readonly ChosenRow[] {
   const others = commandsOfTransaction(index.trace, span).filter((each) => each !== span);
-  const rows = others.slice(0, maxRows).map((each) => rowOf(index, { item: { kind: 'span', index: each }, depth: 0, basis: 'recorded' }));
+  const rows = others
+    .slice(0, maxRows)
+    .map((each) => rowOfWork(index, { item: { kind: 'span', index: each }, depth: 0, basis: 'recorded' }));
   return section(t('Same transaction'), rows, others.length);
 }

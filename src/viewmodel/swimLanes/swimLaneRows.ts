@@ -31,7 +31,7 @@ const small = { threads: 12, lanes: 32, calls: 120, arrows: 80, slices: 20_000 }
 /** Of calls and of arrows, if the user asks for the swim-lanes of more. */
 const maxShown = 500;
 
-/** Null unless the run is small, and all its calls have records. A run of tests has better rows in the overview. */
+/** Null unless the run is small, and all its calls have records. A run of tests has lanes for them. */
 export function rowsOfSmallRun(index: TraceIndex): ChosenRows | null {
   return smallRunOf(index).rows;
 }
@@ -125,9 +125,8 @@ export function swimLaneRows(index: TraceIndex, scope: Scope): ChosenRows {
   const bands = bandsOf(index, content, threadsOf(trace, scope));
   const events = content.arrows.flatMap(({ message }) => eventsOf(index, message));
   const note = t('Only the first {0} calls and messages are shown. Select an area of the overview for the others.', formatCount(maxShown));
-  // While the program runs, the width of a fold would change with each update. In a part of a run, a gap may have other calls.
-  const isFolded =
-    !isCut && trace.header.ended !== null && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
+  // In a part of a run, a gap may have other calls.
+  const isFolded = !isCut && scope.toNs === Infinity && traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
   return {
     ...bands,
     rows: isCut ? [{ kind: 'heading', label: t('Lanes'), note }, ...bands.rows] : bands.rows,

@@ -1,5 +1,6 @@
 // The cells of the table of requests, tests, outgoing calls and commands.
 
+import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { callsOf, sourceOfCommand } from '../../analysis/attribution/commandCalls.ts';
 import { tasksOfActivity } from '../../analysis/attribution/owners.ts';
@@ -34,7 +35,7 @@ export const columns: Readonly<Record<TableColumn, ColumnTraits>> = {
   name: { cell: ({ trace }, span) => ({ text: exactNameOf(trace, span) }) },
   kind: { cell: ({ trace }, span) => ({ text: spanKindLabel(trace.spans.kind[span]) }) },
   status: { cell: ({ trace }, span) => ({ text: statusOf(trace, span) }) },
-  duration: { cell: (index, span) => ({ text: formatDuration(durationOf(index, span)) }), time: durationOf },
+  duration: { cell: (index, span) => ({ text: durationText(index, span) }), time: durationOf },
   line: { cell: ({ trace }, span) => linkTo(lineOf(trace, span)) },
   call: { cell: callCell },
   connection: { cell: ({ trace }, span) => connectionCell(trace, span) },
@@ -52,8 +53,14 @@ export function durationOf(index: TraceIndex, span: SpanIndex): Nanoseconds {
   return unheldTime(index.trace, spans.thread[span], spans.startNs.at(span), endOfSpan(index, span));
 }
 
+/** A request that may have arrived while the event loop was blocked has taken at least that long for its client. */
+export function durationText(index: TraceIndex, span: SpanIndex): string {
+  const duration = formatDuration(durationOf(index, span));
+  return stallBeforeRequest(index.trace, span) < 0 ? duration : `≥ ${duration}`;
+}
+
 /** `200`, `200, unfinished` or `failed, ECONNREFUSED`. */
-function statusOf({ spans, strings }: Trace, span: SpanIndex): string {
+export function statusOf({ spans, strings }: Trace, span: SpanIndex): string {
   const [status, outcome] = [spans.status[span], spans.outcome[span]];
   const hasEnded = outcome === activityCode.succeeded || (outcome === activityCode.failed && status >= 400);
   if (status > 0) return hasEnded ? String(status) : `${status}, ${t(activityOutcomes[outcome])}`;

@@ -67,12 +67,12 @@ it('the swim-lanes of a large run say that they are cut', () => {
 const sleep = (ms) =>
   `enter(f) promise(p) init(t,Timeout) await(f,p) ${' '.repeat(ms * 1000)} before(t) settle(p) after(t) resume(f) exit(f)`;
 
-it('a long wait is folded, but not a short one, and none while the program runs', () => {
+it('a long wait is folded, also while the program runs, but not a short one', () => {
   const foldsOf = (index) => rowsOfSmallRun(index).swimLanes.folds.map(({ kind }) => kind);
   expect(foldsOf(indexOf(`${sleep(3000)} exit`))).toEqual(['waiting']);
   expect(foldsOf(indexOf(`${sleep(300)} exit`))).toEqual([]);
   const live = replay(testManifest, segmentsFromText(`A: ${sleep(3000)}`), { live: true });
-  expect(foldsOf(new TraceIndex(live))).toEqual([]);
+  expect(foldsOf(new TraceIndex(live))).toEqual(['waiting']);
 });
 
 it('the start of a thread is folded', () => {

@@ -12,6 +12,12 @@ export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Th
   const bottom = Math.min(scale.height, yOf(scale, scale.rows.length));
   for (const fold of drawnFolds(scale)) {
     const [left, right] = edgesOf(fold, scale);
+    if (fold.kind === 'pause' || fold.kind === 'idle') {
+      // There can be many, and no bar is in them.
+      ctx.fillStyle = theme.rowLine;
+      ctx.fillRect(left, 0, right - left, bottom);
+      continue;
+    }
     ctx.globalAlpha = 0.55;
     ctx.fillStyle = theme.background;
     ctx.fillRect(left, 0, right - left, bottom);
@@ -31,20 +37,22 @@ export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Th
 
 export function foldLabel(fold: Fold): string {
   const duration = formatDuration(spanOf(fold));
+  if (fold.kind === 'pause') return `⋯ ${duration} ⋯`;
+  if (fold.kind === 'idle') return t('no request for {0}', duration);
   return fold.kind === 'starting' ? t('{0} starting', duration) : t('{0} waiting', duration);
 }
 
-/** Above each fold that is wholly in view. Next to another one, a label has only the length. */
+/** Above each fold that is wholly in view. Next to another one, a label has only the length, or is left out. */
 export function foldTags(ctx: CanvasRenderingContext2D, scale: Scale): readonly Tag[] {
   const shown = drawnFolds(scale).filter((fold) => edgesOf(fold, scale).every((x) => x >= 0 && x <= scale.width));
   const middles = shown.map((fold) => (xOf(scale, fold.fromNs) + xOf(scale, fold.toNs)) / 2);
-  return shown.map((fold, at) => {
+  return shown.flatMap((fold, at) => {
     // Each label stays on its side of the middle between two folds.
     const from = at === 0 ? 0 : (middles[at - 1] + middles[at]) / 2;
     const to = at === shown.length - 1 ? scale.width : (middles[at] + middles[at + 1]) / 2;
     const text = tagWidth(ctx, foldLabel(fold)) <= to - from ? foldLabel(fold) : formatDuration(spanOf(fold));
     const width = tagWidth(ctx, text);
-    return { text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) };
+    return width > to - from ? [] : [{ text, width, top: 0, left: Math.max(from, Math.min(to - width, middles[at] - width / 2)) }];
   });
 }
 

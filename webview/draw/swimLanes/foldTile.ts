@@ -41,7 +41,7 @@ export function foldTile(tile: Tile, screen: Scale): { readonly tile: Tile; read
       strips: bars(tile.strips, minRunPixels),
       waits: bars(tile.waits),
       calls: bars(tile.calls),
-      spans: bars(tile.spans),
+      spans: bars(tile.spans, tile.threads.length === 0 ? minRunPixels : 0),
       messages: bars(tile.messages),
       ...(tile.wakeUps && { wakeUps: bars(tile.wakeUps) }),
       marks: { ...tile.marks, at: tile.marks.at.map(fold) },

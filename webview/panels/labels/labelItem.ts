@@ -47,14 +47,16 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
   return item;
 }
 
-export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note }: Row): void {
+export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note, result, caption }: Row): void {
   // An imported thread has no share of busy time.
   const unit = facts === '' ? '' : t('running');
   const summary = kind === 'thread' ? [subtitle, `${facts} ${unit}`.trim()].filter(Boolean).join(' · ') : facts;
-  const title = [label, location, summary, note].filter(Boolean).join(' · ');
+  const title = [label, location, result?.text, summary, caption?.text, note].filter(Boolean).join(' · ');
   if (item.title === title) return;
   item.title = title;
   item.querySelector('.facts')!.textContent = facts;
+  item.querySelector('.result')?.replaceChildren(result?.text ?? '');
+  if (result !== undefined) item.classList.toggle('failed', result.isFailure);
   item.querySelector('.subtitle')?.replaceChildren(subtitle ?? '');
   item.querySelector('.second-line > .unit')?.replaceChildren(unit);
 }
@@ -62,8 +64,9 @@ export function showFacts(item: HTMLElement, { kind, label, subtitle, location, 
 /** The spaces take no room, but separate the words of the accessible name. */
 function textOf(row: Row, id: string): HTMLElement {
   const legend = row.kind === 'cpu' ? [cpuLegend(), ' '] : [];
+  const result = row.result === undefined ? [] : [element('span', { class: 'result' }), ' '];
   const below = row.kind === 'thread' ? [' ', secondLine()] : [];
-  return element('span', { class: 'row-text', id }, nameOf(row), ' ', ...legend, element('span', { class: 'facts' }), ...below);
+  return element('span', { class: 'row-text', id }, nameOf(row), ' ', ...legend, ...result, element('span', { class: 'facts' }), ...below);
 }
 
 /** The unit is drawn at the right, but comes first, so that it is read right after its number. */
@@ -121,7 +124,7 @@ function listenToItem(item: HTMLElement, row: Row, actions: LabelActions): void 
   item.addEventListener('click', (event) => isOnButton(event) || activate());
   item.addEventListener('dblclick', (event) => {
     if (isOnButton(event)) return;
-    if ((row.kind === 'tasks' && !row.startsBlock) || row.crowded) actions.expandCalls(row);
+    if ((row.kind === 'tasks' && !row.startsBlock && row.item === undefined) || row.crowded) actions.expandCalls(row);
     else if (row.collapsible) actions.toggleCollapsed(row.key);
   });
   item.addEventListener('keydown', (event) => {

@@ -18,6 +18,7 @@ import { foldsOf, pictureOf, type Store, type ViewState } from '../../state/view
 import type { Theme } from '../../theme/theme.ts';
 import { createAxisView, ticksOf } from './axisView.ts';
 import { causeShapes } from './causeShapes.ts';
+import { watchEndOfRequests } from './latestRequests.ts';
 import { originArrows } from './originArrows.ts';
 
 export interface LanesView {
@@ -138,6 +139,7 @@ function createScroller(
   const maxScrollTop = (): number => Math.max(0, totalHeight(store.get().rows) - height());
   /** Reading the position of the scroll bar in each frame would force a layout. */
   let syncedFor = '';
+  const staysAtEnd = watchEndOfRequests();
   scroller.addEventListener('scroll', () => {
     if (scroller.scrollTop !== Math.round(store.get().scrollTop)) store.update({ scrollTop: scroller.scrollTop });
   });
@@ -148,6 +150,7 @@ function createScroller(
       store.update({ scrollTop: Math.min(maxScrollTop(), Math.max(0, scrollTop + pixels)) });
     },
     syncScroll() {
+      if (staysAtEnd(store.get(), maxScrollTop()) && store.get().scrollTop !== maxScrollTop()) store.update({ scrollTop: maxScrollTop() });
       const { rows, scrollTop } = store.get();
       const inputs = `${totalHeight(rows)} ${height()} ${scrollTop}`;
       if (inputs === syncedFor) return;

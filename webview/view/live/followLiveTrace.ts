@@ -90,7 +90,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
   // The source answers requests in order, so all can be sent at once without waiting for each response.
   const [generation, { overview, minimap, list }, tile] = await Promise.all([
     live.advance(),
-    fetchInitialData(live, rowOptions),
+    fetchInitialData(live, { ...rowOptions, isHeld: isHeld(dependencies) }),
     tiles.prefetch(dependencies.viewport(store.get())),
   ]);
   const before = store.get();
@@ -99,7 +99,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;
-  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor({ overview, minimap }) : null);
+  navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor({ overview, minimap }, list.swimLanes) : null);
   activateTile();
   store.update({
     ...list,
@@ -108,6 +108,14 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     scrollTop: store.get().scrollTop + insertedHeight(rows, list.rows, scrollTop),
   });
   dependencies.onUpdate(overview, minimap);
+}
+
+/** Whether the user is looking at something: a selection, a time of their choice, or earlier requests. */
+function isHeld({ store, following, viewport }: LiveUpdateDependencies): boolean {
+  const { selection, range, swimLanes } = store.get();
+  const { endRow, rowCount } = viewport(store.get());
+  const hasScrolledBack = swimLanes?.activities?.kind === 'request' && endRow < rowCount;
+  return selection !== null || range !== null || !following.isActive || hasScrolledBack;
 }
 
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */

@@ -6,6 +6,7 @@ import { restoreFollowing } from '../../host/savedView.ts';
 import type { LiveState } from '../../state/following.ts';
 import { type FollowedRun, Following } from '../../state/following.ts';
 import type { Navigation } from '../../state/navigation.ts';
+import type { ViewState } from '../../state/viewState.ts';
 import type { CurrentTrace } from '../currentTrace.ts';
 import type { OpenedView } from '../openedView.ts';
 import { followLiveTrace, type LiveUpdateDependencies, type LiveUpdates } from './followLiveTrace.ts';
@@ -17,8 +18,8 @@ export interface LiveMode {
   /** The state for the header; null if it should not show any. */
   readonly shownState: LiveState | null;
   stopFollowing(): void;
-  /** @param window - the visible time range, whose length is kept */
-  toggleFollowing(navigation: Navigation, window: TimeWindow, run: FollowedRun): void;
+  /** Keeps the length of the visible time range. */
+  toggleFollowing(navigation: Navigation, state: Pick<ViewState, 'window' | 'swimLanes'>, run: FollowedRun): void;
   /** Restores what a saved view had followed. */
   restore(opened: OpenedView, isLive: boolean, bounds: TimeWindow): void;
   /** Starts to receive updates. `shown`: what the page already shows. */
@@ -50,10 +51,10 @@ export function createLiveMode(onStateChange: () => void): LiveMode {
       return state.live || state.paused || isUpdating ? state : null;
     },
     stopFollowing,
-    toggleFollowing(navigation, window, run) {
+    toggleFollowing(navigation, { window, swimLanes }, run) {
       if (following.isActive) return stopFollowing();
       following.start(window, navigation.bounds);
-      navigation.setDuration(run.overview.durationNs, following.windowFor(run));
+      navigation.setDuration(run.overview.durationNs, following.windowFor(run, swimLanes));
       onStateChange();
     },
     restore({ savedView, generation }, isLive, bounds) {
@@ -62,7 +63,8 @@ export function createLiveMode(onStateChange: () => void): LiveMode {
     },
     start(source, shown, dependencies) {
       const { durationNs, counts } = shown.overview;
-      if (following.isActive) dependencies.navigation.setDuration(durationNs, following.windowFor(shown));
+      if (following.isActive)
+        dependencies.navigation.setDuration(durationNs, following.windowFor(shown, dependencies.store.get().swimLanes));
       const first = { generation: openedGeneration, durationNs, events: counts.events, live: true };
       updates = followLiveTrace(source, first, { ...dependencies, following, onStateChange });
       onStateChange();

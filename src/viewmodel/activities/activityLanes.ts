@@ -1,0 +1,110 @@
+// Lays out a lane for each request or test, which unfolds into its calls.
+
+import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
+import { waterfallOf } from '../../analysis/attribution/waterfall.ts';
+import { isWatched } from '../../analysis/coverage.ts';
+import { isFailedActivity } from '../../layout/activityRows.ts';
+import { type ChosenRow, layoutChosenRows } from '../../layout/rows/ownRows.ts';
+import { itemKey } from '../../layout/rows/rowKey.ts';
+import type { ActivityList } from '../../layout/rows/rowLayout.ts';
+import type { RowLayout, RowOptions } from '../../layout/rows.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { runDuration } from '../../model/trace/excerpt.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { activityOutcomes } from '../../model/vocabulary.ts';
+import { formatCount } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import type { TraceOrigin } from '../overview.ts';
+import { workRows } from '../own/workRows.ts';
+import { durationText, statusOf } from '../table/cells.ts';
+import { countActivities } from '../table/tableSpans.ts';
+import { captionOf } from './captionOf.ts';
+import { foldPauses, widthOfFolds } from './foldPauses.ts';
+import { failedAndLatestTests, heldList, isDetailed, latestRequests, maxListed } from './listActivities.ts';
+
+/** Below one request or test. */
+const maxWorkRows = 200;
+/** On the lane of the request itself. */
+const maxOuterCalls = 20;
+const firstErrorStatus = 400;
+
+/** O(listed requests and their work), after what the analyses compute once per trace. */
+export function layoutActivities(index: TraceIndex, origin: TraceOrigin, options: RowOptions, earlier?: RowLayout): RowLayout {
+  const { trace } = index;
+  const durationNs = runDuration(trace.header);
+  const list = listOf(index, options, earlier?.own?.swimLanes?.activities);
+  const isServing = list.kind === 'request' && origin.isGrowing === true;
+  const folds = foldPauses(livesOf(index, list.spans), durationNs, list.foldNs, isServing ? 'idle' : 'pause');
+  const lanes = list.spans.flatMap((span) => rowsOfActivity(index, span, options));
+  const note = noteRow(trace, origin, list);
+  // The note is at the end of the list that is in view first.
+  const rows = list.kind === 'request' ? [...lanes, ...note] : [...note, ...lanes];
+  return layoutChosenRows(index, { rows, messages: [], swimLanes: { durationNs, folds, activities: list } }, options, earlier);
+}
+
+function listOf(index: TraceIndex, { isHeld }: RowOptions, earlier: ActivityList | undefined): ActivityList {
+  const { spans, header } = index.trace;
+  const kind = countActivities(spans).test > 0 ? 'test' : 'request';
+  const version = `${kind} ${spans.count} ${header.durationNs} ${header.ended === null}`;
+  // Unfolding a lane changes no other one.
+  if (earlier?.version === version) return earlier;
+  const current = kind === 'test' ? failedAndLatestTests(index) : latestRequests(index);
+  const listed = isHeld && earlier?.kind === kind ? heldList(earlier.spans, current) : current;
+  return { kind, version, spans: listed, foldNs: widthOfFolds(livesOf(index, listed)) };
+}
+
+function livesOf(index: TraceIndex, spans: readonly SpanIndex[]): readonly { readonly from: number; readonly to: number }[] {
+  return spans.map((span) => ({ from: index.trace.spans.startNs.at(span), to: endOfSpan(index, span) }));
+}
+
+function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOptions): readonly ChosenRow[] {
+  const { trace } = index;
+  const { spans, strings } = trace;
+  const item = { kind: 'span', index: span } as const;
+  const isUnfolded = toggled.includes(itemKey(item));
+  const work = isUnfolded || isDetailed(trace) ? waterfallOf(trace, span).work.slice(1) : null;
+  const outer = work?.flatMap((each) => (each.depth === 1 && each.item.kind === 'task' ? [each.item.index] : [])) ?? [];
+  const tasks = outer.slice(0, maxOuterCalls);
+  const lane: ChosenRow = {
+    kind: 'item',
+    item,
+    label: work === null ? strings[spans.name[span]] : exactNameOf(trace, span),
+    level: 0,
+    facts: durationText(index, span),
+    result: {
+      text: spans.status[span] > 0 ? statusOf(trace, span) : t(activityOutcomes[spans.outcome[span]]),
+      isFailure: isFailedActivity(trace, span) || spans.status[span] >= firstErrorStatus,
+    },
+    caption: captionOf(index, span, tasks),
+    calls: { tasks, fromNs: 0 },
+    collapsible: isUnfolded || work?.length !== 0,
+  };
+  if (!isUnfolded) return [lane];
+  const below = workRows(index, work!, toggled);
+  const note = noteOnWork(trace, span, below.length);
+  return [lane, ...below.slice(0, maxWorkRows), ...(note === null ? [] : [{ kind: 'heading', label: '', note } as const])];
+}
+
+function noteOnWork(trace: Trace, span: SpanIndex, count: number): string | null {
+  if (count > maxWorkRows) return t('Showing {0} of {1} rows.', formatCount(maxWorkRows), formatCount(count));
+  if (isWatched(trace, span)) return t('At level watch, short calls and fast commands are missing.');
+  return count === 0 ? t('No async function, command or outgoing call is known to belong to it.') : null;
+}
+
+/** Nothing if the lanes are all that there are. */
+function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans }: ActivityList): readonly ChosenRow[] {
+  const count = countActivities(trace.spans)[kind];
+  const omitted = kind === 'request' ? omittedRequests(trace).count : 0;
+  const isCut = spans.length >= maxListed && spans.length < count;
+  const note = [
+    isCut && t('The table lists the others.'),
+    (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
+    omitted > 0 && t('Under load, {0} more requests were only counted.', formatCount(omitted)),
+    !isDetailed(trace) && t('Unfold a lane for its details.'),
+  ].filter(Boolean);
+  const label = isCut ? t('{0} of {1}', formatCount(spans.length), formatCount(count)) : '';
+  return note.length === 0 ? [] : [{ kind: 'heading', label, note: note.join(' ') }];
+}

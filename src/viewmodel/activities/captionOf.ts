@@ -1,0 +1,69 @@
+// Says in a few words what matters about a request or test: why it has failed, or what it has waited for longest.
+
+import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
+import { isFailedActivity } from '../../layout/activityRows.ts';
+import { textsOfWait } from '../../layout/calls/labelWaits.ts';
+import type { RowCaption } from '../../layout/geometry.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
+import { spanOf, type TimeWindow } from '../../layout/timeWindow.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
+import { formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+
+interface Part extends TimeWindow {
+  readonly text: string;
+}
+
+/** `calls`: its outermost ones. O(their waits). */
+export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly TaskIndex[]): RowCaption {
+  const { trace } = index;
+  const { spans, strings } = trace;
+  const bar = { fromNs: spans.startNs.at(span), toNs: endOfSpan(index, span) };
+  const stall = stallBeforeRequest(trace, span);
+  // The status of a request is in its label.
+  const error = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
+  if (stall >= 0) {
+    const unreadFromNs = spans.startNs.at(stall);
+    const blocked = formatDuration(spans.endNs.at(stall) - unreadFromNs);
+    return { bar, unreadFromNs, text: t('may have waited up to {0} for the blocked event loop', blocked) };
+  }
+  if (error !== '') return { bar, text: error };
+
+  // Code that blocks also lengthens the wait around it, and explains that wait.
+  const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);
+  const [waited] = calls.flatMap((call) => longestWait(index, call, bar)).sort(longestFirst);
+  const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
+  const part = isMostlyBlocked ? blocked : waited;
+  return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
+}
+
+function longestFirst(one: TimeWindow, other: TimeWindow): number {
+  return spanOf(other) - spanOf(one);
+}
+
+/** What a call does after the response is not what the request has waited for. */
+function longestWait({ trace }: TraceIndex, call: TaskIndex, bar: TimeWindow): Part[] {
+  const { startNs, endNs } = trace.waits;
+  let longest: Part[] = [];
+  for (const wait of waitsOf(trace, call)) {
+    const within = { fromNs: startNs.at(wait), toNs: Math.min(endNs.at(wait) || bar.toNs, bar.toNs) };
+    if (spanOf(within) <= (longest.length === 0 ? 0 : spanOf(longest[0]))) continue;
+    const [text] = textsOfWait(trace, wait, 0);
+    if (text !== undefined) longest = [{ ...within, text }];
+  }
+  return longest;
+}
+
+function stallsWithin({ trace }: TraceIndex, span: SpanIndex, bar: TimeWindow): Part[] {
+  const { thread, startNs, endNs } = trace.spans;
+  const stalls = stallsOf(trace)[thread[span]];
+  const first = countBefore(stalls.length, (at) => endNs.at(stalls[at]) <= bar.fromNs);
+  const end = countBefore(stalls.length, (at) => startNs.at(stalls[at]) < bar.toNs);
+  return stalls.slice(first, end).map((stall) => {
+    const within = { fromNs: Math.max(bar.fromNs, startNs.at(stall)), toNs: Math.min(bar.toNs, endNs.at(stall) || bar.toNs) };
+    return { ...within, text: t('event loop blocked for {0}', formatDuration(spanOf(within))) };
+  });
+}

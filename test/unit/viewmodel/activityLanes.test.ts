@@ -1,0 +1,137 @@
+// The lanes of requests and tests: which are listed, what they say, how they unfold, and the folds between them.
+
+import { expect, it } from 'vitest';
+import { foldTime } from '../../../src/layout/folds.ts';
+import { newViewOptions, type RowOptions } from '../../../src/layout/rows.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
+import { spanCode } from '../../../src/model/codes.ts';
+import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { minimapOf } from '../../../src/viewmodel/minimap.ts';
+import { layoutSwimLanes } from '../../../src/viewmodel/own/ownLanes.ts';
+import { Following } from '../../../webview/state/following.ts';
+import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { declareServer, ms, serve } from '../../support/servedRequests.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
+import { storedTrace } from '../../support/storedRuleTraces.ts';
+
+function traceOf(write: (records: RecordWriter) => void) {
+  const segment = segmentOf({}, (records) => {
+    declareServer(records);
+    write(records);
+  });
+  return replay(testManifest, [segment], { live: true });
+}
+
+/** One request every 10 ms, and then none until `untilMs`. */
+function serverOf(count: number, untilMs = count * 10 + 10) {
+  return traceOf((records) => {
+    for (let id = 1; id <= count; id++) serve(records, { id, atMs: id * 10 });
+    records.turnEnd(untilMs * ms);
+  });
+}
+
+const origin = { numbering: '', isPartial: false, damage: null, isGrowing: true } as const;
+const layoutOf = (trace, options: Partial<RowOptions> = {}, earlier = undefined) =>
+  layoutSwimLanes(new TraceIndex(trace), origin, { ...newViewOptions, ...options }, earlier);
+const linesOf = ({ rows }) =>
+  rows.map(({ level, label, result, facts, caption, note }) =>
+    [' '.repeat(level) + label, result?.text, facts, caption?.text, note].filter(Boolean).join(' | '),
+  );
+
+const orders = traceOf((records) => {
+  serve(records, { id: 1, atMs: 100 });
+  serve(records, { id: 2, atMs: 200, calls: [...Array(12).fill(['itemsOf', 2]), ['rate', 900]] });
+});
+
+it('a request has a lane with its status, its duration and its longest wait', () => {
+  expect(linesOf(layoutOf(orders))).toEqual(['GET /1 | 200 | 1.00 ms', 'GET /2 | 200 | 925 ms | await rate()  900 ms']);
+});
+
+it('a lane unfolds into its calls, of which equal ones in a row share a lane that unfolds too', () => {
+  const toggled = [layoutOf(orders).rows[1].key];
+  const unfolded = layoutOf(orders, { toggled });
+  expect(linesOf(unfolded).slice(2)).toEqual([' handle #2 | 925 ms', '  itemsOf ×12 | 24.0 ms', '  rate | 900 ms']);
+  const { rows } = layoutOf(orders, { toggled: [...toggled, unfolded.rows[3].key] });
+  expect(rows.filter(({ label }) => label.startsWith('itemsOf #'))).toHaveLength(12);
+});
+
+it('a call in a folded lane names the lane to unfold, and then has the row of its equals', async () => {
+  const source = sourceOfTrace(orders);
+  const { rows } = await source.rows(newViewOptions);
+  const [{ selection }] = (await source.search('kind:task itemsOf', 20)).matches.slice(-1);
+  expect(await source.locate(selection)).toMatchObject({ row: -1, lanes: [rows[1].key] });
+  await source.rows({ ...newViewOptions, toggled: [rows[1].key] });
+  expect((await source.locate(selection)).row).toBe(3);
+});
+
+it('failed tests come first with their error, however many tests follow them', () => {
+  const suite = traceOf((records) => {
+    for (let id = 1; id <= 300; id++) serve(records, { id, atMs: id * 2, kind: 'test', error: id === 7 ? 'expected 1 to be 2' : '' });
+  });
+  expect(linesOf(layoutOf(suite)).slice(0, 3)).toEqual([
+    '200 of 300 | The table lists the others.',
+    'test 7 | failed | 1.00 ms | expected 1 to be 2',
+    'test 102 | succeeded | 1.00 ms',
+  ]);
+});
+
+it('only the latest requests have a lane, and the list says so', () => {
+  const lines = linesOf(layoutOf(serverOf(1000)));
+  expect([lines.length, lines[0], lines.at(-1)]).toEqual([201, 'GET /801 | 200 | 1.00 ms', '200 of 1,000 | The table lists the others.']);
+});
+
+it('no lane leaves while the user looks at something', () => {
+  const earlier = layoutOf(serverOf(200));
+  const firstOf = (isHeld: boolean) => layoutOf(serverOf(250), { isHeld }, earlier).rows[0].label;
+  expect([firstOf(true), firstOf(false)]).toEqual(['GET /1', 'GET /51']);
+});
+
+it('the first request does not replace the lanes that the user is looking at', () => {
+  const earlier = layoutOf(serverOf(0));
+  const kindOf = (isHeld: boolean) => layoutOf(serverOf(1), { isHeld }, earlier).own.swimLanes.activities?.kind;
+  expect([kindOf(true), kindOf(false)]).toEqual([undefined, 'request']);
+});
+
+it('requests that a program sends to itself get no lanes', () => {
+  expect(layoutOf(storedTrace('sequential-awaits/requests.mjs'))?.own.swimLanes.activities).toBeUndefined();
+});
+
+it('the picture of an idle server holds still, and its requests keep a good part of the width', () => {
+  const [early, late] = [14_000, 3_600_000].map((untilMs) => layoutOf(serverOf(5, untilMs)).own.swimLanes);
+  const [earlyNs, lateNs] = [early, late].map(({ folds, durationNs }) => foldTime(folds, durationNs));
+  expect(lateNs).toBeCloseTo(earlyNs, -1);
+  expect((5 * ms) / lateNs).toBeGreaterThan(0.3);
+  expect(late.folds.at(-1).kind).toBe('idle');
+});
+
+it('Follow stays with the last activity in the overview, and shows all lanes of requests', () => {
+  const trace = serverOf(5, 60_000);
+  const run = { overview: { durationNs: trace.header.durationNs, ended: null }, minimap: minimapOf(new TraceIndex(trace), 10) };
+  const inOverview = new Following(true).windowFor(run);
+  expect([inOverview.fromNs < 10 * ms, inOverview.toNs < 11_000 * ms]).toEqual([true, true]);
+  const inLanes = new Following(true).windowFor(run, layoutOf(trace).own.swimLanes);
+  expect([inLanes.fromNs < 0, inLanes.toNs > 60_000 * ms]).toEqual([true, true]);
+});
+
+it('a request that is read right after a stall has only a least duration, unlike a later one', async () => {
+  const trace = traceOf((records) => {
+    records.span(300 * ms, spanCode.stall, 200 * ms, 200 * ms, '');
+    serve(records, { id: 1, atMs: 301 });
+    serve(records, { id: 2, atMs: 400 });
+  });
+  expect(linesOf(layoutOf(trace))).toEqual([
+    'GET /1 | 200 | ≥ 1.00 ms | may have waited up to 200 ms for the blocked event loop',
+    'GET /2 | 200 | 1.00 ms',
+  ]);
+  const source = sourceOfTrace(trace);
+  const { rows } = await source.activities({ kind: null, onlyFailed: false, filter: '', sort: 'start', isDescending: false }, 0, 2);
+  expect(rows.map(({ cells }) => cells.duration.text)).toEqual(['≥ 1.00 ms', '1.00 ms']);
+  const { lead } = await source.detail({ kind: 'span', index: rows[0].span });
+  expect(
+    lead
+      .flat()
+      .map(({ text }) => text)
+      .join(''),
+  ).toContain('blocked for 200 ms');
+});

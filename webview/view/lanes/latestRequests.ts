@@ -1,0 +1,19 @@
+// Keeps the latest requests in view while their list grows or the lanes change their height, as a terminal does with its last lines.
+
+import type { ViewState } from '../../state/viewState.ts';
+
+/** Scroll positions are rounded. */
+const slack = 2;
+
+/** Call the result before each frame. It tells whether to scroll to the end: not after the user has scrolled up, selected or unfolded. */
+export function watchEndOfRequests(): (state: ViewState, maxScrollTop: number) => boolean {
+  /** Null unless the last frame has shown the lanes of requests. */
+  let last: { readonly maxScrollTop: number; readonly toggled: readonly number[] } | null = null;
+  return ({ swimLanes, scrollTop, selection, rowOptions: { toggled } }, maxScrollTop) => {
+    const before = last;
+    last = swimLanes?.activities?.kind === 'request' ? { maxScrollTop, toggled } : null;
+    if (last === null || selection !== null) return false;
+    if (before === null) return scrollTop === 0;
+    return before.toggled === toggled && scrollTop >= Math.min(before.maxScrollTop, maxScrollTop) - slack;
+  };
+}
