@@ -80,9 +80,9 @@ export interface StoryItem {
 export interface NumberedFinding extends Finding {
   /** The position among all findings of the run, from 1. */
   readonly number: number;
-  /** The tasks whose order explains it, for a race or a deadlock. */
+  /** The calls in the picture of a race, a deadlock or a failure, and the subject that shows this picture. */
   readonly involved?: readonly number[];
-  readonly notes?: RowSubject['notes'];
+  readonly subject?: RowSubject;
   /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
   readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
   /** Where the rest of its evidence is, if that has flags too. */

@@ -37,8 +37,9 @@ export function panToSteps(picture: StepPicture, window: TimeWindow, interval: T
   return isInView ? window : windowAround(picture, target, span);
 }
 
-/** The marked steps, or else the selection, or else the start. Of the calls in a deadlock or at a stop, the end matters. */
+/** All of a finding, or else the marked steps, the selection or the start. Of the calls at a stop, the end matters. */
 export function firstSightOf(picture: StepPicture, { position, rowOptions }: ViewState): Extent {
+  if (rowOptions.subject?.finding !== undefined) return { fromX: 0, toX: picture.width };
   const hasSubject = rowOptions.subject !== undefined;
   if (position !== null && !hasSubject) return extentOf(picture, position);
   const x = hasSubject ? picture.width : 0;

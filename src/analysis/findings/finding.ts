@@ -57,6 +57,8 @@ export interface Access {
 /** A call, with those that it awaits, or a thread in the cycle of a deadlock. */
 export interface Party {
   readonly name: TextValue;
+  /** Absent for a session of a database. */
+  readonly task?: TaskIndex;
   /** The request or test for which it works; null if no record shows one. */
   readonly activity: string | null;
   /** The lock that the previous party wants; null if that one waits for something else. */
@@ -72,6 +74,9 @@ export interface LockCall {
   readonly lock: number;
   /** `locks[to].acquire()` */
   readonly call: string;
+  /** Who has got or requested it, and when. Absent for a lock of a database. */
+  readonly task?: TaskIndex;
+  readonly atNs?: number;
   readonly location: SourceLocation | null;
 }
 

@@ -1,12 +1,18 @@
-// The effects of code: what it has printed, read, written, locked or thrown.
+// The effects of code: what it has printed, read, written, queried, locked or thrown.
 
 import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { slicesOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
+import { exactSourceOf } from '../attribution/commandCalls.ts';
+import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
+import { statementName, taskOfCommand } from '../databases/describeCommands.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
@@ -15,11 +21,11 @@ import { printedOutputOf } from './printedOutput.ts';
 import { sharedAccessesOf } from './sharedAccesses.ts';
 
 /** A `note` has its own words, as a performance mark or a line of an answer of `why` has. */
-export type EffectKind = 'print' | 'read' | 'write' | 'request' | 'acquire' | 'release' | 'reject' | 'note';
+export type EffectKind = 'print' | 'read' | 'write' | 'statement' | 'request' | 'acquire' | 'release' | 'reject' | 'note';
 
 export interface Effect {
   readonly kind: EffectKind;
-  /** The printed text, or the name of a place or a lock. */
+  /** The printed text, or the name of a place, a statement or a lock. */
   readonly text: string;
   readonly task: TaskIndex;
   readonly atNs: Nanoseconds;
@@ -39,9 +45,30 @@ const kindOfMark: Readonly<Record<number, EffectKind>> = {
 /** In order of time. O(events + observations). */
 export const effectsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trace) => {
   const accesses = sharedAccessesOf(trace).map(({ isWrite, ...access }): Effect => ({ ...access, kind: isWrite ? 'write' : 'read' }));
-  const all = [...accesses, ...lockEffects(trace), ...printEffects(trace), ...eventEffects(trace)];
+  const statements = commandsOf(trace)
+    .filter(isSynchronous)
+    .flatMap((command) => statementOf(trace, command));
+  const all = [...accesses, ...statements, ...lockEffects(trace), ...printEffects(trace), ...eventEffects(trace)];
   return all.filter(({ task }) => task >= 0).sort((a, b) => a.atNs - b.atNs);
 });
+
+/** The commands that calls have sent to services. Among all lanes, the arrows of their messages show them instead. O(commands). */
+export const sentStatementsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trace) =>
+  commandsOf(trace).flatMap((command) => (isSynchronous(command) || command.role === 'connect' ? [] : statementOf(trace, command))),
+);
+
+/** A pool writes a command later than its call has asked for it. It then belongs to the last step that the call has had before. */
+function statementOf(trace: Trace, command: Command): readonly Effect[] {
+  const task = taskOfCommand(trace, command);
+  if (task < 0) return [];
+  const sentNs = sentAt(trace, command);
+  const slices = slicesOf(trace, task);
+  const slice = slices[countBefore(slices.length, (at) => trace.slices.startNs.at(slices[at]) <= sentNs) - 1];
+  if (slice === undefined) return [];
+  const atNs = Math.min(sentNs, trace.slices.endNs.at(slice));
+  const location = sourceLocation(trace, exactSourceOf(trace, command));
+  return [{ kind: 'statement', text: statementName(trace, command), task, atNs, location }];
+}
 
 function printEffects(trace: Trace): readonly Effect[] {
   return printedOutputOf(trace).map(({ text, task, thread, source, atNs }) => {

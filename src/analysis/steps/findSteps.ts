@@ -24,6 +24,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../blocks/blocks.ts';
 import { sourceOfCall } from '../blocks/writtenCalls.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { Effect } from './effects.ts';
 import { type Ending, endingBefore, endingOfSlice } from './endings.ts';
@@ -36,10 +37,10 @@ export interface Step extends TimeRange {
   readonly slices: readonly SliceIndex[];
   readonly queue: Queue;
   readonly ending: Ending;
-  /** That of its first effect with a line, or else where it starts; null if unknown. */
+  /** That of its first effect with a line, or else of its `return`, or else where it starts; null if unknown. */
   readonly location: SourceLocation | null;
   readonly effects: readonly Effect[];
-  /** Set if it decides a deadlock. */
+  /** Set if its call fails with it, or begins to wait for ever. */
   readonly isMarked?: boolean;
 }
 
@@ -177,9 +178,18 @@ function stepOf(trace: Trace, stretch: Stretch, { startedNs }: StepRequest): Ste
   const task = trace.slices.task[slice];
   const thread = trace.tasks.thread[task];
   const fromNs = Math.max(stretch.fromNs, Math.min(startedNs[thread], effects[0]?.atNs ?? toNs, toNs));
-  const location = effects.find((effect) => effect.location !== null)?.location ?? startOf(trace, stretch);
+  const location = effects.find((effect) => effect.location !== null)?.location ?? returnIn(trace, stretch) ?? startOf(trace, stretch);
   return { task, thread, slices: [slice], fromNs, toNs, queue: queueOf(trace, slice), location, effects, ending };
 }
+
+/** Only a `return` of a promise is recorded. Null if the stretch has none. */
+function returnIn(trace: Trace, { slice, fromNs, toNs }: Stretch): SourceLocation | null {
+  const fact = returnsOf(trace).get(trace.slices.task[slice]);
+  return fact !== undefined && fact.timeNs >= fromNs && fact.timeNs <= toNs ? sourceLocation(trace, fact.source) : null;
+}
+
+/** By task. */
+const returnsOf = oncePerTrace((trace) => new Map(observationsOf(trace, 'thenableReturned').map((fact) => [fact.task, fact])));
 
 /** Its `await` or the head of its function. For a later stretch of a slice, the first line that has a record. */
 function startOf(trace: Trace, stretch: Stretch): SourceLocation | null {

@@ -1,13 +1,13 @@
 // `trace-concurrency steps`: says in which order the calls of a program have run, and from which queues.
 
 import { traceHas } from '../../analysis/coverage.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { stepsSvg } from '../../interchange/stepsSvg.ts';
 import type { ChosenRows } from '../../layout/rows/ownRows.ts';
-import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import { defaultRowOptions } from '../../layout/rows.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
@@ -16,8 +16,7 @@ import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
 import { involvedRows } from '../../viewmodel/own/involvedRows.ts';
-import { notesOfFinding } from '../../viewmodel/own/notesOfFinding.ts';
-import { involvedTasksOf } from '../../viewmodel/run/numberFindings.ts';
+import { subjectOfFinding } from '../../viewmodel/own/subjectOfFinding.ts';
 import { wholeScope } from '../../viewmodel/statistics/scope.ts';
 import { layoutOnAxis } from '../../viewmodel/swimLanes/chooseAxis.ts';
 import { exportedStep } from '../../viewmodel/swimLanes/exportedStep.ts';
@@ -43,7 +42,8 @@ read, written or locked, or else how it ends.
                 Show only the steps in this time
   --finding N   Show only the calls of the Nth finding of "check", such as a
                 race or a deadlock
-  --all         Also show the steps that only repeat earlier ones
+  --all         Also show the steps that only repeat earlier ones, and those
+                that don't matter to the finding
   --json        Print one JSON object with all steps, also of a large run
   --svg         Print the picture as SVG
   --variables   Keep the arguments of calls and the values of "run --variables"
@@ -64,10 +64,11 @@ export const stepsSubcommand: Subcommand = {
     const range = parseTimeRange(parsed);
     const finding = readCount(parsed, 'finding');
     const trace = load(traceArgument(parsed.positionals), range);
-    const subject = finding === null ? null : subjectOfFinding(trace, finding);
+    const subject = finding === null ? null : subjectOfFinding(trace, findingAt(trace, finding));
     const index = new TraceIndex(flags.has('svg') ? traceToShare(trace, parsed, ['values', 'arguments']) : trace);
     const scope = { ...wholeScope(trace), ...range };
-    const ofFinding = subject && involvedRows(index, subject);
+    const showsAllSteps = flags.has('json') || flags.has('all');
+    const ofFinding = subject && involvedRows(index, subject, { showsAllSteps });
     if (!flags.has('json')) return printPicture(index, ofFinding ?? swimLaneRows(index, scope), parsed);
     const { steps = [] } = ofFinding ?? laneContentOf(index, scope, Infinity);
     process.stdout.write(`${printableJson({ version: 1, steps: steps.map((step) => exportedStep(index, step)) })}\n`);
@@ -85,14 +86,14 @@ function load(path: string, range: TimeRange): Trace {
   return trace;
 }
 
-function subjectOfFinding(trace: Trace, number: number): Pick<RowSubject, 'calls' | 'notes'> {
+function findingAt(trace: Trace, number: number): Finding {
   const findings = collectFindings(trace);
   const finding = findings[number - 1];
   if (finding === undefined) {
     const count = findings.length === 0 ? 'no findings' : `only ${formatQuantity(findings.length, 'finding')}`;
     throw new UsageError(`--finding ${number}: the trace has ${count}; leave out --finding to see all steps`);
   }
-  return { calls: [{ name: '', tasks: involvedTasksOf(trace, finding) }], notes: notesOfFinding(finding) };
+  return finding;
 }
 
 function printPicture(index: TraceIndex, chosen: ChosenRows, { flags }: ParsedOptions): void {

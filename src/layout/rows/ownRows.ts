@@ -8,7 +8,7 @@ import type { TraceIndex } from '../traceIndex.ts';
 import { addBandHead, addSlimThreadRow } from './addThreadRows.ts';
 import { compactSize, normalSize, RowBuilder, type RowSize } from './rowBuilder.ts';
 import { itemKey } from './rowKey.ts';
-import type { LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHeight } from './rowLayout.ts';
+import type { FindingMarks, LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHeight } from './rowLayout.ts';
 
 export type ChosenRow =
   | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string }
@@ -40,6 +40,8 @@ export interface ChosenRows {
   readonly swimLanes?: SwimLanes;
   /** Those of the calls in the swim-lanes. */
   readonly steps?: readonly Step[];
+  /** Set if the steps are only those that matter to a finding. */
+  readonly finding?: FindingMarks;
 }
 
 /** The usual height of the lanes in a view, and the heights that a swim-lane can have. There are few, so that a live run rarely changes it. */

@@ -72,7 +72,16 @@ export type RowSubject = RowItem & {
   readonly notes?:
     | readonly { readonly task: number; readonly atNs: number; readonly text: string; readonly location: SourceLocation | null }[]
     | undefined;
+  /** Set if the calls are those of a finding. Only the steps that matter to it are shown. */
+  readonly finding?: FindingMarks | undefined;
 };
+
+export interface FindingMarks {
+  /** The calls whose last step has failed, or has begun a wait that never ends. */
+  readonly failed: readonly number[];
+  /** Empty unless it is a deadlock. */
+  readonly cycle: readonly { readonly task: number; readonly waitsFor: number }[];
+}
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */
 export type RowContent = 'nothing' | 'counter' | 'userCode' | 'runtime' | 'oneTask' | Grouping;

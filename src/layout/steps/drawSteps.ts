@@ -4,7 +4,8 @@ import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import type { Box, Ink, Shape } from '../diagram/shapes.ts';
-import { queuePath, repetitionAt, type StepPicture, stepLabel } from './stepPicture.ts';
+import { drawCycle, leftOfCycle } from './drawCycle.ts';
+import { openWaitTexts, queueLabel, queuePath, repetitionAt, type StepPicture, stepLabel } from './stepPicture.ts';
 import { breakInTwo, lineHeight } from './twoLines.ts';
 
 /** The range from `fromX` to `toX` is drawn from 0 to `width`. */
@@ -44,10 +45,12 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
   const textsByLine = Map.groupBy([...labels, ...captions], ({ y }) => y);
   const textsOn = (row: number): readonly Text[] =>
     [-0.5, 0, 0.5].flatMap((line) => textsByLine.get(middleOf(row, frame) + line * lineHeight) ?? []);
-  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), frame))];
+  const cycleLeft = leftOfCycle(picture.cycle, pixelOf(picture.cycleX, frame), pixelOf(picture.width, frame));
+  const texts = [...labels, ...captions, ...waits.flatMap((wait) => captionWait(wait, textsOn(wait.row), cycleLeft, frame))];
   return [
     ...(selected === undefined ? [] : [{ kind: 'box', ...columnOf(selected, frame), ink: 'accent', style: 'tinted' } as const]),
     ...heads.map((head) => underlineHead(head, frame)),
+    ...unfoldedSteps(picture).flatMap((step) => drawOnStack(step, frame)),
     ...waits.flatMap((wait) => drawWait(wait, frame)),
     ...texts.map((text) => clearBehind(text, frame)),
     ...picture.repetitions.filter(isInView).flatMap((repetition) => drawRepetition(repetition, frame)),
@@ -55,6 +58,7 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
     ...steps.flatMap((step) => drawStep(step, frame)),
     ...heads.flatMap((head, at) => labelHead(head, heads[at + 1], frame)),
     ...texts,
+    ...drawCycle(picture.cycle, cycleLeft, (row) => middleOf(row, frame), frame.measure),
   ];
 }
 
@@ -115,15 +119,33 @@ function underlineHead(head: Part<'heads'>, frame: StepFrame): Shape {
 function labelHead(head: Part<'heads'>, next: Part<'heads'> | undefined, frame: StepFrame): readonly Shape[] {
   const x = Math.max(0, pixelOf(head.fromX, frame)) + padding + 1;
   const end = next?.threadRow === head.threadRow ? pixelOf(next.fromX, frame) : frame.width;
-  return textAt(x, middleOf(head.threadRow, frame) - 1, fitText([queuePath(head)], end - x, frame), 'foreground');
+  return textAt(
+    x,
+    middleOf(head.threadRow, frame) - 1,
+    fitText([queuePath(head), queueLabel(head.after ?? head.queue)], end - x, frame),
+    'foreground',
+  );
+}
+
+/** A thin line, from a step that calls a function to where its own call waits or ends. */
+function drawOnStack({ row, toX, onStackToX }: Part<'steps'>, frame: StepFrame): readonly Shape[] {
+  const { x, width } = columnOf({ fromX: toX, toX: onStackToX }, frame);
+  const y = middleOf(row, frame);
+  return width > 2 ? [{ kind: 'line', points: [x, y, x + width, y], ink: { hue: frame.bars[row].hue, strength: 'fill' }, width: 2 }] : [];
+}
+
+/** So the steps that have an effect stand out. */
+function isHollow({ isPlain, isMarked }: Part<'steps'>): boolean {
+  return isPlain && !isMarked;
 }
 
 function drawStep(step: Part<'steps'>, frame: StepFrame): readonly Shape[] {
   const { top, height, hue } = frame.bars[step.row];
   const column = columnOf(step, frame);
   const box = { x: column.x, y: top, width: Math.max(2, column.width), height };
-  const bar: Shape = { kind: 'box', ...box, ink: { hue, strength: 'fill' }, style: 'filled' };
-  if (!step.isMarked) return [bar];
+  const bar = { kind: 'box', ...box, ink: { hue, strength: 'fill' }, style: 'filled' } as const;
+  const hollow: Shape = { ...bar, x: box.x + 1.5, y: top + 1.5, width: box.width - 3, height: height - 3, ink: 'background' };
+  if (!step.isMarked) return isHollow(step) && hollow.width > 0 ? [bar, hollow] : [bar];
   return [{ kind: 'box', x: box.x - 2, y: top - 2, width: box.width + 4, height: height + 4, ink: 'alarm', style: 'filled' }, bar];
 }
 
@@ -135,7 +157,7 @@ function labelStep(step: Part<'steps'>, next: Part<'steps'> | undefined, frame: 
   const roomInside = width - padding;
   const { hue, height } = frame.bars[step.row];
   const inside = (text: string, middle: number): Text[] =>
-    textAt(x + (width - frame.measure(text)) / 2, middle, text, { hue, strength: 'text' });
+    textAt(x + (width - frame.measure(text)) / 2, middle, text, isHollow(step) ? 'foreground' : { hue, strength: 'text' });
   const lines = frame.measure(label) > roomInside && height >= 2 * lineHeight ? breakInTwo(label) : [];
   const fittedLines = lines.map((line) => fitText([line], roomInside, frame)).filter((line) => line !== '');
   if (fittedLines.length === 2) return fittedLines.flatMap((line, at) => inside(line, y + (at - 0.5) * lineHeight));
@@ -159,15 +181,16 @@ function drawWait({ row, fromX, readyX, toX }: Part<'waits'>, frame: StepFrame):
 }
 
 /** `others`: the texts on its row, which come first. */
-function captionWait(wait: Part<'waits'>, others: readonly Text[], frame: StepFrame): readonly Text[] {
+function captionWait(wait: Part<'waits'>, others: readonly Text[], maxRight: number, frame: StepFrame): readonly Text[] {
   const { target, duration, isOpen } = wait;
   if (!isOpen && duration === '') return [];
   const { x, width } = columnOf({ fromX: wait.fromX, toX: wait.readyX }, frame);
   const ends = others.filter((other) => other.x < x + width).map((other) => other.x + frame.measure(other.text) + padding);
   const left = Math.max(x, ...ends);
-  const texts = isOpen ? [`${target} …`] : [`${target}  ${duration}`, duration, ''];
-  const text = fitText(texts, x + width - left - padding, frame);
-  return textAt((left + x + width - frame.measure(text)) / 2, middleOf(wait.row, frame), text, 'dim');
+  const texts = isOpen ? openWaitTexts(wait) : [`${target}  ${duration}`, duration, ''];
+  const right = Math.min(x + width, maxRight);
+  const text = fitText(texts, right - left - padding, frame);
+  return textAt((left + right - frame.measure(text)) / 2, middleOf(wait.row, frame), text, 'dim');
 }
 
 /** Interrupts the bar of a wait behind a text. */

@@ -1,12 +1,15 @@
 // Gives steps, waits and arrows their positions in logical time, so that each has room for its words.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { Extent } from '../diagram/diagram.ts';
 import { textWidth } from '../diagram/shapes.ts';
+import { widthOfCycle } from './drawCycle.ts';
 import { findRepetitions } from './findRepetitions.ts';
 import { createLogicalAxis, type Need } from './logicalAxis.ts';
 import {
+  openWaitTexts,
   queuePath,
   type Repetition,
   repetitionAt,
@@ -23,6 +26,8 @@ export interface StepContent {
   readonly waits: readonly ShownWait[];
   readonly arrows: readonly ShownArrow[];
   readonly omitted: number;
+  /** Set for the picture of a finding. That must fit a view, so the names of queues get no room of their own. */
+  readonly finding?: Pick<StepPicture, 'cycle'>;
 }
 
 const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6, openWait: 190 };
@@ -37,22 +42,25 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean, hasT
   const waits = content.waits.filter(isShown);
   const arrows = content.arrows.filter(isShown);
   const heads = findHeads(shownSteps);
+  const cycle = content.finding?.cycle ?? [];
   const needs = [
     ...shownSteps.map((step) => needOf(step, widthOfStep(step, hasTwoLines))),
     ...repetitions.map((repetition) => needOf(repetition, widths.repetition)),
-    ...heads.map((head) => needOf(head, textWidth(queuePath(head)) + widths.padding)),
+    ...(content.finding ? [] : heads).map((head) => needOf(head, textWidth(queuePath(head)) + widths.padding)),
     ...arrows.map((arrow) => needOf(arrow, widths.arrow + textWidth(arrow.caption))),
-    ...waits.flatMap(needsOfWait),
+    ...longestBetweenSteps(waits, shownSteps).flatMap((wait) => needsOfWait(wait, cycle.length > 0)),
     ...shownSteps.flatMap(needsOfAnchors),
   ];
-  const { xOf, width, folds } = createLogicalAxis(withMargins(needs));
+  const { xOf, width, folds } = createLogicalAxis(withMargins(needs, widthOfCycle(cycle)));
   const place = <Item extends TimeRange>(item: Item): Item & Extent => ({ ...item, fromX: xOf(item.fromNs), toX: xOf(item.toNs) });
   return {
-    steps: steps.map(place),
+    steps: steps.map((step) => ({ ...place(step), onStackToX: xOf(step.onStackToNs) })),
     waits: waits.map((wait) => ({ ...place(wait), readyX: xOf(wait.readyNs) })),
     arrows: arrows.map(place),
     heads: heads.map(place),
     repetitions: repetitions.map(place),
+    cycle,
+    cycleX: width - widths.margin - widthOfCycle(cycle),
     omitted: content.omitted,
     hasTwoLines,
     width,
@@ -97,9 +105,21 @@ function needOf({ fromNs, toNs }: TimeRange, width: number): Need {
   return { fromNs, toNs: Math.max(toNs, fromNs + minStepNs), width };
 }
 
-/** For a wait that never ends, the target matters more than the duration. */
-function needsOfWait({ fromNs, readyNs, isOpen, target, duration, isEndedByLane }: ShownWait): readonly Need[] {
-  const text = isOpen ? `${target} …` : duration;
+/** Where steps are left out, several waits follow each other. Only the longest of them, or an open one, gets room for its words. */
+function longestBetweenSteps(waits: readonly ShownWait[], steps: readonly ShownStep[]): readonly ShownWait[] {
+  const stepsByRow = Map.groupBy(steps, ({ row }) => row);
+  const gapOf = ({ row, fromNs }: ShownWait): string => {
+    const own = stepsByRow.get(row) ?? [];
+    return `${row} ${countBefore(own.length, (at) => own[at].fromNs <= fromNs)}`;
+  };
+  const lengthOf = ({ isOpen, fromNs, readyNs }: ShownWait): Nanoseconds => (isOpen ? Infinity : readyNs - fromNs);
+  return Array.from(Map.groupBy(waits, gapOf).values(), (own) => own.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a)));
+}
+
+/** For a wait that never ends, the target matters more than the duration, unless a cycle names that target. */
+function needsOfWait(wait: ShownWait, hasCycle: boolean): readonly Need[] {
+  const { fromNs, readyNs, isOpen, duration, isEndedByLane } = wait;
+  const text = isOpen ? openWaitTexts(wait).at(hasCycle ? -1 : 0)! : duration;
   return text === '' || isEndedByLane
     ? []
     : [needOf({ fromNs, toNs: readyNs }, Math.min(widths.openWait, textWidth(text) + widths.padding))];
@@ -110,8 +130,12 @@ function needsOfAnchors(step: ShownStep): readonly Need[] {
   return inside.map(({ atNs, share }) => ({ fromNs: step.fromNs, toNs: atNs, width: share * textWidth(stepLabel(step)) }));
 }
 
-function withMargins(needs: readonly Need[]): readonly Need[] {
+function withMargins(needs: readonly Need[], cycleWidth: number): readonly Need[] {
   const firstNs = needs.reduce((ns, { fromNs }) => Math.min(ns, fromNs), needs[0]?.fromNs ?? 0);
   const lastNs = needs.reduce((ns, { toNs }) => Math.max(ns, toNs), 0);
-  return [needOf({ fromNs: 0, toNs: firstNs }, widths.margin), ...needs, needOf({ fromNs: lastNs, toNs: lastNs }, widths.margin)];
+  return [
+    needOf({ fromNs: 0, toNs: firstNs }, widths.margin),
+    ...needs,
+    needOf({ fromNs: lastNs, toNs: lastNs }, widths.margin + cycleWidth),
+  ];
 }

@@ -4,7 +4,7 @@
 import type { Queue } from '../../analysis/steps/queues.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
 import type { MessageIndex, SliceIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { type SourceLocation, shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { t } from '../../text/translate.ts';
 import type { Extent } from '../diagram/diagram.ts';
@@ -12,11 +12,14 @@ import type { Fold } from '../folds.ts';
 
 export interface StepPicture {
   /** In the order of their starts. The number of a step is its position, from 1. */
-  readonly steps: readonly (ShownStep & Extent)[];
+  readonly steps: readonly (ShownStep & Extent & { readonly onStackToX: number })[];
   readonly waits: readonly (ShownWait & Extent & { readonly readyX: number })[];
   readonly arrows: readonly (ShownArrow & Extent)[];
   readonly heads: readonly QueueHead[];
   readonly repetitions: readonly (Repetition & Extent)[];
+  /** Of a deadlock, and from where it is drawn. */
+  readonly cycle: readonly CycleLink[];
+  readonly cycleX: number;
   /** The number of later steps, for which the picture has no room. */
   readonly omitted: number;
   /** Whether the words of a step fit its column only on two lines. */
@@ -44,6 +47,10 @@ export interface ShownStep extends TimeRange {
   readonly location: SourceLocation | null;
   /** What it has printed, sent, received, read, written or locked, in words. */
   readonly effects: readonly string[];
+  /** Whether it has done none of that, so that its words only say how it ends. */
+  readonly isPlain: boolean;
+  /** Until when its call stays on the stack, below the calls that it starts. */
+  readonly onStackToNs: Nanoseconds;
   /** At these times, at least this share of its bar has passed. */
   readonly anchors: readonly { readonly atNs: Nanoseconds; readonly share: number }[];
   readonly output: readonly string[];
@@ -60,6 +67,8 @@ export interface ShownWait extends TimeRange {
   readonly name: string;
   readonly location: SourceLocation | null;
   readonly isOpen: boolean;
+  /** Whether it was still open when the run ended. */
+  readonly isStuck: boolean;
   /** From when it was in `queue`; `toNs` if it never was, or if that is unknown. */
   readonly readyNs: Nanoseconds;
   readonly queue: Queue | null;
@@ -69,6 +78,14 @@ export interface ShownWait extends TimeRange {
   readonly duration: string;
   /** Whether the step of another call ends it. The picture then shows why it has taken so long. */
   readonly isEndedByLane: boolean;
+}
+
+/** One call of a deadlock waits for another. */
+export interface CycleLink {
+  readonly fromRow: number;
+  readonly toRow: number;
+  /** Such as `for dine #2`. */
+  readonly text: string;
 }
 
 /** A row is −1 if that end is unknown. */
@@ -103,6 +120,13 @@ export function queueLabel(queue: Queue): string {
 /** Such as `timers → microtasks`. */
 export function queuePath({ queue, after }: Pick<ShownStep, 'queue' | 'after'>): string {
   return after === null ? queueLabel(queue) : `${queueLabel(after)} → ${queueLabel(queue)}`;
+}
+
+/** The words of an open wait, from the longest to the shortest. */
+export function openWaitTexts({ target, location, isStuck }: ShownWait): readonly string[] {
+  if (!isStuck) return [`${target} …`];
+  const state = location === null ? t('still waiting') : t('still waiting at {0}', shortLocation(location));
+  return [`${target} · ${state}`, state, t('still waiting')];
 }
 
 const maxLabelLength = 48;

@@ -8,6 +8,9 @@ import type { Observation } from '../../model/facts/observations.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
 import type { ThreadTasks } from './threadTasks.ts';
 
+/** A busy server has one for each query, which would take too much memory. */
+const maxKept = 3000;
+
 export class Returns {
   readonly #thread: ThreadTasks;
   readonly #byTask = new Map<number, Observation<'thenableReturned'>>();
@@ -16,8 +19,10 @@ export class Returns {
     this.#thread = thread;
   }
 
-  take(record: Observation<'thenableReturned'>): void {
+  /** Whether it has used up the record. The first ones also stay in the trace, for the lines of steps. */
+  take(record: Observation<'thenableReturned'>): boolean {
     this.#byTask.set(record.task, record);
+    return this.#byTask.size > maxKept;
   }
 
   /** 0 unless the task has returned what it made. `promise`: the row of that, or 0 if it is no promise. */

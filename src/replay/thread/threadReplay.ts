@@ -770,7 +770,7 @@ export class ThreadReplay implements Records {
     if (observation === null || this.values.take(observation) || this.node.take(observation) || this.#observations === undefined) return;
     if (observation.kind === 'command') return this.commands.take(observation, this.#recordedText);
     if (observation.kind === 'commandContent') return this.commands.takeContent(observation, this.#recordedText);
-    if (observation.kind === 'thenableReturned') return this.commands.returns.take(observation);
+    if (observation.kind === 'thenableReturned' && this.commands.returns.take(observation)) return;
     if (observation.kind === 'answerHandled') return this.commands.onHandled();
     if (observation.kind === 'claim') return this.claims.add(observation.claim, this.state.stack.task, observation.activity);
     this.#observations.push(observation);

@@ -12,7 +12,8 @@ import { isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { asyncStackOf } from '../debugTasks.ts';
-import { rowsOfCalls } from './involvedRows.ts';
+import { bandsOf } from '../swimLanes/swimLaneRows.ts';
+import { contentOfCalls } from './involvedRows.ts';
 import { type ItemRow, itemRow, section, threadRows } from './rowParts.ts';
 
 const maxCalls = 500;
@@ -29,7 +30,7 @@ export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
   for (let each = 0; each < trace.tasks.count; each++) if (each === task || isOpenCall(trace, each)) inProgress.push(each);
   if (inProgress.length > maxLanes) return listedRows(index, task, inProgress);
   // The row of a paused thread has its controls.
-  return rowsOfCalls(index, { calls: [{ name: '', tasks: inProgress }] }, pausedThreads(trace));
+  return bandsOf(index, contentOfCalls(index, { calls: [{ name: '', tasks: inProgress }] }), pausedThreads(trace));
 }
 
 /** The paused call below those that await it, and then the other calls of its function. No row is indented, because the labels are narrow. */

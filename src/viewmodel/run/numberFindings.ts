@@ -5,7 +5,7 @@ import type { Evidence, Finding } from '../../analysis/findings/finding.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
 import { itemKey, rowKey } from '../../layout/rows/rowKey.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
-import type { Column, LaneIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Column, LaneIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -13,12 +13,10 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { outcomes } from '../../model/vocabulary.ts';
 import type { RangeStory, StoryItem } from '../../protocol/runStory.ts';
 import { lanesOfThreads } from '../causes/lanePoint.ts';
-import { notesOfFinding } from '../own/notesOfFinding.ts';
+import { hasPicture, subjectOfFinding, taskOfEvidence } from '../own/subjectOfFinding.ts';
 
 /** A flag has room for two digits. */
 const maxFindings = 99;
-/** More lanes would not fit a view. */
-const maxInvolved = 32;
 
 /** Keeps only the evidence in the range. A finding has the same number in every range. O(evidence). */
 export function numberFindings(
@@ -35,22 +33,11 @@ export function numberFindings(
     const flagged = ruleOf(all[at]).timedRow?.(evidence) ?? evidence[0];
     const flagOf = (row: Evidence, timed = row) => ({ ...flaggedTime(trace, timed), rowKeys: rowKeysOf(trace, row) });
     const others = ruleOf(all[at]).flagsAllEvidence && { otherFlags: evidence.slice(1).map((row) => flagOf(row)) };
-    const involved = (ruleOf(all[at]).isAboutOrder || all[at].accesses) && {
-      involved: involvedTasksOf(trace, all[at]),
-      notes: notesOfFinding(all[at]),
-    };
+    const subject = hasPicture(trace, all[at]) && subjectOfFinding(trace, all[at]);
+    const involved = subject && { subject, involved: subject.calls!.flatMap(({ tasks }) => tasks) };
     return { ...all[at], ...involved, evidence, number: at + 1, flag: flagOf(evidence[0], flagged), ...others };
   });
   return { findings, findingCount: inRange.length };
-}
-
-export function involvedTasksOf(trace: Trace, { evidence, accesses = [] }: Finding): readonly TaskIndex[] {
-  const tasks = evidence.slice(0, maxInvolved).map((row) => taskOf(trace, row));
-  return [...new Set([...tasks, ...accesses.map(({ task }) => task)])].filter((task) => task >= 0);
-}
-
-function taskOf(trace: Trace, row: Evidence): TaskIndex {
-  return row.kind === 'task' ? row.index : (trace[`${row.kind}s`].task as Column<number>)[row.index];
 }
 
 /** The problem of a rejected task is at its end. */
@@ -73,7 +60,7 @@ function endOfThread({ threads, header }: Trace, thread: ThreadIndex): Nanosecon
 function rowKeysOf(trace: Trace, row: Evidence): number[] {
   const { lane, thread } = ownerOf(trace, row);
   const own = [lane, trace.threads[thread].lane].filter((each) => each >= 0).map((each) => rowKey('own', each));
-  const task = taskOf(trace, row);
+  const task = taskOfEvidence(trace, row);
   return [...(task < 0 ? [] : [itemKey({ kind: 'task', index: task })]), ...own, rowKey('band', lanesOfThreads(trace)[thread].band)];
 }
 

@@ -26,7 +26,7 @@ export function layoutOnAxis(index: TraceIndex, chosen: ChosenRows, options: Row
   // The axis of a running program must not change from one update to the next.
   const mayOpenInIt = options.swimLanes === 'ifSmall' && index.trace.header.ended !== null;
   if (!isWanted && !(mayOpenInIt && areCrowded(steps, swimLanes))) return layout;
-  const content = describeSteps(index, layout, steps);
+  const content = describeSteps(index, layout, steps, chosen.finding);
   const onOneLine = placeSteps(content, !showsRepetitions);
   if (!isWanted && !showsRepetitions && onOneLine.width > maxOpeningWidth) return layout;
   const picture = wantsTwoLines(layout.rows, onOneLine.width) ? placeSteps(content, !showsRepetitions, true) : onOneLine;

@@ -5,10 +5,12 @@ import { traceHas } from '../../analysis/coverage.ts';
 import { outputOf, type Step } from '../../analysis/steps/findSteps.ts';
 import { unrecordedOutput } from '../../analysis/steps/printedOutput.ts';
 import { isJobQueue, macrotaskOf, queueOf } from '../../analysis/steps/queues.ts';
+import { threadName } from '../../analysis/threadNames.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
+import type { FindingMarks } from '../../layout/rows/rowLayout.ts';
 import type { RowLayout } from '../../layout/rows.ts';
 import type { StepContent } from '../../layout/steps/placeSteps.ts';
-import type { ShownArrow, ShownStep } from '../../layout/steps/stepPicture.ts';
+import type { CycleLink, ShownArrow, ShownStep } from '../../layout/steps/stepPicture.ts';
 import { captionsOf } from '../../layout/threads/gatherMessages.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { textLimit } from '../../model/contract/launch.ts';
@@ -28,9 +30,11 @@ import { type Words, wordsOfStep } from './stepWords.ts';
 const maxSteps = 3000;
 /** The label of a bar has no room for more words. */
 const maxAnchors = 8;
+/** Of a name in a cycle. Its end tells the calls apart. */
+const maxNameLength = 26;
 
 /** `layout`: swim-lanes with a row for the task of each step. */
-export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonly Step[]): StepContent {
+export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonly Step[], finding?: FindingMarks): StepContent {
   const { trace } = index;
   const { rowOfTask } = layout.own!;
   const steps = all.slice(0, maxSteps);
@@ -50,6 +54,8 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
       after: followsHiddenCallback ? queueOf(trace, macrotask) : null,
       macrotask,
       effects: words.map(({ text }) => text),
+      isPlain: words.every(({ isEnding }) => isEnding),
+      onStackToNs: trace.slices.task[slices.at(-1)!] === task ? Math.max(toNs, trace.slices.endNs.at(slices.at(-1)!)) : toNs,
       anchors: anchorsOf(words),
       output: outputOf(step),
       isMarked: step.isMarked || effects.some(({ isMarked }) => isMarked),
@@ -77,7 +83,20 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     waits: describeWaits(index, layout, steps),
     arrows: [...wakeUps, ...arrows].filter(isInRange),
     omitted: all.length - steps.length,
+    ...(finding && { finding: { cycle: describeCycle(index, rowOfTask, finding) } }),
   };
+}
+
+/** A party on another thread is named after that thread. */
+function describeCycle(index: TraceIndex, rowOfTask: ReadonlyMap<number, number>, { cycle }: FindingMarks): readonly CycleLink[] {
+  const { trace } = index;
+  const { thread } = trace.tasks;
+  if (!cycle.every(({ task, waitsFor }) => rowOfTask.has(task) && rowOfTask.has(waitsFor))) return [];
+  return cycle.map(({ task, waitsFor }) => {
+    const name = thread[task] === thread[waitsFor] ? taskName(index, waitsFor) : threadName(trace, thread[waitsFor]);
+    const text = name.length <= maxNameLength ? name : `…${name.slice(1 - maxNameLength).toWellFormed()}`;
+    return { fromRow: rowOfTask.get(task)!, toRow: rowOfTask.get(waitsFor)!, text: t('for {0}', text) };
+  });
 }
 
 /** The middle of each of the words, so that an arrow leaves a bar where the bar says that it sends. */

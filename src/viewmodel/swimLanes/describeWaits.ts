@@ -47,6 +47,7 @@ export function describeWaits(index: TraceIndex, { own }: RowLayout, steps: read
       toNs,
       readyNs,
       isOpen: isOpen && readyNs === toNs,
+      isStuck: isOpen && readyNs === toNs && trace.header.ended !== null,
       row: rowOfTask.get(task)!,
       name: taskName(index, task),
       location: sourceLocation(trace, waits.source[wait] || (isOfOperation ? sourceOfCall(trace, task) : 0)),

@@ -14,12 +14,15 @@ export interface Words {
   readonly atNs: Nanoseconds;
   readonly text: string;
   readonly location?: SourceLocation | null;
+  /** Set if it only says how the step gives up its thread. */
+  readonly isEnding?: true;
 }
 
 const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => string>> = {
   print: (text) => `“${text.replaceAll(/\s+/g, ' ')}”`,
   read: (place) => t('reads {0}', place),
   write: (place) => t('writes {0}', place),
+  statement: (name) => name,
   request: (lock) => t('wants {0}', lock),
   acquire: (lock) => t('gets {0}', lock),
   release: (lock) => t('releases {0}', lock),
@@ -27,6 +30,9 @@ const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => str
   reject: (_, { location }) => (location === null ? t('throws') : t('throws after line {0}', String(location.line))),
   note: (text) => text,
 };
+
+/** Each of these has one record, so that two equal ones have happened twice. */
+const countedKinds: ReadonlySet<EffectKind> = new Set(['print', 'statement']);
 
 /** In order of time. An ending that the lanes show anyway is only named if there is nothing else to say. */
 export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words[]): readonly Words[] {
@@ -38,7 +44,7 @@ export function wordsOfStep(trace: Trace, step: Step, ofMessages: readonly Words
   const text = namesEnding ? endingText(trace, ending) : '';
   return text === ''
     ? words
-    : [...words, { atNs: toNs, text, location: words.length === 0 ? sourceLocation(trace, ending.source ?? 0) : null }];
+    : [...words, { atNs: toNs, text, isEnding: true, location: words.length === 0 ? sourceLocation(trace, ending.source ?? 0) : null }];
 }
 
 function endingText({ strings, tasks }: Trace, ending: Ending): string {
@@ -76,5 +82,5 @@ function withCounts(words: readonly Words[]): readonly Words[] {
 /** One access can have several records, as the second of its own pair and as the write between those of another. */
 function wordsOfEffects(step: Step): readonly Words[] {
   const words = step.effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text, step).trim() }));
-  return words.filter(({ text }, at) => step.effects[at].kind === 'print' || text !== words[at - 1]?.text);
+  return words.filter(({ text }, at) => countedKinds.has(step.effects[at].kind) || text !== words[at - 1]?.text);
 }

@@ -56,7 +56,7 @@ function chooseIfSmall(index: TraceIndex): ChosenRows | null {
 }
 
 /** What the swim-lanes show. Each step belongs to one of the calls. */
-interface LaneContent {
+export interface LaneContent {
   readonly calls: readonly TaskIndex[];
   readonly arrows: readonly CallArrow[];
   readonly steps: readonly Step[];

@@ -53,6 +53,49 @@ const loop = `for (let round = 0; round < 40; round++) console.log(await round);
 async function wait() { await null; }
 await Promise.all(Array.from({ length: 50 }, () => wait()));`;
 
+const ring = `import { setTimeout as sleep } from 'node:timers/promises';
+class Gate {
+  isShut = false;
+  async acquire() {
+    if (this.isShut) await new Promise(() => {});
+    this.isShut = true;
+  }
+  release() { this.isShut = false; }
+}
+const gates = [new Gate(), new Gate(), new Gate()];
+async function pass(own, next) {
+  await gates[own].acquire();
+  for (let round = 0; round < 30; round++) await sleep(1);
+  await gates[next].acquire();
+  gates[next].release();
+  gates[own].release();
+}
+await Promise.all([0, 1, 2].map((at) => pass(at, (at + 1) % 3)));`;
+
+/** The second of three calls of `open` does this. */
+const opening = (mishap) => `async function open(id) {
+  await null;
+  if (id === 2) ${mishap};
+}
+async function main() {
+  for (const id of [1, 2, 3]) await open(id);
+}
+await main();`;
+
+const ledger = `import { DatabaseSync } from 'node:sqlite';
+import { stat } from 'node:fs/promises';
+const db = new DatabaseSync(':memory:');
+async function enter() {
+  await null;
+  db.exec('CREATE TABLE entries (amount)');
+}
+async function measure() {
+  await null;
+  const folder = '.';
+  return stat(folder);
+}
+await Promise.all([enter(), measure()]);`;
+
 const pathOf = (name, text, ...options) => storedRun({ files: { [name]: text }, args: [...options, name] });
 const printSteps = (...args) => runCliHere(import.meta.dirname, 'steps', ...args);
 
@@ -64,8 +107,8 @@ async function open(path, options = {}) {
 
 async function stepsOfFirstFinding(path) {
   const { source } = await open(path);
-  const [{ involved }] = (await source.runStory()).findings;
-  return open(path, { axis: 'auto', subject: { kind: 'task', index: involved[0], calls: [{ name: '', tasks: involved }] } });
+  const [{ subject }] = (await source.runStory()).findings;
+  return open(path, { axis: 'auto', subject });
 }
 
 describe('the picture', () => {
@@ -120,9 +163,12 @@ describe('the picture', () => {
   });
 
   it('has the locks of a deadlock, and its waits stay open', async () => {
-    const { steps, waits } = await stepsOfFirstFinding(storedPathOf('deadlock/example.ts'));
+    const { steps, waits } = await open(storedPathOf('deadlock/example.ts'));
     const verbs = steps.flatMap(({ effects }) => effects.flatMap((text) => text.match(/^(?:wants|gets|releases)/) ?? []));
-    expect([verbs, waits.filter(({ isOpen }) => isOpen).length]).toEqual([['wants', 'wants', 'gets', 'wants', 'gets', 'wants'], 2]);
+    expect([verbs, waits.filter(({ isOpen, target }) => isOpen && /acquire/.test(target)).length]).toEqual([
+      ['wants', 'wants', 'gets', 'wants', 'gets', 'wants'],
+      2,
+    ]);
   });
 
   it('marks the reads and writes of a race also if they have values', async () => {
@@ -134,6 +180,44 @@ describe('the picture', () => {
     const { steps } = await stepsOfFirstFinding(storedPathOf(`deadlock/${name}.ts`));
     const isLast = (step) => step === steps.findLast(({ row }) => row === step.row);
     expect(steps.map(({ isMarked }) => isMarked)).toEqual(steps.map((step) => isLast(step) || /gets/.test(step.effects)));
+  });
+
+  it('has only who gets and wants which lock of a deadlock, and its cycle, within the width of a panel', async () => {
+    const { steps, cycle, width } = await stepsOfFirstFinding(await pathOf('main.mjs', ring));
+    const wordsOf = (lane) => steps.filter(({ row }) => row === lane).flatMap(({ effects }) => effects);
+    const links = cycle.map(({ fromRow, toRow }) => `${wordsOf(fromRow).join(', ')} < ${wordsOf(toRow)[0]}`);
+    expect(links).toEqual([
+      'gets lock 1, wants lock 2 < gets lock 2',
+      'gets lock 2, wants lock 3 < gets lock 3',
+      'gets lock 3, wants lock 1 < gets lock 1',
+    ]);
+    expect(cycle.map(({ text }) => text)).toEqual(cycle.map(({ toRow }) => `for ${steps.find(({ row }) => row === toRow).name}`));
+    expect(width).toBeLessThan(800);
+  });
+
+  it.each([
+    ['has failed', "throw new Error('jammed')", 'throws after line 2', 0],
+    ['still waits', 'await new Promise(() => {})', 'awaits', 3],
+  ])('has the call that %s with its callers, and no other call', async (_, mishap, words, stuckWaits) => {
+    const { steps, waits } = await stepsOfFirstFinding(await pathOf('main.mjs', opening(mishap)));
+    expect([...new Set(steps.map(({ name }) => name))].slice(1)).toEqual(['main', 'open #2']);
+    expect(steps.filter(({ isMarked }) => isMarked).map(({ name, effects }) => `${name} ${effects}`)).toEqual([`open #2 ${words}`]);
+    expect([waits.filter(({ isStuck }) => isStuck).length, steps.flatMap(({ output }) => output)]).toEqual([stuckWaits, []]);
+  });
+
+  it('names the statement of a step instead of its ending, and has the line of a return of a promise', async () => {
+    const { steps } = await open(pathOf('main.mjs', ledger));
+    const lastOf = (call) => steps.findLast(({ name }) => name === call);
+    expect(lastOf('enter')).toMatchObject({ effects: ['CREATE entries'], isPlain: false });
+    expect(steps.filter(({ name }) => name === 'measure').map(({ location }) => location.line)).toContain(11);
+  });
+
+  it('keeps the top-level code on the stack from its step to its wait, while its calls run', async () => {
+    const { steps, waits } = await open(pathOf('main.mjs', counter));
+    const [first] = steps;
+    const wait = waits.find(({ row }) => row === first.row);
+    expect(wait.fromX).toBeGreaterThan(first.toX + 50);
+    expect(first.onStackToX).toBeCloseTo(wait.fromX, -0.5);
   });
 
   it('names a message in the step that sends it, and ends its arrow at the step that receives it', async () => {
@@ -207,6 +291,13 @@ describe('the command', () => {
     const [head, ...rows] = (await printSteps(await pathOf('main.mjs', counter), '--finding', '1')).stdout.trimEnd().split('\n');
     const columns = [head.indexOf('add'), head.lastIndexOf('add')];
     expect(rows.map((row) => columns.indexOf(row.search(/reads|writes/)))).toEqual([0, 1, 0, 1]);
+  });
+
+  it('prints the steps of a finding that do not matter to it only on request, and in JSON', async () => {
+    const path = await pathOf('main.mjs', ring);
+    const print = async (...options) => (await printSteps(path, '--finding', '1', ...options)).stdout;
+    expect([/awaits/.test(await print()), /awaits/.test(await print('--all'))]).toEqual([false, true]);
+    expect(JSON.parse(await print('--json')).steps.length).toBeGreaterThan(90);
   });
 
   it('folds a loop unless all steps are wanted, and says where a large run goes on', async () => {

@@ -11,7 +11,7 @@ import type { LeftActions } from './leftList.ts';
 export interface StoryActions extends LeftActions {
   followPointer(isOn: boolean): void;
   readonly findHolders: ViewHost['findHolders'];
-  /** Selects a row of its evidence, by default the first. For a race or a deadlock, the lanes become those of its calls. */
+  /** Selects a row of its evidence, by default the first. For a race, a deadlock or a failure, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
   highlight(action: string | null): void;
@@ -32,11 +32,11 @@ export function createStoryActions({ store, links, source, host, rowControl, onE
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),
-    showFinding({ id, evidence, involved = [], notes }, position = 0) {
+    showFinding({ id, evidence, subject }, position = 0) {
       store.update({ visitedFinding: id });
       const select = (): void => links.select(evidence[position]);
-      if (involved.length < 2) return select();
-      rowControl.setSubject({ kind: 'task', index: involved[0], calls: [{ name: '', tasks: involved }], notes }).then(select, onError);
+      if (subject === undefined) return select();
+      rowControl.setSubject(subject).then(select, onError);
     },
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };

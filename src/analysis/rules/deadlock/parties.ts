@@ -32,10 +32,10 @@ export function partiesOf(graph: WaitGraph, cycle: readonly WaitNode[], first: S
   const { trace } = graph;
   const members = rotated(membersOf(graph, cycle), ({ source }) => source === first);
   const locks: readonly Lock[] = [...new Set(members.flatMap(({ holds }) => holds?.lock ?? []))];
-  const callOf = (use: LockUse | undefined): LockCall | null =>
-    use === undefined || !locks.includes(use.lock)
-      ? null
-      : { lock: locks.indexOf(use.lock) + 1, call: nameOfSource(trace, use.source), location: sourceLocation(trace, use.source) };
+  const callOf = ({ lock, source }: LockUse, task: TaskIndex, atNs: number): LockCall | null =>
+    locks.includes(lock)
+      ? { lock: locks.indexOf(lock) + 1, call: nameOfSource(trace, source), location: sourceLocation(trace, source), task, atNs }
+      : null;
   const crossesThreads = members.some(({ task }) => trace.tasks.thread[task] !== trace.tasks.thread[members[0].task]);
   return members.map(({ task, holds, wants, source }) => {
     const owner = ownerOf(trace, task);
@@ -44,8 +44,9 @@ export function partiesOf(graph: WaitGraph, cycle: readonly WaitNode[], first: S
     return {
       name: crossesThreads ? threadName(trace, trace.tasks.thread[task]) : call,
       activity: owner?.basis === 'recorded' ? trace.strings[trace.spans.name[owner.span]] : null,
-      holds: callOf(holds),
-      wants: callOf(wants),
+      task,
+      holds: holds === undefined ? null : callOf(holds, task, holds.holder < 0 ? holds.requestedNs : holds.grantedNs),
+      wants: wants === undefined ? null : callOf(wants, wants.requester, wants.requestedNs),
       location: sourceLocation(trace, source),
     };
   });

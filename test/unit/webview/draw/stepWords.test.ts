@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { loadTrace } from '../../../../src/host/traces/loadTrace.ts';
 import { textWidth } from '../../../../src/layout/diagram/shapes.ts';
 import { newViewOptions } from '../../../../src/layout/rows.ts';
-import { drawSteps } from '../../../../src/layout/steps/drawSteps.ts';
+import { drawSteps, pixelOf } from '../../../../src/layout/steps/drawSteps.ts';
 import { stepLabel } from '../../../../src/layout/steps/stepPicture.ts';
 import { unknownAwaited } from '../../../../src/model/wire/records.ts';
 import { replay } from '../../../../src/replay/replay.ts';
@@ -14,6 +14,8 @@ import { sourceOfTrace } from '../../../support/sourceOfTrace.ts';
 import { storedPathOf } from '../../../support/storedRuleTraces.ts';
 import { traceFromText } from '../../../support/traceFromText.ts';
 
+const noFocus = { step: -1, messages: new Set() };
+
 it.each([700, 450])('each bar that is in view at %i pixels holds all of its words, on two lines if need be', async (width) => {
   const source = sourceOfTrace(loadTrace(storedPathOf('deadlock/example.ts')).trace);
   const { rows, swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical' });
@@ -22,7 +24,12 @@ it.each([700, 450])('each bar that is in view at %i pixels holds all of its word
   const bars = rows.map(({ y, barTop, barHeight, hue }) => ({ top: y + barTop, height: barHeight, hue }));
   const frame = { ...range, width, height: 400, bars, measure: (text) => 0.9 * textWidth(text) };
   const steps = picture.steps.filter(({ toX }) => toX <= range.toX);
-  const inBars = drawSteps({ ...picture, steps }, frame, { step: -1, messages: new Set() }).filter(({ ink }) => ink.strength === 'text');
+  const isInBar = ({ x, y }) =>
+    steps.some(
+      ({ row, fromX, toX }) =>
+        x >= pixelOf(fromX, frame) && x < pixelOf(toX, frame) && y > bars[row].top && y < bars[row].top + bars[row].height,
+    );
+  const inBars = drawSteps({ ...picture, steps }, frame, noFocus).filter((shape) => shape.kind === 'text' && isInBar(shape));
   const wordsOf = (texts) => texts.flatMap((text) => text.split(' ')).sort();
   expect(wordsOf(inBars.map(({ text }) => text))).toEqual(wordsOf(steps.map(stepLabel)));
   expect(inBars.length).toBeGreaterThan(steps.length);
@@ -55,8 +62,35 @@ it('top-level code has its line although a debugger has held it before its first
 it('the caption of a wait does not cover two lines of a step within that wait', () => {
   const step = { row: 0, fromX: 0, toX: 80, effects: ['readFile reads a file'] };
   const wait = { row: 0, fromX: 0, readyX: 90, toX: 90, target: 'await', duration: '5 ms' };
-  const picture = { steps: [step], waits: [wait], arrows: [], heads: [], repetitions: [] };
+  const picture = { steps: [step], waits: [wait], arrows: [], heads: [], repetitions: [], cycle: [] };
   const frame = { fromX: 0, toX: 100, width: 110, height: 30, bars: [{ top: 2, height: 26, hue: 0 }], measure: textWidth };
   const shapes = drawSteps(picture, frame, { step: -1, messages: new Set() });
   expect(shapes.flatMap(({ text }) => text ?? [])).toEqual(['readFile', 'reads a file']);
+});
+
+async function drawExample(subjectOf = () => undefined) {
+  const source = sourceOfTrace(loadTrace(storedPathOf('deadlock/example.ts')).trace);
+  const subject = subjectOf((await source.runStory()).findings[0]);
+  const { rows, swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical', subject });
+  const { picture } = swimLanes;
+  const bars = rows.map(({ y, barTop, barHeight, hue }) => ({ top: y + barTop, height: barHeight, hue }));
+  const frame = { fromX: 0, toX: picture.width, width: picture.width, height: 400, bars, measure: textWidth };
+  return { picture, bars, shapes: drawSteps(picture, frame, noFocus) };
+}
+
+it('a step with an effect is filled, and one that only says how it ends is hollow', async () => {
+  const { picture, bars, shapes } = await drawExample();
+  const isHollow = ({ row, fromX, toX }) => {
+    const [x, y] = [(fromX + toX) / 2, bars[row].top + 3];
+    const isAt = (box) => box.kind === 'box' && x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
+    return shapes.findLast(isAt).ink === 'background';
+  };
+  const hollownessOf = (words) => new Set(picture.steps.filter(({ effects }) => words.test(effects)).map(isHollow));
+  expect([hollownessOf(/^(calls|awaits|returns)/), hollownessOf(/wants|gets/)]).toEqual([new Set([true]), new Set([false])]);
+});
+
+it('the cycle of a deadlock is drawn behind its lanes, with an arrow for each', async () => {
+  const { picture, shapes } = await drawExample(({ subject }) => subject);
+  const behind = shapes.filter(({ ink, x, points }) => ink === 'alarm' && (x ?? points[0]) >= picture.cycleX);
+  expect(behind.map(({ kind, text }) => text?.split(' ')[0] ?? kind)).toEqual(['for', 'line', 'polygon', 'for', 'line', 'polygon']);
 });
