@@ -114,7 +114,6 @@ async function runSmallProgram(workbench) {
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
   const timeline = await workbench.timeline('.swim-lanes .status .outcome');
-  await pressKeys(timeline, 'v');
   if (await timeline.getByRole('button', { name: 'Steps', pressed: true }).isVisible()) await pressKeys(timeline, 'Shift+R');
   await scrollTo(workbench, 12);
 }
@@ -124,8 +123,8 @@ async function stepThroughSample(workbench) {
   await workbench.open('order.ts');
   await workbench.execute('workbench.action.closeSidebar');
   await workbench.command('Trace Concurrency: Run Current File');
-  const timeline = await workbench.timeline('.corner [aria-pressed=true]');
-  await pressKeys(timeline, ...Array(5).fill('ArrowRight'));
+  const timeline = await workbench.timeline('.axes [aria-pressed=true]:has-text("Steps")');
+  await pressKeys(timeline, 'v', ...Array(5).fill('ArrowRight'));
 }
 
 export const editorPictures = {

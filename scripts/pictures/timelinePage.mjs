@@ -18,11 +18,10 @@ export async function openTimeline(browser, trace, { width, height, zoomTo }) {
     reducedMotion: 'reduce',
   });
   await page.goto(pathToFileURL(file).href);
-  const sections = page.locator('[data-page=run] section').first();
-  await sections.or(page.locator('.messages .headline')).filter({ visible: true }).first().waitFor();
+  await page.locator('[data-page=run] section').first().waitFor({ state: 'attached' });
   // A run whose processes talk to each other opens with the Messages view.
-  if (!(await sections.isVisible())) await page.keyboard.press('t');
-  await sections.waitFor();
+  if (await page.locator('.messages').isVisible()) await page.keyboard.press('t');
+  await page.locator('.timeline').waitFor();
   return page;
 }
 

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { record } from '../e2e/support/record.ts';
+import { openDetails } from '../support/openDetails.ts';
 import { isThorough } from '../support/thorough.ts';
 import { createUiFixture, timeoutMs, type UiFixture } from './support/openPage.ts';
 import { openRunPage } from './support/openRunPage.ts';
@@ -20,13 +21,12 @@ beforeAll(async () => {
     record([resolve('test/fixtures/election.mjs')], { node: process.execPath }),
   ]);
   ({ page, pageErrors } = await fixture.openTrace(trace, { viewport: { width: 900, height: 500 } }));
-  await openDetails();
+  await openDetails(page, 'messages');
 });
 afterAll(() => fixture.stop());
 
 const patient = { timeout: timeoutMs };
 const headline = () => expect.poll(() => page.locator('.headline:visible').innerText(), patient);
-const openDetails = () => page.locator('.messages').getByRole('button', { name: 'Details', expanded: false }).click();
 const openTab = (name: string) => page.getByRole('tab', { name }).click();
 const table = () => page.locator('.cut-table tbody tr').allInnerTexts();
 
@@ -90,7 +90,7 @@ it('a link opens the same view: its axis, its hidden names and its selection', a
   const link = await page.title();
   await page.goto('about:blank');
   await page.goto(link);
-  await openDetails();
+  await openDetails(page, 'messages');
   await headline().toBe('a came back');
   await page.locator('[aria-pressed=true]', { hasText: 'Time' }).waitFor();
   await openTab('Messages');

@@ -8,7 +8,7 @@ import { updatePage } from '../dom/disclosure.ts';
 import { type Child, element } from '../dom/element.ts';
 import { createTabs } from '../dom/tabs.ts';
 import { type CommandId, keyLabel } from '../input/commands.ts';
-import { createDetailsBar } from '../panels/detailsBar.ts';
+import { createDetailsBar, type DetailsBar } from '../panels/detailsBar.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { ViewParts } from '../view/showTrace.ts';
@@ -53,11 +53,10 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const control = new DiagramControl(context.source, () => canvas.columns, isRunning, context.onError);
   const { editor, simulation } = context.host;
   const showMenus = createNodeMenus(canvas.overlay, (action, start) => editor?.actOnNode(action, start));
-  const { panel, showPages } = createPanel(parts, control);
-  const details = createDetailsBar(panel);
+  const { panel, details, showPages } = createPanel(parts, control);
   const tools = createDiagramTools(parts, control, canvas, details.toggle);
-  // The steps of a simulation are chosen in the details.
-  if (simulation !== undefined) details.open();
+  // The faults and the steps of a simulation are chosen in the details.
+  if (parts.trace.overview.isSimulated) details.open();
   const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
   const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
   const offer = element('div', { class: 'node-offer' });
@@ -80,7 +79,6 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();
-    if (now.diagram !== before.diagram || now.focus !== before.focus) details.showSummary([element('span', {}, focusText(now.focus))]);
     if (now.focus === null || (now.focus.event === before.focus?.event && now.focus.title === before.focus.title)) return;
     canvas.scrollToRow(now, now.focus.row);
     context.announcer.announce(focusText(now.focus));
@@ -107,12 +105,18 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   };
 }
 
-function focusText(focus: DiagramFocus | null): string {
-  return focus === null ? t('Nothing selected') : [`${focus.title}.`, ...focus.sentences].join(' ');
+function focusText(focus: DiagramFocus): string {
+  return [`${focus.title}.`, ...focus.sentences].join(' ');
+}
+
+interface Panel {
+  readonly panel: HTMLElement;
+  readonly details: DetailsBar;
+  showPages(): void;
 }
 
 /** The tab Events has the selected event or else the story of the run, and the tab Messages has the names and values. */
-function createPanel({ context, trace }: ViewParts, control: DiagramControl): { readonly panel: HTMLElement; showPages(): void } {
+function createPanel({ context, trace }: ViewParts, control: DiagramControl): Panel {
   const { editor, simulation } = context.host;
   const actions = createStoryActions(context);
   const [events, names] = [element('div', { class: 'page' }), element('div', { class: 'page', hidden: true })];
@@ -126,11 +130,20 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): { 
   const eventPage = (): readonly Child[] =>
     withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview), control, simulation);
   const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
+  const panel = element('div', { class: 'panel' }, tabs.element, events, names);
+  const details = createDetailsBar(panel);
+  const showEvents = (): void => {
+    updatePage(events, ...eventPage());
+    const { focus } = control.store.get();
+    const summary = focus === null ? events.querySelector('.headline')?.textContent : focusText(focus);
+    details.showSummary([element('span', {}, summary ?? '')]);
+  };
   return {
-    panel: element('div', { class: 'panel' }, tabs.element, events, names),
+    panel,
+    details,
     showPages() {
       tabs.setCount('names', formatCount(countShownMessages(control.store.get().diagram?.names ?? [])));
-      afterPress(events, () => updatePage(events, ...eventPage()));
+      afterPress(events, showEvents);
       afterPress(names, () => updatePage(names, nameSection(control), fields()));
     },
   };

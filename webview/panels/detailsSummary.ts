@@ -2,9 +2,9 @@
 
 import { type SourceLocation, shortLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { RunStory } from '../../src/protocol/runStory.ts';
-import { t } from '../../src/text/translate.ts';
+import { t, translateText } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
-import { withoutShownFinding } from '../state/currentFinding.ts';
+import { currentFinding, withoutShownFinding } from '../state/currentFinding.ts';
 import { currentStepOf } from '../state/currentStep.ts';
 import { pictureOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
@@ -17,6 +17,9 @@ export function detailsSummary(state: ViewState, links: LinkActions, showOutput:
     element('span', {}, ...text),
     location && sourceLink(location, links.reveal, shortLocation(location)),
   ];
+  const question = story?.hasValues ? button({ class: 'link' }, showOutput, t('Wrong result?')) : null;
+  const advice = adviceOf(state);
+  if (advice !== null) return [element('span', {}, advice), question];
   const picture = pictureOf(state);
   const step = detail === null ? -1 : currentStepOf(state);
   if (picture !== undefined && step >= 0) return line(picture.steps[step].location, stepText(picture, step));
@@ -29,8 +32,15 @@ export function detailsSummary(state: ViewState, links: LinkActions, showOutput:
   const asked = shownAnswer(state);
   if (asked !== null) return line(null, asked.answer.title);
   if (story === null) return [];
-  const question = story.hasValues ? button({ class: 'link' }, showOutput, t('Wrong result?')) : null;
   return [element('span', {}, runSummary(story)), question];
+}
+
+/** What to do about the finding that the user has gone to. Its first evidence stands for it. */
+function adviceOf(state: ViewState): string | null {
+  const current = currentFinding(state);
+  if (current?.position !== 0 || current.finding.id !== state.visitedFinding) return null;
+  const { suggestion } = current.finding;
+  return suggestion ? translateText(suggestion) : null;
 }
 
 function runSummary(story: RunStory): string {

@@ -4,6 +4,7 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame, Locator } from 'playwright-core';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { openDetails } from '../../support/openDetails.ts';
 import { pick, toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
 import { type DebugWindow, openDebugWindow, useSharedWorkbench } from '../../support/vscode/sharedWorkbench.ts';
@@ -61,7 +62,7 @@ describe('a debug session', () => {
     await press('F5');
     await pick(workbench, 'Node.js with Timeline');
     await waitForStop('reserve');
-    await shown('.headline:visible', 'reserve');
+    await shown('.details-summary', 'reserve');
   });
 
   it('has the timeline in the panel, with wide lanes below source code of 100 columns', async () => {
@@ -100,6 +101,7 @@ describe('a debug session', () => {
   });
 
   it('logs only the selected task, and stops at an inline breakpoint in the original column', async () => {
+    await openDetails(timeline);
     await shown('.headline:visible', 'reserve #2');
     await addBreakpoint('Log this task', 9);
     await toggleBreakpoint(workbench, 6);

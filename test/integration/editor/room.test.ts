@@ -52,7 +52,7 @@ async function expectPicture(selector: string, ...least: readonly number[]): Pro
 }
 
 async function expectRoom(): Promise<void> {
-  await expectPicture('.timeline', 700, 350);
+  await expectPicture('.timeline', 800, 310);
   await poll(() => measureRoom(timeline)).toMatchObject({ functions, findingLine: 'shop.mjs:16' });
 }
 
@@ -60,7 +60,7 @@ async function expectRoomInMessages(name: string, width: number, height: number)
   await timeline.getByRole('button', { name: 'Messages', exact: true }).click();
   await expectPicture('.diagram', width + namesWidth, height);
   await workbench.takeScreenshot(name);
-  await timeline.getByRole('button', { name: 'Timeline', exact: true }).click();
+  await timeline.getByRole('button', { name: 'Overview', exact: true }).click();
 }
 
 async function runAgain(shown = '.status .counts'): Promise<void> {
@@ -94,9 +94,9 @@ it('shows the first finding with its line and six functions while the program ru
   timeline = await workbench.timeline('.recording');
   await workbench.page.locator('.statusbar-item .codicon-terminal').waitFor();
   expect(await timeline.locator('.live-tools button:visible').allInnerTexts()).toEqual(['Follow', 'Freeze']);
-  await expectPicture('.timeline', 700, 350);
+  await expectPicture('.timeline', 800, 310);
   const cutButtons = await timeline
-    .locator('.corner button:visible')
+    .locator(':is(.corner, .segments) button:visible')
     .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent));
   expect(cutButtons).toEqual([]);
   await showOverview(timeline);
@@ -115,27 +115,27 @@ it('shows the same when it has ended, and offers to run it again', async () => {
 
 it('has the next step in sight, source code of 100 columns, and as much room for the messages', async () => {
   const next = await timeline
-    .locator('[data-page=run]')
+    .locator('.toolbar')
     .getByRole('button', { name: 'Record More…' })
     .evaluate((button) => button.getBoundingClientRect().bottom - innerHeight);
   expect(next).toBeLessThanOrEqual(0);
   const line = workbench.page.locator('.part.editor .view-line > span', { hasText: 'import' }).first();
   const columnWidth = await line.evaluate((text) => text.getBoundingClientRect().width / text.textContent.length);
   expect((await workbench.page.locator('.part.editor .editor-scrollable').boundingBox())!.width / columnWidth).toBeGreaterThanOrEqual(100);
-  await expectRoomInMessages('room-messages', 700, 350);
+  await expectRoomInMessages('room-messages', 900, 290);
 });
 
 it('keeps the zoom, the width of the details and its maximized size for the next run', async ({ onTestFinished }) => {
-  const before = await sizeOf('.panel');
-  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
+  const before = await sizeOf('.timeline');
   await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
   onTestFinished(async () => {
     rmSync(keepFile, { force: true });
     await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
     await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
-    await poll(() => sizeOf('.panel')).toEqual(before);
+    await poll(() => sizeOf('.timeline')).toEqual(before);
   });
   await expectPicture('.timeline', 600, 600);
+  await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
   const startMs = performance.now();
   await runAgain();
   const zoomedRunMs = performance.now() - startMs;
@@ -187,7 +187,7 @@ it('continues with F5 from the timeline, and leaves the time at the first stop o
   await timeline.locator('.axis').click();
   await expect.poll(() => timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.page.keyboard.press('F5');
-  await timeline.locator('.headline:visible', { hasText: "book('Bob')" }).waitFor();
+  await timeline.locator('.details-summary', { hasText: "book('Bob')" }).waitFor();
   await poll(placeOfNow).toBeGreaterThan(0.5);
   // `sleep(30)` has lasted through the first stop. With that, it would have taken over 2 s.
   await expect

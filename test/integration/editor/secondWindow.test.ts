@@ -6,6 +6,7 @@ import { afterAll, beforeEach, expect, it } from 'vitest';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { settingsOfHost } from '../../support/hostTests/bundleHostTests.ts';
+import { openDetails } from '../../support/openDetails.ts';
 import { installedFolderOf, root } from '../../support/vscode/server.ts';
 import { configure, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { copyRelocated, newProjectPath, storedFolder, storedProject } from '../../support/vscode/stored.ts';
@@ -53,6 +54,7 @@ it('opens a trace in the display language, and its source', async () => {
   await workbench.page.evaluate(() => new Promise((resume) => requestIdleCallback(resume)));
   await workbench.open('given.ctrace');
   const timeline = await workbench.timeline('.labels .row:has-text("greet")');
+  await openDetails(timeline);
   await timeline.getByRole('tab', { name: 'Tempo' }).click();
   await timeline.locator('summary', { hasText: 'Estatísticas' }).first().waitFor({ state: 'attached' });
   await timeline

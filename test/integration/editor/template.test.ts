@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { describe, expect, it, vi } from 'vitest';
+import { openDetails } from '../../support/openDetails.ts';
 import { pick } from '../../support/vscode/debugging.ts';
 import { useSharedWorkbench, waitForRunsToEnd, workspace } from '../../support/vscode/sharedWorkbench.ts';
 import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
@@ -97,7 +98,7 @@ const journeys = [
   },
   {
     id: 'fetch',
-    view: 'Timeline',
+    view: /Lanes|Overview/,
     file: 'standIn.ts',
     arrow: 'POST',
     call: 'fetchAll(',
@@ -125,7 +126,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     await waitFor(() => existsSync(join(workspace, id, 'package-lock.json')), 'the installation', 3 * timeoutMs);
     const timeline = await endedRun(id);
     await timeline.locator('.views [aria-pressed=true]', { hasText: view }).waitFor();
-    await timeline.locator('.headline:visible').first().waitFor();
+    await timeline.locator('.finding-lines :is(strong, .covering)').first().waitFor();
     await workbench.takeScreenshot(`template-${id}`);
     expect(await timeline.locator('.status').textContent()).toContain('ended normally');
     expect((await listProblems()).filter((text) => !text.includes(`· ${id}: `))).toEqual([]);
@@ -149,6 +150,7 @@ describe.each(journeys)('the template $id', ({ id, view, file, arrow, call, bug,
     const search = timeline.getByRole('searchbox', { name: 'Find a name, node or mark' });
     await search.fill(arrow);
     await search.press('Enter');
+    await openDetails(timeline, 'messages');
     await timeline.locator('.headline:visible', { hasText: `sent ${arrow}` }).waitFor();
     await timeline
       .locator('.messages .panel')

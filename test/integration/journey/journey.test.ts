@@ -65,7 +65,7 @@ it('stops at a breakpoint, where the live timeline shows the paused call and ste
   await workbench.begin('traceConcurrency.debugCurrentFile');
   const timeline = await workbench.timeline('.debug-bar li:first-child:has-text("reserve")');
   const controlsAt = (line: number) => timeline.getByRole('group', { name: 'Paused thread' }).filter({ hasText: `debugged.ts:${line}` });
-  await timeline.locator('.headline:visible', { hasText: 'reserve' }).waitFor();
+  await timeline.locator('.details-summary', { hasText: 'reserve' }).waitFor();
   await timeline.locator('.now', { hasText: 'now' }).waitFor();
   await controlsAt(6).getByRole('button', { name: 'Step Over' }).click();
   await controlsAt(7).waitFor();

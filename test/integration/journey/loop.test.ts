@@ -78,12 +78,12 @@ it('starts the server with the run button, and finds the race of a request', asy
   await workbench.runs();
   await clickRunButton();
   expect(await request()).toBe('left: 9');
-  timeline = await workbench.timeline('.finding:has-text("stock.books")');
+  timeline = await workbench.timeline('.first-findings:has-text("stock.books")');
   await workbench.takeScreenshot('loop-running');
 });
 
 it('reveals the line of the finding, and leaves the focus in the timeline', async () => {
-  await timeline.locator('.finding .covering', { hasText: 'stock.books' }).click();
+  await timeline.locator('.first-findings .covering', { hasText: 'stock.books' }).click();
   await workbench.page.locator('.tab.active', { hasText: 'stock.js' }).waitFor();
   expect(await timeline.evaluate(() => document.hasFocus())).toBe(true);
   await workbench.takeScreenshot('loop-finding');
@@ -122,7 +122,7 @@ it('runs a test file under Vitest with the run button, and reveals the line of a
   await workbench.takeScreenshot('loop-tests');
 
   await workbench.open('server.js');
-  await timeline.locator('.finding .covering', { hasText: 'reserves two books at once' }).click();
+  await timeline.locator('.first-findings .covering', { hasText: 'reserves two books at once' }).click();
   await workbench.page.locator('.tab.active', { hasText: 'stock.test.js' }).waitFor();
 });
 

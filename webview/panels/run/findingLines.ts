@@ -46,6 +46,7 @@ function verdictLine(story: RunStory): HTMLElement {
   return element('p', { class: 'verdict-line', title }, element('strong', {}, verdict), ' ', element('span', { class: 'dim' }, note));
 }
 
+/** The suggestion of the current finding is below the lanes, where it has more room. */
 function findingLine(finding: NumberedFinding, isCurrent: boolean, actions: StoryActions): HTMLElement {
   const { id, location } = finding;
   const message = translateText(finding.message);
@@ -61,7 +62,7 @@ function findingLine(finding: NumberedFinding, isCurrent: boolean, actions: Stor
     { 'aria-current': isCurrent && 'true' },
     badge(finding),
     button(attributes, () => actions.showFinding(finding), element('span', {}, message)),
-    element('span', { class: 'suggestion' }, element('span', {}, suggestion)),
+    element('span', { class: 'suggestion' }, element('span', {}, isCurrent ? '' : suggestion)),
     location && sourceLink(location, actions.reveal, shortLocation(location)),
   );
 }

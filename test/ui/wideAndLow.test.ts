@@ -1,0 +1,106 @@
+// A view of the size of VS Code's panel: findings above the lanes, details below them, and the two switches.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { record } from '../e2e/support/record.ts';
+import { showOverview } from '../support/showOverview.ts';
+import { createUiFixture, themeColor, timeoutMs, type UiFixture, waitForPaint } from './support/openPage.ts';
+
+const viewport = { width: 1090, height: 440 };
+let fixture: UiFixture;
+let page: Page;
+beforeAll(async () => {
+  fixture = await createUiFixture();
+  ({ page } = await fixture.openSample({ viewport }));
+  await page.locator('.first-findings').waitFor();
+  await showOverview(page);
+});
+afterAll(() => fixture.stop());
+
+const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
+const pressed = () => expect.poll(() => page.locator('.toolbar .segments [aria-pressed=true]').allInnerTexts(), { timeout: timeoutMs });
+const choose = (name: string) => page.locator('.toolbar').getByRole('button', { name, exact: true }).click();
+
+async function openProgram(name: string, source: string): Promise<Page> {
+  const file = join(fixture.folder, name);
+  writeFileSync(file, source);
+  const { trace } = await record([file], { node: process.execPath });
+  return (await fixture.openTrace(trace, { viewport })).page;
+}
+
+it('findings are lines above the lanes, which have the whole width and most of the height', async () => {
+  expect(await page.locator('.first-findings [data-link=source]').allInnerTexts()).toEqual(['crawler.ts:84', 'crawler.ts:78']);
+  const [lines, lanes] = [await boxOf('.finding-lines'), await boxOf('.lanes')];
+  expect(lines.y + lines.height).toBeLessThan(lanes.y);
+  expect(lanes.width).toBe(viewport.width);
+  expect(lanes.height / viewport.height).toBeGreaterThan(0.65);
+});
+
+it('a warning and an information have their own colors, in their lines and on their flags', async () => {
+  const colors = [await themeColor(page, 'warning'), await themeColor(page, 'link')].map((color) => `rgb(${color.join(', ')})`);
+  for (const place of ['.first-findings', '.flags']) {
+    const numbers = page.locator(`${place} .finding-number`);
+    expect([...new Set(await numbers.evaluateAll((all) => all.map((each) => getComputedStyle(each).borderColor)))]).toEqual(colors);
+  }
+});
+
+it('a click on a finding selects it and moves no lane, and its details open below the lanes at full width', async () => {
+  const before = await boxOf('.lanes');
+  await page.getByRole('button', { name: '1. Warning: watchForChanges' }).click();
+  await page.locator('.first-findings [aria-current]', { hasText: 'watchForChanges' }).waitFor();
+  await page.locator('.details-summary', { hasText: /^Check the code that must call resolve/ }).waitFor();
+  expect(await boxOf('.lanes')).toEqual(before);
+
+  await page.getByRole('button', { name: 'Details', expanded: false }).press('Enter');
+  await page.locator('.current-finding', { hasText: 'watchForChanges' }).waitFor();
+  expect(await boxOf('.panel')).toMatchObject({ x: 0, width: viewport.width });
+  await page.locator('.panel').press('v');
+  await page.getByRole('button', { name: 'Details', expanded: false }).and(page.locator(':focus')).waitFor();
+  await page.keyboard.press('Escape');
+});
+
+it('a tall view has its details beside the lanes, although they were closed in the low one', async () => {
+  await page.setViewportSize({ width: 1090, height: 800 });
+  await page.locator('.panel .findings').waitFor();
+  expect(await page.locator('.finding-lines').isVisible()).toBe(false);
+  await page.setViewportSize(viewport);
+  await page.locator('.panel').waitFor({ state: 'hidden' });
+});
+
+it('one switch chooses among the three views, and one the axis of each', async () => {
+  await pressed().toEqual(['Overview', 'Time']);
+  await choose('Messages');
+  await pressed().toEqual(['Messages', 'Steps']);
+  await choose('Time');
+  await pressed().toEqual(['Messages', 'Time']);
+  await choose('Lanes');
+  await pressed().toContain('Lanes');
+  await choose('Overview');
+  await pressed().toEqual(['Overview', 'Time']);
+});
+
+it('a run without findings has its verdict above the lanes, and its time below them', async () => {
+  const clean = await openProgram('clean.mjs', `await new Promise((done) => setTimeout(done, 20));`);
+  await clean.locator('.verdict-line strong', { hasText: /^No problems found/ }).waitFor();
+  expect(await clean.locator('.details-summary').innerText()).toMatch(/\d\sm?s/);
+});
+
+it('further findings are one click away, and similar names keep their ends', async () => {
+  const names = ['Orders', 'Invoices', 'Addresses', 'Payments', 'Reviews'].map((end) => `loadAllOfTheCustomersFromTheDatabaseWith${end}`);
+  const many = await openProgram(
+    'many.mjs',
+    names.map((name) => `async function ${name}() {\n  await new Promise(() => {});\n}\n${name}();`).join('\n'),
+  );
+  await many.getByRole('button', { name: '2 more' }).click();
+  await many.locator('.panel:focus').waitFor();
+  expect(await many.locator('.panel .findings > li').count()).toBe(5);
+  await waitForPaint(many);
+  const parts = many.locator('.labels .row', { hasText: 'Invoices' }).locator('.member > span');
+  const cut = await parts.evaluateAll((all) => all.map((part) => [part.textContent, part.scrollWidth > part.clientWidth]));
+  expect(cut).toEqual([
+    ['loadAllOfTheCustomersFromTheDatabaseWith', true],
+    ['Invoices', false],
+  ]);
+});
