@@ -295,6 +295,8 @@ export interface Minimap {
   readonly series: readonly { readonly name: string; readonly hue: number; readonly values: Float32Array }[];
   /** Where the window of a new view begins: after loading if that takes much of the run, otherwise at 0. */
   readonly workStartNs: Nanoseconds;
+  /** How long loading took before the first call of user code, or 0 if that was short. Absent while the program runs. */
+  readonly startUpNs?: Nanoseconds;
   /** When user code last ran, or a request last ended. Absent if the run has ended, or that is unknown. */
   readonly lastActiveNs?: Nanoseconds;
 }

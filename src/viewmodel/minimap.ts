@@ -12,8 +12,10 @@ import { rowsOfSmallRun } from './swimLanes/swimLaneRows.ts';
 
 /** O(columns × threads × log slices). */
 export function minimapOf(index: TraceIndex, columns: number): Minimap {
-  const lastActiveNs = index.trace.header.ended === null ? lastActivityOf(index) : 0;
-  return { series: busyByProcess(index, columns), workStartNs: viewStartOf(index), ...(lastActiveNs > 0 && { lastActiveNs }) };
+  const map = { series: busyByProcess(index, columns), workStartNs: viewStartOf(index) };
+  if (index.trace.header.ended !== null) return { ...map, startUpNs: index.trace.header.excerpt === null ? workStartOf(index.trace) : 0 };
+  const lastActiveNs = lastActivityOf(index);
+  return { ...map, ...(lastActiveNs > 0 && { lastActiveNs }) };
 }
 
 /** Of slices and of spans. Each update of a live trace waits for this search. */

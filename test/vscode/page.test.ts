@@ -96,7 +96,7 @@ it('names the project of a run, and does not take the view of another project’
   await open(w, addStoredRun(w.folder, 'wrong', { command: ['actors/main.ts'] }));
   const handedOver = Promise.withResolvers();
   (await w.timeline()).onDidReceiveMessage(
-    ({ kind, view }) => kind === 'handOver' && JSON.parse(view).arrangement.messagesOf && handedOver.resolve(),
+    ({ kind, view }) => kind === 'handOver' && JSON.parse(view).arrangement.choice?.view === 'messages' && handedOver.resolve(),
   );
   await press('Messages');
   await handedOver.promise;
@@ -116,7 +116,7 @@ it('hands the choice of a view over at once, because the page may be closed next
     globalThis.toExtension = send;
     return sent.map((text) => JSON.parse(text)).filter(({ kind }) => kind === 'handOver');
   });
-  expect(handedOver.map(({ view }) => JSON.parse(view).arrangement.messagesOf)).toEqual([null]);
+  expect(handedOver.map(({ view }) => JSON.parse(view).arrangement.choice.view)).toEqual(['lanes']);
 });
 
 it('hands the width of the details over without waiting for a timer', async ({ onTestFinished }) => {

@@ -6,7 +6,7 @@ import type { TimeWindow } from '../../src/layout/timeWindow.ts';
 import { isOfLaterVersion, storedVersions } from '../../src/protocol/storedVersions.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
 import { Following } from '../state/following.ts';
-import { noIndexes, snapshotOf, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
+import { noIndexes, snapshotOf, type ViewName, type ViewSnapshot, type ViewState } from '../state/viewState.ts';
 import type { StoredMessages } from './storedDiagram.ts';
 
 /** The state of a view, saved to restore it later. */
@@ -29,8 +29,8 @@ export interface Arrangement {
   /** The CSS variables that the splitters have set. */
   readonly sizes: string;
   readonly openDetails: OpenDetails;
-  /** The command whose next run opens in the Messages view; null if the timeline was shown. */
-  readonly messagesOf: string | null;
+  /** For another run of the same command; null unless the user has switched the view. */
+  readonly choice: { readonly command: string; readonly view: ViewName } | null;
   /** For another run of the same command; null unless the user has zoomed or panned. */
   readonly zoom: { readonly command: string; readonly window: TimeWindow } | null;
 }

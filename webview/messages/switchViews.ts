@@ -3,7 +3,7 @@
 import type { Selection } from '../../src/protocol/selection.ts';
 import type { StoredDiagram, StoredMessages } from '../host/storedDiagram.ts';
 import { currentFinding, hasFindingArrived } from '../state/currentFinding.ts';
-import type { ViewState } from '../state/viewState.ts';
+import { type ViewState, viewOfRows } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { createMessagesView, type MessagesView } from './messagesView.ts';
 
@@ -61,6 +61,7 @@ export class ViewSwitch {
     const { selection } = store.get();
     const event = this.shown?.control.store.get().focus?.event;
     this.#show(!this.#isShown);
+    store.update({ chosenView: this.#isShown ? 'messages' : viewOfRows(store.get()) });
     if (this.#isShown && selection !== null && selection !== this.#shared) this.#select([selection]);
     (this.shown?.diagram ?? this.#parts.area.lanes.timeline).focus();
     if (event === undefined) return;

@@ -1,17 +1,19 @@
-// Hands what the user has arranged from one view on to the next: the sizes of its parts, the zoom, and the choice of Messages.
+// Hands what the user has arranged from one view on to the next: the sizes of its parts, the zoom, and the choice of a view.
 
 import type { Arrangement } from '../host/savedView.ts';
 import type { StoredMessages } from '../host/storedDiagram.ts';
+import type { ViewName } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 
-export function captureArrangement(parts: ViewParts, messages: StoredMessages | null): Arrangement {
+export function captureArrangement(parts: ViewParts): Arrangement {
   const { store, navigation, host } = parts.context;
   // A live trace can be opened again from its file before the zoom of the last run has returned.
   const inherited = navigation.canRestore('undo') ? null : (host.arrangement?.zoom ?? null);
+  const view = store.get().chosenView ?? inheritedView(parts);
   return {
     sizes: parts.frame.element.style.cssText,
     openDetails: parts.panels.side.bar.capture(),
-    messagesOf: messages?.isShown ? commandOf(parts) : null,
+    choice: view && { command: commandOf(parts), view },
     zoom: navigation.isChosen ? { command: commandOf(parts), window: store.get().window } : inherited,
   };
 }
@@ -36,9 +38,15 @@ export function applyArrangement(parts: ViewParts, { sizes, openDetails, zoom }:
   restoreZoom();
 }
 
-/** Null unless the last run of the same command was left in the Messages view. */
+/** Null unless the user has chosen a view for an earlier run of the same command. */
+export function inheritedView(parts: ViewParts): ViewName | null {
+  const choice = parts.context.host.arrangement?.choice;
+  return choice?.command === commandOf(parts) ? choice.view : null;
+}
+
 export function inheritedMessages(parts: ViewParts): StoredMessages | null {
-  return parts.context.host.arrangement?.messagesOf === commandOf(parts) ? { isShown: true, diagram: null } : null;
+  const view = inheritedView(parts);
+  return view && { isShown: view === 'messages', diagram: null };
 }
 
 /** With its folder, because many programs are called `main.ts`. */

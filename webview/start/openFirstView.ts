@@ -4,7 +4,10 @@ import { firstViewOf, openingFinding } from '../../src/protocol/firstView.ts';
 import type { SavedView } from '../host/savedView.ts';
 import type { ViewSwitch } from '../messages/switchViews.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
+import type { ViewContext } from '../panels/viewContext.ts';
+import { type ViewName, type ViewState, viewOfRows } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
+import { inheritedView } from './arrangement.ts';
 
 /** The result tells whether the user has pressed a key or a button, or has scrolled, since this call. */
 export function watchInput(): () => boolean {
@@ -20,12 +23,15 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
   const { store } = context;
   // A live view is opened again from its file when the run ends.
   const wasWatching = saved === null || (saved.following && saved.selection === null);
-  let mayShowFinding = wasWatching && !(views.shown !== null && !trace.overview.opensInMessages);
+  const chosen = inheritedView(parts);
+  if (saved === null) showChosenRows(context, chosen);
+  // The picture of a finding is made of lanes.
+  let mayShowFinding = wasWatching && (chosen === null || chosen === 'lanes');
   context.host.sharing.onView(() => (mayShowFinding = false));
 
   const isUntouched = (): boolean => {
     const { rowOptions, selection } = store.get();
-    const hasFirstRows = rowOptions.swimLanes === 'ifSmall' && rowOptions.subject === undefined && rowOptions.filter === '';
+    const hasFirstRows = rowOptions.swimLanes !== undefined && rowOptions.subject === undefined && rowOptions.filter === '';
     return hasFirstRows && selection === null && !frame.element.classList.contains('debugged');
   };
   const apply = (): void => {
@@ -38,4 +44,17 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
   };
   store.subscribe((now, before) => now.story !== before.story && now.story !== null && queueMicrotask(apply));
   apply();
+}
+
+/** Lanes are asked for only when the run has no longer got them by itself, because only then does it choose their axis. */
+function showChosenRows({ store, rowControl, onError }: ViewContext, chosen: ViewName | null): void {
+  if (chosen === 'overview') rowControl.setSwimLanes({ swimLanes: undefined }).catch(onError);
+  if (chosen !== 'lanes') return;
+  const keepLanes = (state: ViewState): void => {
+    const { swimLanes, filter } = state.rowOptions;
+    const hasLostLanes = viewOfRows(state) === 'overview' && swimLanes === 'ifSmall' && filter === '';
+    if (hasLostLanes && state.selection === null) rowControl.setSwimLanes({ swimLanes: 'always' }).catch(onError);
+  };
+  store.subscribe((now, before) => now.rows !== before.rows && keepLanes(now));
+  keepLanes(store.get());
 }

@@ -64,7 +64,7 @@ type Tools = ReturnType<typeof addViewTools>;
 function saveView(parts: ViewParts, tools: Tools | undefined): void {
   const { host, store } = parts.context;
   const messages = tools === undefined ? (host.savedView?.messages ?? inheritedMessages(parts)) : tools.views.capture();
-  host.saveView(captureView(store.get(), parts.trace.overview, parts.live.following, messages), captureArrangement(parts, messages));
+  host.saveView(captureView(store.get(), parts.trace.overview, parts.live.following, messages), captureArrangement(parts));
 }
 
 /** Builds the page without data. */

@@ -15,7 +15,11 @@ import type { Detail, Selection, TimelinePosition } from '../../src/protocol/tim
 import type { WhyAnswer, WhyQuestion } from '../../src/protocol/values.ts';
 import { noTrail, type Trail } from './causeTrail.ts';
 
+export type ViewName = 'lanes' | 'overview' | 'messages';
+
 export interface ViewState {
+  /** What the user has last switched to. Null if only the run or a selection has chosen. */
+  readonly chosenView: ViewName | null;
   readonly window: TimeWindow;
   /** Scroll offset of the lanes, in CSS pixels. */
   readonly scrollTop: number;
@@ -69,6 +73,10 @@ export interface AskedQuestion {
 
 export function shownAnswer({ answers, detail, range }: ViewState): AskedQuestion | null {
   return detail === null && range === null ? (answers.at(-1) ?? null) : null;
+}
+
+export function viewOfRows({ swimLanes, rowOptions }: ViewState): ViewName {
+  return swimLanes === null && rowOptions.subject === undefined ? 'overview' : 'lanes';
 }
 
 /** Undefined unless the lanes are in logical time. */

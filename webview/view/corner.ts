@@ -46,13 +46,14 @@ export function createCorner({ store, ownLanes, onError }: ViewContext, { comman
   store.subscribe(({ rowOptions, rows, swimLanes }, before) => {
     if (rowOptions === before.rowOptions && rows === before.rows) return;
     back.hidden = rowOptions.subject === undefined;
-    clocks.hidden = swimLanes === null || !back.hidden;
+    clocks.hidden = swimLanes === null || swimLanes.activities !== undefined || !back.hidden;
     clocks.ariaPressed = String(rowOptions.showsClocks === true);
   });
   return {
     element: element('div', { class: 'corner' }, back, clocks, opener),
     show({ activities }) {
-      kind = tableKinds.find((each) => (activities?.[each] ?? 0) > 0);
+      // Tests get the lanes if a run also has requests.
+      kind = (['test', ...tableKinds] as const).find((each) => (activities?.[each] ?? 0) > 0);
       opener.hidden = kind === undefined;
       if (kind !== undefined) count.textContent = countOfKind(kind, activities![kind]);
     },

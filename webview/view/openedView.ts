@@ -93,6 +93,7 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     scrollTop: savedView?.scrollTop ?? 0,
     rowOptions,
     ...list,
+    chosenView: null,
     unfolded: [],
     ...nothingSelected,
     reference: savedView?.reference ?? null,

@@ -100,7 +100,7 @@ function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans }: Acti
   const omitted = kind === 'request' ? omittedRequests(trace).count : 0;
   const isCut = spans.length >= maxListed && spans.length < count;
   const note = [
-    isCut && t('The table lists the others.'),
+    isCut && t('The table also lists those without a lane.'),
     (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
     omitted > 0 && t('Under load, {0} more requests were only counted.', formatCount(omitted)),
     !isDetailed(trace) && t('Unfold a lane for its details.'),

@@ -16,27 +16,27 @@ const [foldShare, allFoldsShare] = [1 / 9, 1];
 const edgeShare = 1 / 4;
 /** A pause is folded if it is this many times as long as its fold. */
 const minShortening = 3;
+/** Under load, a fold between every two requests would leave no axis to read. */
+const minPauseNs = 100e6;
 /** A test that is skipped takes no time. */
 const minBusyNs = 1e5;
 
 export function widthOfFolds(lives: readonly Interval[]): Nanoseconds {
-  const busy = mergeLives(lives, 0);
-  const busyNs = busy.reduce((sum, { from, to }) => sum + to - from, 0);
-  const widthFor = (count: number): Nanoseconds => Math.max(minBusyNs, busyNs) * Math.min(foldShare, allFoldsShare / count);
-  const bursts = mergeLives(busy, widthFor(busy.length) * minShortening);
-  return widthFor(bursts.length + 1);
+  const bursts = mergeLives(lives, minPauseNs);
+  const busyNs = bursts.reduce((sum, { from, to }) => sum + to - from, 0);
+  return Math.max(minBusyNs, busyNs) * Math.min(foldShare, allFoldsShare / (bursts.length + 1));
 }
 
 /** In order of time. `lastKind`: that of the pause after the last request. */
 export function foldPauses(lives: readonly Interval[], endNs: Nanoseconds, shownNs: Nanoseconds, lastKind: Fold['kind']): readonly Fold[] {
   const edgeNs = shownNs * edgeShare;
-  const busy = mergeLives(lives, 0);
+  const busy = mergeLives(lives, minPauseNs);
   const starts = [0, ...busy.map(({ to }) => to + edgeNs)];
   return starts.flatMap((fromNs, at): Fold[] => {
     const isLast = at === busy.length;
     const toNs = isLast ? endNs : busy[at].from - edgeNs;
-    // The last pause grows. If it were folded later, the picture would shrink and then jump back.
-    const minNs = isLast ? shownNs : shownNs * minShortening;
+    // The first and the last pause always fold. The first can hide requests without a lane, and the last one grows.
+    const minNs = isLast || at === 0 ? shownNs : shownNs * minShortening;
     return toNs - fromNs > minNs ? [{ kind: isLast ? lastKind : 'pause', fromNs, toNs, shownNs }] : [];
   });
 }

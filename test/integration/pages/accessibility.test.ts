@@ -3,6 +3,7 @@
 import axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { storedPathOf } from '../../support/storedRuleTraces.ts';
 import { createUiFixture, smallTrace, type UiFixture, waitForPaint } from '../../ui/support/openPage.ts';
 
 let fixture: UiFixture;
@@ -89,4 +90,13 @@ it('axe-core finds nothing serious in a wide and low view, with closed and with 
   await page.keyboard.press('v');
   await page.locator('.current-finding').waitFor();
   expect(await findViolations()).toEqual([]);
+});
+
+it('axe-core finds nothing serious in the lanes of tests, on which a failed run opens', async () => {
+  ({ page } = await fixture.openTrace(storedPathOf('test-failed/example.ts'), { opensOnFinding: true }));
+  await page.evaluate(axe.source);
+  const lane = page.getByRole('treeitem', { name: /^adds an item failed/, selected: true });
+  await lane.press('ArrowRight');
+  await page.getByRole('treeitem', { expanded: true }).waitFor();
+  expect(await findViolations('.activity-lanes .stage')).toEqual([]);
 });

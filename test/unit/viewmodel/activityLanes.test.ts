@@ -70,7 +70,7 @@ it('failed tests come first with their error, however many tests follow them', (
     for (let id = 1; id <= 300; id++) serve(records, { id, atMs: id * 2, kind: 'test', error: id === 7 ? 'expected 1 to be 2' : '' });
   });
   expect(linesOf(layoutOf(suite)).slice(0, 3)).toEqual([
-    '200 of 300 | The table lists the others.',
+    '200 of 300 | The table also lists those without a lane.',
     'test 7 | failed | 1.00 ms | expected 1 to be 2',
     'test 102 | succeeded | 1.00 ms',
   ]);
@@ -78,7 +78,11 @@ it('failed tests come first with their error, however many tests follow them', (
 
 it('only the latest requests have a lane, and the list says so', () => {
   const lines = linesOf(layoutOf(serverOf(1000)));
-  expect([lines.length, lines[0], lines.at(-1)]).toEqual([201, 'GET /801 | 200 | 1.00 ms', '200 of 1,000 | The table lists the others.']);
+  expect([lines.length, lines[0], lines.at(-1)]).toEqual([
+    201,
+    'GET /801 | 200 | 1.00 ms',
+    '200 of 1,000 | The table also lists those without a lane.',
+  ]);
 });
 
 it('no lane leaves while the user looks at something', () => {
@@ -101,8 +105,16 @@ it('the picture of an idle server holds still, and its requests keep a good part
   const [early, late] = [14_000, 3_600_000].map((untilMs) => layoutOf(serverOf(5, untilMs)).own.swimLanes);
   const [earlyNs, lateNs] = [early, late].map(({ folds, durationNs }) => foldTime(folds, durationNs));
   expect(lateNs).toBeCloseTo(earlyNs, -1);
-  expect((5 * ms) / lateNs).toBeGreaterThan(0.3);
+  expect((41 * ms) / lateNs).toBeGreaterThan(0.7);
   expect(late.folds.at(-1).kind).toBe('idle');
+});
+
+it('a pause of seconds between requests is folded, but not the gaps within a burst', () => {
+  const trace = traceOf((records) => {
+    for (const atMs of [1000, 1020, 1040, 9000]) serve(records, { id: atMs, atMs });
+  });
+  const { folds } = layoutOf(trace).own.swimLanes;
+  expect(folds.map(({ fromNs, toNs }) => Math.round((toNs - fromNs) / 1e9))).toEqual([1, 8]);
 });
 
 it('Follow stays with the last activity in the overview, and shows all lanes of requests', () => {

@@ -1,7 +1,8 @@
 // Draws the minimap: what the program ran and awaited, the critical path below it, and ticks for findings.
 
+import { type Fold, foldTime, foldWindow, withMargins } from '../../../src/layout/folds.ts';
 import { grayHue } from '../../../src/layout/hue.ts';
-import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
+import { fractionAt, type TimeWindow } from '../../../src/layout/timeWindow.ts';
 import type { RunStory } from '../../../src/protocol/runStory.ts';
 import type { Minimap } from '../../../src/protocol/timelineSource.ts';
 import type { Theme } from '../../theme/theme.ts';
@@ -11,6 +12,7 @@ import { type BandScale, drawBand } from './drawBand.ts';
 
 export interface MinimapScale {
   readonly bounds: TimeWindow;
+  readonly folds: readonly Fold[];
   readonly durationNs: number;
   /** The loaded part of a long run; null if all of it is loaded. */
   readonly loaded: TimeWindow | null;
@@ -29,8 +31,18 @@ export interface MinimapData {
 /** A lower minimap shows only the critical path. */
 export const minHeightOfBothBands = 32;
 
+/** A folded start-up is as wide as this part of the rest of the run. */
+const startUpShare = 1 / 6;
+
+/** Only if it would take most of the width. */
+export function foldStartUp(startUpNs: number, durationNs: number): readonly Fold[] {
+  const restNs = durationNs - startUpNs;
+  if (restNs <= 0 || startUpNs <= restNs) return [];
+  return withMargins([{ kind: 'starting', fromNs: 0, toNs: startUpNs, shownNs: restNs * startUpShare }], durationNs);
+}
+
 export function minimapX(scale: MinimapScale, timeNs: number): number {
-  return ((timeNs - scale.bounds.fromNs) / (scale.bounds.toNs - scale.bounds.fromNs)) * scale.width;
+  return fractionAt(foldWindow(scale.folds, scale.bounds), foldTime(scale.folds, timeNs)) * scale.width;
 }
 
 export function drawMinimap(ctx: CanvasRenderingContext2D, data: MinimapData, scale: MinimapScale, theme: Theme): void {
@@ -48,7 +60,8 @@ export function drawMinimap(ctx: CanvasRenderingContext2D, data: MinimapData, sc
   if (scale.loaded !== null) drawUnloaded(ctx, scale, scale.loaded, theme);
   if (story !== null && hasBothBands) drawBand(ctx, { segments: story.program, highlighted: null }, program, theme);
   if (story !== null) drawBand(ctx, { segments: story.path, highlighted: highlightedAction }, path, theme);
-  drawBreaks(ctx, (scale.breaks ?? []).map(xOf), 1, scale.height - 1, theme);
+  const folded = scale.folds.filter(({ kind }) => kind !== 'undrawn').map(({ fromNs, toNs }) => (fromNs + toNs) / 2);
+  drawBreaks(ctx, [...folded, ...(scale.breaks ?? [])].sort((a, b) => a - b).map(xOf), 1, scale.height - 1, theme);
   ctx.fillStyle = theme.alarm;
   for (const { flag } of story?.findings ?? []) ctx.fill(new Path2D(`M${xOf(flag.fromNs)} ${Math.max(4, margin - 1)}l-4 -5h8z`));
 }

@@ -3,10 +3,9 @@
 import { t, translatable } from '../../../src/text/translate.ts';
 import { button, element } from '../../dom/element.ts';
 import { type Command, type CommandId, tooltipOf } from '../../input/commands.ts';
-import { pictureOf, type ViewState } from '../../state/viewState.ts';
+import { pictureOf, type ViewName, viewOfRows } from '../../state/viewState.ts';
 import type { ViewContext } from '../viewContext.ts';
 
-type ViewName = 'lanes' | 'overview' | 'messages';
 type Axis = 'logical' | 'real';
 
 interface Choice {
@@ -46,7 +45,8 @@ export function createSwitches(
     if (view === 'messages' || shownView() === 'messages') run('messages');
     if (view === shownView()) return;
     if (store.get().rowOptions.subject !== undefined) await ownLanes.leave();
-    if (view !== shownView()) run('swimLanes');
+    if (view === shownView()) store.update({ chosenView: view });
+    else run('swimLanes');
   }
   function chooseAxis(axis: Axis): void {
     if (axis !== shownAxis()) run('axis');
@@ -67,10 +67,6 @@ export function createSwitches(
       show();
     },
   };
-}
-
-function viewOfRows({ swimLanes, rowOptions }: ViewState): ViewName {
-  return swimLanes === null && rowOptions.subject === undefined ? 'overview' : 'lanes';
 }
 
 interface Switch<Name> {

@@ -1,12 +1,13 @@
 // The minimap as a control for the visible time range, which can be moved, resized or drawn with the pointer, and moved by keyboard.
 
+import { type Fold, foldWindow, unfoldWindow } from '../../../src/layout/folds.ts';
 import { spanOf, type TimeWindow, wholeRun } from '../../../src/layout/timeWindow.ts';
 import { runDuration } from '../../../src/model/trace/excerpt.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { element } from '../../dom/element.ts';
-import { drawMinimap, type MinimapData, type MinimapScale, minimapX } from '../../draw/minimap/drawMinimap.ts';
+import { drawMinimap, foldStartUp, type MinimapData, type MinimapScale, minimapX } from '../../draw/minimap/drawMinimap.ts';
 import { context2d, resizeCanvas } from '../../draw/renderer.ts';
 import { listenToArrowKeys, listenToDrags, type WindowControl } from '../../input/minimapInput.ts';
 import type { Theme } from '../../theme/theme.ts';
@@ -30,6 +31,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
   let loaded: TimeWindow | null = null;
   let breaks: readonly number[] = [];
   let bounds = wholeRun(durationNs);
+  let folds: readonly Fold[] = [];
   const canvas = element('canvas', { 'aria-hidden': 'true' });
   const box = createWindowBox();
   const panel = element('div', { class: 'minimap' }, canvas, box);
@@ -38,7 +40,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
   /** Reading it in each frame would force a layout. */
   let size = { width: 0, height: 0 };
 
-  const scale = (): MinimapScale => ({ bounds, durationNs, loaded, breaks, ...size });
+  const scale = (): MinimapScale => ({ bounds, folds, durationNs, loaded, breaks, ...size });
   const show = (window: TimeWindow): void => {
     shown = window;
     box.classList.toggle('whole', window.fromNs <= 0 && window.toNs >= durationNs);
@@ -50,7 +52,15 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     box.setAttribute('aria-valuetext', t('{0} to {1}', ...ends.map((ns) => formatInstant(ns, spanOf(window) / 10))));
   };
 
-  const control: WindowControl & StepControl = { bounds: () => bounds, shown: () => shown, story: () => story, moveTo, select };
+  // The pointer and the keys move the window on the picture, so they work in folded time.
+  const control: WindowControl & StepControl = {
+    bounds: () => foldWindow(folds, bounds),
+    shown: () => foldWindow(folds, shown),
+    moveTo: (window) => moveTo(unfoldWindow(folds, window)),
+    folds: () => folds,
+    story: () => story,
+    select,
+  };
   listenToInput(panel, box, control);
   const card = panel.appendChild(createStepCard(panel, control));
   const pathLength = element('span');
@@ -61,6 +71,7 @@ export function createMinimapPanel(moveTo: (window: TimeWindow) => void, select:
     paint(data, theme) {
       size = { width: panel.clientWidth, height: panel.clientHeight };
       story = data.story;
+      folds = foldStartUp(data.map.startUpNs ?? 0, durationNs);
       card.hidden = true;
       pathLength.textContent =
         story?.timeSpent.knownFromNs === null && story.path.length > 0 ? formatDuration(story.timeSpent.totalNs) : '';

@@ -1,5 +1,6 @@
 // The steps in the minimap's bands: their hover card, and how the pointer and the keyboard select them.
 
+import { type Fold, unfoldTime } from '../../../src/layout/folds.ts';
 import { spanOf, type TimeWindow } from '../../../src/layout/timeWindow.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { BandSegment, RunStory, StoryItem } from '../../../src/protocol/runStory.ts';
@@ -10,7 +11,9 @@ import { minHeightOfBothBands } from '../../draw/minimap/drawMinimap.ts';
 import { timeAtPointer } from '../../input/minimapInput.ts';
 
 export interface StepControl {
+  /** In folded time. */
   bounds(): TimeWindow;
+  folds(): readonly Fold[];
   story(): RunStory | null;
   select(item: StoryItem): void;
 }
@@ -18,9 +21,9 @@ export interface StepControl {
 /** The keyboard skips shorter steps, if there are longer ones. */
 const minShareOfRun = 0.005;
 
-export function segmentAt(panel: HTMLElement, event: PointerEvent, { bounds, story }: StepControl): BandSegment | undefined {
+export function segmentAt(panel: HTMLElement, event: PointerEvent, { bounds, folds, story }: StepControl): BandSegment | undefined {
   const { top, height } = panel.getBoundingClientRect();
-  const atNs = timeAtPointer(panel, event, bounds());
+  const atNs = unfoldTime(folds(), timeAtPointer(panel, event, bounds()));
   const band = height >= minHeightOfBothBands && event.clientY < top + height / 2 ? 'program' : 'path';
   return story()?.[band].find(({ fromNs, toNs }) => fromNs <= atNs && atNs < toNs);
 }

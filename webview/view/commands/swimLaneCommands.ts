@@ -62,7 +62,7 @@ async function switchLanes({ store, rowControl, navigation, announcer }: ViewCon
   const { swimLanes, range } = store.get();
   const area = swimLanes === null ? (range ?? undefined) : undefined;
   // The rows of an area exist in only one of the two lists.
-  store.update({ range: null, scrollTop: 0 });
+  store.update({ range: null, scrollTop: 0, chosenView: swimLanes === null ? 'lanes' : 'overview' });
   if (area !== undefined) navigation.goToSelection(fitInterval(area, navigation.bounds));
   await rowControl.setSwimLanes({ swimLanes: swimLanes === null ? 'always' : undefined, swimLaneArea: area, filter: '' });
   announcer.announce(swimLanes === null ? t('Lanes') : t('Overview'));
