@@ -9,6 +9,8 @@ export type FirstView = 'finding' | 'activities' | 'messages' | 'steps' | 'overv
 export interface RunTraits {
   /** See {@link openingFinding}. */
   readonly hasFinding?: boolean | undefined;
+  /** Whether that finding is a violated invariant, or the failure of a simulation. The Messages view opens on those by itself. */
+  readonly isFindingInMessages?: boolean | undefined;
   /** Whether it has requests from outside, or tests. */
   readonly hasActivities?: boolean | undefined;
   readonly isRunning?: boolean | undefined;
@@ -20,7 +22,7 @@ export interface RunTraits {
 export function firstViewOf(run: RunTraits): FirstView {
   // The picture of a finding would hide the requests and tests that are still to come.
   const expectsActivities = run.isRunning && run.hasActivities;
-  if (run.hasFinding && !expectsActivities) return 'finding';
+  if (run.hasFinding && !expectsActivities) return run.isFindingInMessages ? 'messages' : 'finding';
   if (run.hasActivities) return 'activities';
   if (run.opensInMessages) return 'messages';
   return run.isSmall ? 'steps' : 'overview';

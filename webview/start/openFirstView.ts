@@ -36,7 +36,13 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
   };
   const apply = (): void => {
     const finding = mayShowFinding && !hasInput() && isUntouched() ? openingFinding(store.get().story?.findings ?? []) : undefined;
-    const view = firstViewOf({ ...trace.overview, hasFinding: finding !== undefined, isRunning: live.updates?.state.live });
+    const isFindingInMessages = finding?.rule === 'invariant-violated' || trace.overview.isSimulated;
+    const view = firstViewOf({
+      ...trace.overview,
+      hasFinding: finding !== undefined,
+      isFindingInMessages,
+      isRunning: live.updates?.state.live,
+    });
     if (view === 'messages' && store.get().selection === null) views.showUnlessChosen();
     if (view !== 'finding') return;
     mayShowFinding = false;

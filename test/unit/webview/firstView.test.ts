@@ -24,3 +24,7 @@ it('a run opens on an error or a race, and not on another warning or on what the
   for (const finding of [{ severity: 'error' }, { severity: 'warning', involved: [1, 2] }] as const)
     expect(openingFinding([...others, finding])).toBe(finding);
 });
+
+it('the failure of a cluster is shown in Messages, also if it has requests from outside', () => {
+  expect(firstViewOf({ hasFinding: true, isFindingInMessages: true, hasActivities: true })).toBe('messages');
+});

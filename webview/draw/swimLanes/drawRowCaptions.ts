@@ -8,6 +8,7 @@ import { fitText, setFont, textWidth } from '../text.ts';
 import { tagFont } from '../threads/tags.ts';
 
 const padding = 8;
+const plateHeight = 12;
 /** A shorter rest of a caption would say nothing. */
 const minRoom = 60;
 
@@ -50,8 +51,12 @@ function write(
   const slack = widthOf(room) - textWidth(ctx, shown);
   const isBeside = room === before || room === after;
   const indent = room === before ? slack : isBeside ? 0 : slack / 2;
+  const [x, y] = [Math.round(room.left + padding + indent), middleOf(scale, row)];
+  // The whole bar has parts in which code ran, on whose color the text could not be read.
+  ctx.fillStyle = theme.background;
+  if (room === whole) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
   ctx.fillStyle = isBeside ? theme.dim : theme.foreground;
-  ctx.fillText(shown, Math.round(room.left + padding + indent), middleOf(scale, row) + 0.5);
+  ctx.fillText(shown, x, y + 0.5);
 }
 
 function outline(ctx: CanvasRenderingContext2D, row: number, { left, right }: Room, scale: Scale, theme: Theme): void {
