@@ -54,7 +54,7 @@ async function stopAtBreakpoint(workbench) {
   await workbench.open('shop.ts');
   await toggleBreakpoint(workbench, 13);
   await workbench.command('Debug Current File with Timeline');
-  await workbench.timeline('[data-page=selection] .headline:has-text("reserve")');
+  await workbench.timeline('.debug-bar li:first-child:has-text("reserve")');
 }
 
 async function makeTestFail(workbench, folder) {
@@ -80,7 +80,7 @@ async function watchDeadlock(workbench, folder) {
   await workbench.command('Trace Concurrency: Run Current File');
   await workbench.timeline();
   while (!execFileSync(process.execPath, ['client.mjs'], { cwd: folder, encoding: 'utf8' }).includes('TimeoutError'));
-  await pressKeys(await workbench.timeline('.findings >> nth=0'), 'n');
+  await pressKeys(await workbench.timeline(':is(.first-findings, .findings):visible >> nth=0'), 'n');
   await scrollTo(workbench, 18);
 }
 
@@ -105,7 +105,7 @@ async function stepBackToRace(workbench, folder) {
   await workbench.chooseFromMenu(await workbench.findInExplorer('shop.ctrace'), 'Debug This Recording');
   await continueToWrongTotal(workbench, join(folder, 'orders.ts'));
   await reverseToLastWrite(workbench);
-  await workbench.timeline('[data-page=selection] .headline:has-text("placeOrder")');
+  await workbench.timeline(':is(.details-summary, [data-page=selection] .headline):visible:has-text("placeOrder")');
 }
 
 async function runSmallProgram(workbench) {

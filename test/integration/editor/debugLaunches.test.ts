@@ -115,7 +115,7 @@ it('Debug This Recording runs to a breakpoint, where Ctrl+K F10 steps back and t
   await workbench.execute('workbench.action.debug.continue');
   await stackFrame(/placeOrder.*terms\.mjs\s*9:/);
   await page.locator('.debug-variables .monaco-list-row', { hasText: /^order.*id: 12/ }).waitFor();
-  const cursor = (await workbench.timeline('[data-page=selection] .headline:has-text("placeOrder")')).locator('.now:visible');
+  const cursor = (await workbench.timeline('.details-summary:has-text("placeOrder")')).locator('.now:visible');
   await cursor.waitFor();
   await page.locator('.part.statusbar').press('ControlOrMeta+K');
   await page.keyboard.press('F10');
