@@ -38,18 +38,23 @@ const minFailedShare = 0.2;
 
 /** @param parts - of the critical path, the largest first */
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
-  const durationNs = runLengthOf(trace, threadOfLastRun(trace));
-  const headline = describeRun(trace, findings, parts) ?? explainDuration(trace, formatDuration(durationNs), durationNs, parts, findings);
+  const run = describeRun(trace, findings, parts);
+  const headline = typeof run === 'string' ? run : explainDuration(trace, run.lead, run.durationNs, parts, findings);
   return trace.header.isUninstrumented ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
 }
 
 /** Whether the headline only says how long the run took, and why. */
 export function isAboutDuration(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): boolean {
-  return !trace.header.isUninstrumented && describeRun(trace, findings, parts) === null;
+  return !trace.header.isUninstrumented && typeof describeRun(trace, findings, parts) !== 'string';
 }
 
-/** Null if nothing matters more than the duration. */
-function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string | null {
+/** What is left to say if nothing matters more. `lead` starts the headline. */
+interface Duration {
+  readonly lead: string;
+  readonly durationNs: number;
+}
+
+function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string | Duration {
   const { excerpt, ended, trigger } = trace.header;
   if (trace.header.imported !== undefined) return describeMessages(trace) ?? t('Imported from {0}', trace.header.imported.file);
   const verdict = verdictOf(trace);
@@ -66,10 +71,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
   const duration = formatDuration(durationNs);
   if (endingOf(ended) === 'stopped' || hasPassedOnStop(trace)) {
     const lead = t('Stopped after {0}', formatDuration(timeUntilEnding(trace)));
-    return (
-      describeStop(trace, findings) ??
-      (runOf(trace, last).ended === ended ? explainDuration(trace, lead, durationNs, parts, findings) : lead)
-    );
+    return describeStop(trace, findings) ?? (runOf(trace, last).ended === ended ? { lead, durationNs } : lead);
   }
   const passed = countActivities(trace, 'test', ['succeeded']);
   if (passed > 0) return describePassed(trace, translateCount(passed, 'test passed', 'tests passed'));
@@ -80,7 +82,7 @@ function describeRun(trace: Trace, findings: readonly Finding[], parts: readonly
     headlineFor('result', trace, findings.filter(needsAction)) ??
     (shortage?.cause === 'threads' || shortage?.cause === 'quota' ? `${duration}, ${shortage.text}` : describeMessages(trace)) ??
     requests ??
-    (handledStopOf(trace) === null ? null : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
+    (handledStopOf(trace) === null ? { lead: duration, durationNs } : (describeStop(trace, findings) ?? t('Stopped after {0}', duration)))
   );
 }
 

@@ -94,7 +94,7 @@ function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale
   if (areSparse(messages, scale)) drawMessages(ctx, messages, scale, theme);
   drawLifeLines(ctx, tile, scale, theme);
   const threads = tile.threads.map((strip) => (scene.boxedRows?.has(strip.row) ? { ...strip, labels: [] } : strip));
-  const names = drawThreadColumns(ctx, { ...tile, threads }, scale, theme);
+  const drawNames = drawThreadColumns(ctx, { ...tile, threads }, scale, theme);
   drawCounters(ctx, tile, scale, theme);
   drawCounterScales(ctx, background.rows, scale, theme);
   drawCharts(ctx, tile, scale, theme);
@@ -102,6 +102,7 @@ function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale
   drawStrips(ctx, tile, scale, theme);
   drawSlices(ctx, tile, scale, theme);
   drawSpans(ctx, tile, scale, theme);
+  const names = drawNames();
   drawSelectedMessages(ctx, messages, selectedMessages, theme);
   const labels = drawLabels(ctx, tile, scale, theme);
   drawMessageLabels(ctx, messages, labels, scale, theme);

@@ -95,7 +95,7 @@ describe('packaged extension', () => {
     await page.locator('.statusbar-item', { hasText: 'Ln 9, Col' }).waitFor();
     await page.locator('.monaco-editor.focused').waitFor();
     for (const key of ['Control+K', 'J']) await page.keyboard.press(key);
-    await workbench.timeline('[data-page=selection]:has-text("step #")');
+    await workbench.timeline('.details-summary:has-text("step #")');
     await workbench.execute('traceConcurrency.closeTimelinePanel');
     await page.locator('.part.statusbar').press('Control+K');
     await page.keyboard.press('L');

@@ -33,7 +33,6 @@ export function drawStripNames(
   scale: Scale,
   theme: Theme,
 ): readonly Box[] {
-  if (strip.labels.length === 0) return [];
   const top = barTopOf(scale, strip.row);
   const height = barHeightOf(scale, strip.row);
   const obstacles = height < minHeightForBoth ? marksOfRow(marks, strip.row, scale) : [];

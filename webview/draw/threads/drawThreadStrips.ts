@@ -30,20 +30,23 @@ export function drawThreadTints(ctx: CanvasRenderingContext2D, tile: Tile, scree
   for (const strip of tile.threads) if (isRowVisible(scale, strip.row)) drawLives(ctx, strip, scale, theme);
 }
 
-/** Returns the room of the names on the strips. */
-export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): readonly Box[] {
+/** Draws the names on the strips, and returns their room. */
+type DrawNames = () => readonly Box[];
+
+/** Call the result after all else that lies on the strips. */
+export function drawThreadColumns(ctx: CanvasRenderingContext2D, tile: Tile, screen: Scale, theme: Theme): DrawNames {
   const scale = scaleOf(tile, screen);
   const pixels = Math.ceil(scale.width);
   const [shares, ...stateShares] = Array.from({ length: 5 }, () => new Float32Array(pixels));
   const [busy, user, ...stateHeights] = Array.from({ length: 6 }, () => new Uint8Array(pixels));
   const buffers = { shares, busy, user, stateShares, stateHeights };
-  const names: Box[] = [];
+  const named: { readonly strip: ThreadStrip; readonly solid: Uint8Array }[] = [];
   for (const strip of tile.threads) {
     if (!isRowVisible(scale, strip.row)) continue;
     drawColumns(ctx, strip, buffers, scale, theme);
-    names.push(...drawStripNames(ctx, strip, { solid: busy, marks: tile.marks }, scale, theme));
+    if (strip.labels.length > 0) named.push({ strip, solid: busy.slice() });
   }
-  return names;
+  return () => named.flatMap(({ strip, solid }) => drawStripNames(ctx, strip, { solid, marks: tile.marks }, scale, theme));
 }
 
 function scaleOf(tile: Tile, screen: Scale): Scale {
