@@ -24,6 +24,8 @@ export interface DebugState {
   readonly stops: readonly DebugStop[];
   /** Null if no thread is stopped. */
   readonly focus: DebugFocus | null;
+  /** Set from a step of the user until that thread is continued. */
+  readonly isStepping?: true;
 }
 
 /** The names of VS Code's commands, after `workbench.action.debug.`. */

@@ -149,6 +149,7 @@ const isRowItem = shape({ kind: oneOf(['task', 'span'] as const), index: isIndex
 const hasCalls = shape({
   calls: optional(listOf(shape({ name: text(), tasks: listOf(isIndex, 100) }), 100)),
   notes: optional(listOf(shape({ task: isIndex, atNs: isNumber, text: text(), location: nullOr(isLocation) }), 100)),
+  stoppedSinceNs: optional(isNumber),
   finding: optional(shape({ failed: listOf(isIndex, 100), cycle: listOf(shape({ task: isIndex, waitsFor: isIndex }), 100) })),
 });
 const isRowSubject = (value: unknown): value is RowSubject => isRowItem(value) && hasCalls(value);

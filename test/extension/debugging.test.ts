@@ -141,6 +141,12 @@ it('the timeline of a debugged program is in the panel, follows its stops, steps
   tracker.onDidSendMessage({ type: 'event', event: 'stopped', body: { reason: 'breakpoint', threadId: 3 } });
   await expect.poll(state).toMatchObject({ stops: [stop] });
   expect(w.calls('workbench.action.focusPreviousGroup')).toHaveLength(1);
+  const stateAfter = (command: string) => {
+    tracker.onWillReceiveMessage({ type: 'request', seq: 9, command, arguments: {} });
+    tracker.onDidSendMessage({ type: 'event', event: 'continued', body: {} });
+    return state();
+  };
+  expect([(await stateAfter('next')).isStepping, (await stateAfter('continue')).isStepping]).toEqual([true, undefined]);
   await debug.stopDebugging(session);
   expect((await state()).stops).toEqual([]);
   debug.activeDebugSession = parentSession;

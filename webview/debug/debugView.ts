@@ -15,6 +15,7 @@ import { fractionInLanes, type ViewState } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import type { FocusedTask } from './followFocus.ts';
 import { followFocus } from './followFocus.ts';
+import type { PlacedStop } from './stopSequence.ts';
 import { ThreadControls } from './threadControls.ts';
 
 type Post = (request: DebugRequest) => void;
@@ -22,7 +23,7 @@ type Post = (request: DebugRequest) => void;
 /** Shows the state of the debugger; null if the trace is not being debugged. */
 export type ShowDebugState = (state: DebugState | null) => void;
 
-/** A thread that runs for longer than this was continued and not stepped. */
+/** A program that was continued and reaches a breakpoint within this time keeps the lanes of its stop. */
 const resumeFollowingMs = 1000;
 
 export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
@@ -35,26 +36,35 @@ export function addDebugView(parts: ViewParts, post: Post): ShowDebugState {
   const bar = createDebugBar(context.links, addBreakpoint);
   const controls = new ThreadControls(context, post);
   const now = element('div', { class: 'now', hidden: true }, element('span', {}, t('now')));
-  const setFocus = followFocus(parts, bar.showStack);
+  const setFocus = followFocus(parts, (found, stop) => {
+    const notice = describeSwitch(stop, parts.trace.overview);
+    bar.showStack(found, notice);
+    if (notice !== null) context.announcer.announce(notice);
+  });
   panels.toolbar.element.after(bar.element);
   area.lanes.timeline.append(now);
   area.lanes.timeline.before(controls.element);
   context.store.subscribe((view) => placeNow(now, state, view, parts.trace.overview));
   listenToKeys(document, [{ id: 'breakpoint', keys: ['b'] }], addBreakpoint);
   return (next) => {
-    if (next?.focus) clearTimeout(resumeTimer);
-    else if (state?.focus) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
+    if (isHeld(next)) clearTimeout(resumeTimer);
+    else if (isHeld(state)) resumeTimer = setTimeout(() => resumeFollowing(parts), resumeFollowingMs);
     if (!next?.focus || next.focus.position.timeNs !== state?.focus?.position.timeNs)
       bar.showText(next?.focus ? t('Paused') : t('Running in the debugger'));
     const hasEnded = state !== null && next === null;
-    if (hasEnded) context.ownLanes.showStop(null).catch(context.onError);
+    if (hasEnded) context.ownLanes.endStop().catch(context.onError);
     state = next;
     bar.element.hidden = state === null;
     frame.element.classList.toggle('debugged', state !== null);
     controls.show(state?.stops ?? []);
     placeNow(now, state, context.store.get(), parts.trace.overview);
-    setFocus(state?.focus ?? null);
+    setFocus(state);
   };
+}
+
+/** A step over an `await` can take any time. */
+function isHeld(state: DebugState | null): boolean {
+  return state !== null && (state.focus !== null || state.isStepping === true);
 }
 
 function placeNow(line: HTMLElement, state: DebugState | null, view: ViewState, { standstills = [] }: Overview): void {
@@ -64,7 +74,7 @@ function placeNow(line: HTMLElement, state: DebugState | null, view: ViewState, 
 }
 
 function resumeFollowing({ live, trace, context: { store, navigation, ownLanes, onError } }: ViewParts): void {
-  ownLanes.showStop(null).catch(onError);
+  ownLanes.endStop().catch(onError);
   if (!live.following.isActive) live.toggleFollowing(navigation, { ...store.get(), window: navigation.bounds }, trace);
 }
 
@@ -78,7 +88,7 @@ async function offerBreakpoints({ source, store, announcer }: ViewContext, post:
 interface DebugBar {
   readonly element: HTMLElement;
   showText(text: string): void;
-  showStack(found: FocusedTask): void;
+  showStack(found: FocusedTask, notice: string | null): void;
 }
 
 /** The bar above a debugged timeline: the stopped task with its call stack beyond `await`, and the button that adds a breakpoint. */
@@ -91,12 +101,22 @@ function createDebugBar(links: LinkActions, addBreakpoint: () => void): DebugBar
   return {
     element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, add),
     showText: (text) => show([[{ text }]]),
-    showStack: ({ task, title, callers }) =>
+    showStack({ task, title, callers }, notice) {
       show([
         [{ text: `${task.kind === 'task' ? t('Paused in') : t('Paused after')} ` }, { text: title, select: task }],
         ...callers.flatMap(describeCaller),
-      ]),
+      ]);
+      if (notice !== null) stack.firstElementChild!.after(element('li', { class: 'switched', title: notice }, notice));
+    },
   };
+}
+
+/** Null unless a step has landed in another request or test. */
+function describeSwitch({ activity, leftCall }: PlacedStop, { activities }: Overview): string | null {
+  if (activity === null || leftCall === null) return null;
+  return activities?.request
+    ? t('Another request: {0}. The step began in {1}.', activity.name, leftCall)
+    : t('Another test: {0}. The step began in {1}.', activity.name, leftCall);
 }
 
 /** Omits tasks outside of user code. */

@@ -1,20 +1,23 @@
 // Follows the debugger on the timeline: selects the task of its stack frame, and moves the time of the stop into view.
 
 import { traceTime } from '../../src/model/trace/standstills.ts';
-import type { Nanoseconds } from '../../src/model/units.ts';
-import type { DebugFocus } from '../../src/protocol/debugMessages.ts';
+import type { ActivityLink } from '../../src/protocol/activityTable.ts';
+import type { DebugFocus, DebugState } from '../../src/protocol/debugMessages.ts';
 import type { AsyncFrame, Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import { pictureOf, selectedRowOf } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
+import { type PlacedStop, placeStop } from './stopSequence.ts';
 
 const minHistoryNs = 20e6;
 const rowsBelow = 2;
 
-/** Returns the function that sets the focus. A stop can arrive before its records, so it is looked up again after each live update. */
-export function followFocus(parts: ViewParts, onFound: (found: FocusedTask) => void): (focus: DebugFocus | null) => void {
+/** Returns the function that takes the state of the debugger. A stop can arrive before its records, so it is looked up again after each live update. */
+export function followFocus(parts: ViewParts, onFound: (found: FocusedTask, stop: PlacedStop) => void): (state: DebugState | null) => void {
   const { source, store, onError } = parts.context;
   let current: DebugFocus | null = null;
   let isShown = false;
+  let followsStep = false;
+  let stop: PlacedStop | null = null;
 
   const lookUp = async (): Promise<void> => {
     const focus = current;
@@ -22,13 +25,16 @@ export function followFocus(parts: ViewParts, onFound: (found: FocusedTask) => v
     const found = await findFocus(source, focus);
     if (found === null || focus !== current || isShown) return;
     isShown = true;
-    onFound(found);
-    await reveal(parts, found, focus.position.timeNs);
+    stop = placeStop(stop, { timeNs: focus.position.timeNs, followsStep, title: found.title, activity: found.activity });
+    onFound(found, stop);
+    await reveal(parts, found, stop);
   };
   store.subscribe((now, before) => {
     if (now.generation !== before.generation) lookUp().catch(onError);
   });
-  return (focus) => {
+  return (state) => {
+    const focus = state?.focus ?? null;
+    followsStep = state?.isStepping === true;
     if (JSON.stringify(focus) === JSON.stringify(current)) return;
     current = focus;
     isShown = false;
@@ -37,9 +43,9 @@ export function followFocus(parts: ViewParts, onFound: (found: FocusedTask) => v
 }
 
 /** Gives the task its own lanes, and shows its life so far, and as much time before it. */
-async function reveal({ context }: ViewParts, { task, selection }: FocusedTask, clockNs: Nanoseconds): Promise<void> {
+async function reveal({ context }: ViewParts, { task, selection }: FocusedTask, { timeNs: clockNs, sinceNs }: PlacedStop): Promise<void> {
   const { source, store, navigation, selecting, ownLanes } = context;
-  await ownLanes.showStop(task.kind === 'task' ? task : null);
+  await ownLanes.showStop(task.kind === 'task' ? task : null, sinceNs);
   const [{ fromNs, row }, overview] = await Promise.all([
     source.locate(task),
     source.overview(),
@@ -62,6 +68,7 @@ export interface FocusedTask {
   readonly task: Selection;
   readonly title: string;
   readonly callers: readonly AsyncFrame[];
+  readonly activity: ActivityLink | null;
   /** The current slice or wait of the frame's task, whose details show its causes. */
   readonly selection: Selection;
 }
@@ -74,9 +81,9 @@ async function findFocus(source: TimelineSource, { position, asyncFrame }: Debug
   // Without an id, a task is found by the record of the stop, which is the thread's last one.
   const [stopped, task] = await Promise.all([source.findTask({ ...position, taskId: 0 }), source.findTask(position)]);
   if (stopped === null || task === null) return null;
-  const [{ title }, callers] = await Promise.all([source.detail(task), source.asyncStack(task)]);
+  const [{ title }, callers, activity] = await Promise.all([source.detail(task), source.asyncStack(task), source.activityOf(task)]);
   const selection = await source.latestStep((asyncFrame && findCaller(callers, asyncFrame)?.select) ?? task);
-  return { task, title, callers, selection };
+  return { task, title, callers, activity, selection };
 }
 
 /** V8 reports the line of the call and the trace that of the `await`. If they differ, the function's name decides. */

@@ -2,8 +2,10 @@
 
 import type { RowItem } from '../../src/layout/geometry.ts';
 import { itemKey } from '../../src/layout/rows/rowKey.ts';
+import type { RowSubject } from '../../src/layout/rows/rowLayout.ts';
 import { fitInterval, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { SpanIndex } from '../../src/model/trace/indexes.ts';
+import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Selection, TimelineSource } from '../../src/protocol/timelineSource.ts';
 import type { Navigation } from './navigation.ts';
 import type { RowControl } from './rowControl.ts';
@@ -18,9 +20,11 @@ export interface OwnLanes {
   open(selection: Selection): Promise<void>;
   /**
    * Shows the calls around a paused one, unless it has a swim-lane already, or the user has left those of an earlier stop.
-   * Null shows all rows again, unless the user has chosen a waterfall meanwhile.
+   * A stop outside of all calls has no `task`, and keeps the lanes that there are.
    */
-  showStop(task: RowItem | null): Promise<void>;
+  showStop(task: RowItem | null, stoppedSinceNs: Nanoseconds): Promise<void>;
+  /** Shows all rows again, unless the user has chosen other lanes meanwhile. */
+  endStop(): Promise<void>;
   leave(): Promise<void>;
 }
 
@@ -36,7 +40,8 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
   /** The time range before the first of several waterfalls; null if they were restored or shared. */
   let earlier: TimeWindow | null = null;
   let hasLeftStop = false;
-  const subject = (): RowItem | null => store.get().rowOptions.subject ?? null;
+  const subject = (): RowSubject | null => store.get().rowOptions.subject ?? null;
+  const stopSubject = (): RowSubject | null => (subject()?.stoppedSinceNs === undefined ? null : subject());
 
   async function show(index: SpanIndex): Promise<void> {
     const item = { kind: 'span', index } as const;
@@ -58,13 +63,23 @@ export function createOwnLanes({ store, source, navigation, rowControl, selectin
       const activity = selection.kind === 'span' ? await source.activityOf(selection) : null;
       await (activity === null ? selecting.select(selection, { reveal: 'zoom' }) : show(activity.span));
     },
-    async showStop(task) {
-      const hasLane = task !== null && subject() === null && store.get().rows.some(({ callKeys }) => callKeys?.includes(itemKey(task)));
-      if (hasLane || hasLeftStop) return;
-      if (task === null ? subject()?.kind === 'task' : !isSameItem(task, subject())) await rowControl.setSubject(task);
+    async showStop(task, stoppedSinceNs) {
+      const { rows, swimLanes, scrollTop } = store.get();
+      const shown = stopSubject();
+      const paused = task ?? shown;
+      if (paused === null || hasLeftStop) return;
+      const hasSwimLanes = subject() === null && swimLanes?.activities === undefined;
+      if (hasSwimLanes && rows.some(({ callKeys }) => callKeys?.includes(itemKey(paused)))) return;
+      if (isSameItem(paused, shown) && shown?.stoppedSinceNs === stoppedSinceNs) return;
+      await rowControl.setSubject({ ...paused, stoppedSinceNs });
+      const hasSameLanes = shown?.stoppedSinceNs === stoppedSinceNs && swimLanes !== null && store.get().swimLanes !== null;
+      if (hasSameLanes) store.update({ scrollTop });
+    },
+    async endStop() {
+      if (stopSubject() !== null) await rowControl.setSubject(null);
     },
     async leave() {
-      hasLeftStop ||= subject()?.kind === 'task' && store.get().rowOptions.subject?.calls === undefined;
+      hasLeftStop ||= stopSubject() !== null;
       // The time of a stop stays in view.
       if (subject()?.kind === 'span') navigation.goToRows(earlier ?? navigation.bounds);
       await rowControl.setSubject(null);

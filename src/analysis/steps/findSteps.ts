@@ -42,6 +42,8 @@ export interface Step extends TimeRange {
   readonly effects: readonly Effect[];
   /** Set if its call fails with it, or begins to wait for ever. */
   readonly isMarked?: boolean;
+  /** Set if its position in a picture is not its number. */
+  readonly number?: number;
 }
 
 export interface StepRequest {

@@ -65,8 +65,8 @@ export class DebugRuns implements TimelineDebugger {
     const run = this.#runOf(trace);
     if (run === undefined) return null;
     const stops = this.#stopsOf(run);
-    if (stops.some(({ position }) => position.timeNs === this.#focus?.position.timeNs)) return { stops, focus: this.#focus };
-    return { stops, focus: stops[0] === undefined ? null : { position: stops[0].position, asyncFrame: null } };
+    const isStepping = [...this.threads.values()].some(({ steppedRunId }) => steppedRunId === run.runId);
+    return { stops, focus: this.#focusAmong(stops), ...(isStepping && { isStepping }) };
   }
 
   async handle(trace: vscode.Uri, request: DebugRequest): Promise<void> {
@@ -75,6 +75,11 @@ export class DebugRuns implements TimelineDebugger {
     if (run === undefined) return;
     if (request.kind === 'step') await this.threads.get(request.sessionId)?.step(request.action);
     else await addBreakpoint(request.offers, run.ended);
+  }
+
+  #focusAmong(stops: readonly DebugStop[]): DebugFocus | null {
+    if (stops.some(({ position }) => position.timeNs === this.#focus?.position.timeNs)) return this.#focus;
+    return stops[0] === undefined ? null : { position: stops[0].position, asyncFrame: null };
   }
 
   #stopsOf({ runId }: DebuggedRun): readonly DebugStop[] {

@@ -16,6 +16,8 @@ import { realPath } from '../workspacePath.ts';
 import type { AdapterMessage, Body, StackFrame } from './adapterMessages.ts';
 import { ProbeFilter } from './probeFilter.ts';
 
+const stepCommands: ReadonlySet<string> = new Set(['next', 'stepIn', 'stepOut']);
+
 export class DebuggedThread implements vscode.DebugAdapterTracker {
   readonly #session: vscode.DebugSession;
   readonly #edits: FileEdits;
@@ -23,7 +25,10 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
   readonly #onChange: (focus: DebugFocus | null) => void;
   /** The event of the current stop. Results that were requested for an earlier one are dropped. */
   #stopped: Body | null = null;
+  /** Null while the thread runs, and if it is not recorded. */
   stop: DebugStop | null = null;
+  /** The run in which the user has stepped this thread; null once it is continued. */
+  steppedRunId: string | null = null;
   #topFrameId = -1;
 
   /** @param onChange - called with the frame to show, or with null if only {@link stop} has changed */
@@ -37,10 +42,11 @@ export class DebuggedThread implements vscode.DebugAdapterTracker {
     );
   }
 
-  /** Null while the thread runs, and if it is not recorded. */
-
   onWillReceiveMessage(message: AdapterMessage): void {
     this.#filter.toAdapter(message);
+    if (message.type !== 'request') return;
+    if (message.command === 'continue') this.steppedRunId = null;
+    else if (stepCommands.has(message.command)) this.steppedRunId = this.stop?.position.runId ?? this.steppedRunId;
   }
 
   onDidSendMessage(message: AdapterMessage): void {

@@ -74,6 +74,8 @@ export type RowSubject = RowItem & {
     | undefined;
   /** Set if the calls are those of a finding. Only the steps that matter to it are shown. */
   readonly finding?: FindingMarks | undefined;
+  /** For a paused call: the first stop since the user has last continued, by the clock of the program. The calls since then keep their lanes. */
+  readonly stoppedSinceNs?: number | undefined;
 };
 
 export interface FindingMarks {

@@ -69,8 +69,8 @@ export function drawStepNumbers(picture: StepPicture, frame: StepFrame, y: numbe
   const right = frame.width - (later === 0 ? 0 : frame.measure(more) + 4 * padding);
   const shapes: Shape[] = later === 0 ? [] : [{ kind: 'text', x: right + 2 * padding, y, text: more, ink: 'foreground' }];
   let free = 0;
-  for (const [at, { fromX }] of picture.steps.entries()) {
-    const text = String(at + 1);
+  for (const [at, { fromX, number }] of picture.steps.entries()) {
+    const text = String(number);
     const x = pixelOf(fromX, frame) + padding;
     if (x < free || x + frame.measure(text) > right || repetitionAt(picture.repetitions, at) !== undefined) continue;
     shapes.push({ kind: 'text', x, y, text, ink: 'dim' });

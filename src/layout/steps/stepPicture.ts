@@ -11,7 +11,7 @@ import type { Extent } from '../diagram/diagram.ts';
 import type { Fold } from '../folds.ts';
 
 export interface StepPicture {
-  /** In the order of their starts. The number of a step is its position, from 1. */
+  /** In the order of their starts. */
   readonly steps: readonly (ShownStep & Extent & { readonly onStackToX: number })[];
   readonly waits: readonly (ShownWait & Extent & { readonly readyX: number })[];
   readonly arrows: readonly (ShownArrow & Extent)[];
@@ -33,6 +33,8 @@ export interface StepPicture {
 export const foldedNsPerX = 1e6;
 
 export interface ShownStep extends TimeRange {
+  /** Its position, from 1. At a stop of the debugger, the steps of lanes that have gone count too. */
+  readonly number: number;
   readonly row: number;
   /** The row of its thread. */
   readonly threadRow: number;

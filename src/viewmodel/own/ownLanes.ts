@@ -21,7 +21,8 @@ export function layoutOwnLanes(index: TraceIndex, options: RowOptions, earlier?:
   const { subject } = options;
   const { tasks, spans } = index.trace;
   if (subject?.calls !== undefined) return layoutOnAxis(index, involvedRows(index, subject), options, earlier);
-  if (subject?.kind === 'task' && subject.index < tasks.count) return layoutOnAxis(index, stopRows(index, subject.index), options, earlier);
+  if (subject?.kind === 'task' && subject.index < tasks.count)
+    return layoutOnAxis(index, stopRows(index, subject.index, subject.stoppedSinceNs), options, earlier);
   const isActivity = subject?.kind === 'span' && subject.index < spans.count && tableKindOf(spans, subject.index) !== undefined;
   return isActivity ? layoutChosenRows(index, waterfallRows(index, subject.index, options.toggled), options, earlier) : null;
 }
@@ -39,7 +40,7 @@ export function layoutSwimLanes(index: TraceIndex, origin: TraceOrigin, options:
   const hasOutgrown = earlier?.options.swimLanes === 'ifSmall' && earlier.options.filter === '' && earlier.own === undefined;
   // Only the overview folds the starts that a watcher has replaced.
   const hasEarlierStarts = earlierStartsOf(index.trace).size > 0;
-  const rows = hasActivities || origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index);
+  const rows = hasActivities || origin.isPartial || hasOutgrown || hasEarlierStarts ? null : rowsOfSmallRun(index, earlier);
   const view = firstViewOf({ hasActivities, isSmall: rows !== null });
   if (view === 'activities') return layoutActivities(index, origin, options, earlier);
   return view === 'steps' ? layoutOnAxis(index, rows!, options, earlier) : null;

@@ -1,41 +1,87 @@
 // Chooses the rows for a stop of the debugger in a large run: the swim-lanes of all calls in progress, or a list if they are too many.
 
+import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { functionCodes, outcomeCode, reasonCode, spanCode } from '../../model/codes.ts';
-import type { TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { traceTime } from '../../model/trace/standstills.ts';
 import { openWaitOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { asyncStackOf } from '../debugTasks.ts';
+import type { CallArrow } from '../swimLanes/callArrows.ts';
+import { byStart } from '../swimLanes/shownCalls.ts';
 import { bandsOf } from '../swimLanes/swimLaneRows.ts';
-import { contentOfCalls } from './involvedRows.ts';
+import { type CallAtStops, callsAtStops } from './callsAtStops.ts';
+import { contentOfCalls, maxSteps } from './involvedRows.ts';
 import { type ItemRow, itemRow, section, threadRows } from './rowParts.ts';
 
 const maxCalls = 500;
 /** More would push the other calls of the function out of view. */
 const maxFurtherAwaiters = 5;
 
-/** More would not fit a view. */
-const maxLanes = 24;
+/** More would not fit a view. Calls that join while the user steps may exceed that, so that the picture stays. */
+const maxLanes = { atFirstStop: 24, whileStepping: 100 };
+/** Beyond this many calls at earlier stops, the numbers of the steps begin anew. */
+const maxNumberedCalls = 2000;
+/** Records contain rounded times. */
+const roundingNs = 1000;
 
-/** O(tasks). */
-export function stopRows(index: TraceIndex, task: TaskIndex): ChosenRows {
+/** Without `stoppedSinceNs`, only the last stop counts. O(tasks × log stops). */
+export function stopRows(index: TraceIndex, task: TaskIndex, stoppedSinceNs?: number): ChosenRows {
   const { trace } = index;
-  const inProgress: TaskIndex[] = [];
-  for (let each = 0; each < trace.tasks.count; each++) if (each === task || isOpenCall(trace, each)) inProgress.push(each);
-  if (inProgress.length > maxLanes) return listedRows(index, task, inProgress);
-  // The row of a paused thread has its controls.
-  return bandsOf(index, contentOfCalls(index, { calls: [{ name: '', tasks: inProgress }] }), pausedThreads(trace));
+  const all = callsAtStops(trace, task);
+  const lastStopNs = all.reduce((ns, { lastNs }) => Math.max(ns, lastNs), 0);
+  const sinceNs = stoppedSinceNs === undefined ? lastStopNs : traceTime(trace.header.standstills ?? [], stoppedSinceNs);
+  const held = all.filter((call) => call.task === task || call.lastNs >= sinceNs - roundingNs);
+  const atFirstStop = held.filter(({ firstNs }) => firstNs <= sinceNs + roundingNs);
+  if (atFirstStop.length > maxLanes.atFirstStop || held.length > maxLanes.whileStepping) return listedRows(index, task);
+  return swimLanesOf(index, held, all.length > maxNumberedCalls ? held : all);
+}
+
+/** The steps are numbered among those of the `numbered` calls, so a lane that has gone leaves gaps in the numbers. */
+function swimLanesOf(index: TraceIndex, held: readonly CallAtStops[], numbered: readonly CallAtStops[]): ChosenRows {
+  const { trace } = index;
+  const joinsAfterNs = new Map(numbered.map((call) => [call.task, call.joinsAfterNs]));
+  const content = contentOfCalls(index, { calls: [{ name: '', tasks: [...joinsAfterNs.keys()] }] });
+  const heldTasks = new Set(held.map(({ task }) => task));
+  const steps = content.steps
+    .filter(({ task, toNs }) => toNs >= (joinsAfterNs.get(task) ?? Infinity))
+    .map((step, at) => ({ ...step, number: at + 1 }))
+    .filter(({ task }) => heldTasks.has(task))
+    .slice(-maxSteps);
+  const isShown = ({ from, to, message }: CallArrow): boolean =>
+    heldTasks.has(from) && heldTasks.has(to) && index.messages.startOf(message) >= steps[0]?.fromNs;
+  const calls = content.calls.filter((task) => heldTasks.has(task)).sort(byStart(trace));
+  // The row of a paused thread has its controls. A lane that calls share would change its name when the second one starts.
+  const bands = bandsOf(index, { calls, arrows: content.arrows.filter(isShown), steps }, pausedThreads(trace), { sharesLanes: false });
+  return { ...bands, rows: withRequestNames(index, bands.rows) };
+}
+
+/** The outermost call of a request or test is named after that, whichever others there are. It keeps its number. */
+function withRequestNames({ trace, groups }: TraceIndex, rows: readonly ChosenRow[]): readonly ChosenRow[] {
+  const named = new Set<SpanIndex>();
+  return rows.map((row) => {
+    if (row.kind !== 'item' || row.item.kind !== 'task') return row;
+    const task = row.item.index;
+    const owner = remoteOwnerOf(trace, task)?.span;
+    if (owner === undefined || named.has(owner)) return row;
+    named.add(owner);
+    const ordinal = groups.get(trace.tasks.lane[task])?.ordinalOf(task) ?? 0;
+    return { ...row, label: `${exactNameOf(trace, owner)} #${formatCount(ordinal + 1)}`, startsBlock: true };
+  });
 }
 
 /** The paused call below those that await it, and then the other calls of its function. No row is indented, because the labels are narrow. */
-function listedRows(index: TraceIndex, task: TaskIndex, inProgress: readonly TaskIndex[]): ChosenRows {
+function listedRows(index: TraceIndex, task: TaskIndex): ChosenRows {
   const { trace } = index;
+  const inProgress: TaskIndex[] = [];
+  for (let each = 0; each < trace.tasks.count; each++) if (isOpenCall(trace, each)) inProgress.push(each);
   const owner = remoteOwnerOf(trace, task);
   const chain = callersOf(trace, task);
   const further = awaitersOf(trace, task).filter((each) => !chain.includes(each));

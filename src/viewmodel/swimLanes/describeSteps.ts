@@ -42,12 +42,13 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
   const { arrows, wordsByStep } = attachMessages(index, layout, steps);
   const shownBlocks = new Set(steps.map(({ slices }) => blockOf(trace, slices[0])));
   const hasAllCallbacks = traceHas(trace, 'level full') && traceHas(trace, 'no gaps');
-  const describe = (step: Step): ShownStep => {
+  const describe = (step: Step, at: number): ShownStep => {
     const { task, thread, slices, queue, location, fromNs, toNs, effects } = step;
     const macrotask = hasAllCallbacks ? macrotaskOf(trace, slices[0]) : -1;
     const followsHiddenCallback = macrotask >= 0 && isJobQueue(queue) && !shownBlocks.has(macrotask);
     const words = wordsOfStep(trace, step, wordsByStep.get(step) ?? []);
     return {
+      number: step.number ?? at + 1,
       row: rowOfTask.get(task)!,
       threadRow: layout.rowOfLane[trace.threads[thread].lane],
       name: taskName(index, task),

@@ -23,7 +23,7 @@ export interface CallLane {
 const maxWordings = 4;
 
 /** `calls`: of one thread, in the order of their starts. The result is in the order of the rows. */
-export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly CallLane[] {
+export function packCalls(trace: Trace, calls: readonly TaskIndex[], sharesLanes: boolean): readonly CallLane[] {
   const { lane: functionOf, kind, parent } = trace.tasks;
   const top: CallLane = { tasks: [], depth: -1, children: [] };
   const laneOf = new Map<TaskIndex, CallLane>();
@@ -32,7 +32,7 @@ export function packCalls(trace: Trace, calls: readonly TaskIndex[]): readonly C
     const isSetBy = (task: TaskIndex): boolean => task === parent[call] && kind[task] === taskCode.timer && kind[call] === taskCode.timer;
     const isOver = (task: TaskIndex): boolean => taskEnd(trace, task) <= startOfCall(trace, call) || isSetBy(task);
     const isAlike = (task: TaskIndex): boolean => functionOf[task] === functionOf[call] && wordsOf.get(task) === wordsOf.get(call);
-    const isFree = ({ tasks }: CallLane): boolean => isAlike(tasks[0]) && isOver(tasks.at(-1)!);
+    const isFree = ({ tasks }: CallLane): boolean => sharesLanes && isAlike(tasks[0]) && isOver(tasks.at(-1)!);
     // A caller that has ended has only scheduled the call, as a timer does that starts itself again. The event loop calls a callback.
     const isCaller = (task: TaskIndex): boolean => laneOf.has(task) && !isOver(task);
     const caller = findAncestor(trace, call, (task) => isCaller(task) || !functionCodes.has(kind[task]));

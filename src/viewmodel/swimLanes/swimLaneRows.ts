@@ -10,6 +10,7 @@ import { inOrderOfCreation } from '../../analysis/threadNames.ts';
 import { findWakeUps } from '../../layout/calls/gatherWakeUps.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
+import type { RowLayout } from '../../layout/rows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { functionCodes, taskCode } from '../../model/codes.ts';
 import type { EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
@@ -25,32 +26,37 @@ import { arrowNamesOf, arrowsOf, type CallArrow } from './callArrows.ts';
 import { findFolds } from './findFolds.ts';
 import { type CallLane, packCalls } from './packCalls.ts';
 import { byStart, chooseCalls, findCalls, startedNsOf, startOfCall } from './shownCalls.ts';
+import { stoppedCallsOf } from './stoppedCalls.ts';
 
 /** A run is small up to these numbers. `slices` includes those of packages, and saves a large run the rest of the test. */
 const small = { threads: 12, lanes: 32, calls: 120, arrows: 80, slices: 20_000 };
+/** The swim-lanes in which a debugger has stopped stay for longer. */
+const smallInDebugger = { ...small, lanes: 100, calls: 500, arrows: 500 };
 /** Of calls and of arrows, if the user asks for the swim-lanes of more. */
 const maxShown = 500;
 
 /** Null unless the run is small, and all its calls have records. A run of tests has lanes for them. */
-export function rowsOfSmallRun(index: TraceIndex): ChosenRows | null {
-  return smallRunOf(index).rows;
+export function rowsOfSmallRun(index: TraceIndex, earlier?: RowLayout): ChosenRows | null {
+  const hadSteps = earlier?.own?.swimLanes?.picture !== undefined && earlier.options.subject === undefined;
+  const isHeld = hadSteps && stoppedCallsOf(index.trace).size > 0;
+  return isHeld ? chooseIfSmall(index, smallInDebugger) : smallRunOf(index).rows;
 }
 
-const smallRunOf = oncePerTrace((index: TraceIndex) => ({ rows: chooseIfSmall(index) }));
+const smallRunOf = oncePerTrace((index: TraceIndex) => ({ rows: chooseIfSmall(index, small) }));
 
-function chooseIfSmall(index: TraceIndex): ChosenRows | null {
+function chooseIfSmall(index: TraceIndex, limits: typeof small): ChosenRows | null {
   const { trace } = index;
   const { header, threads, slices } = trace;
-  if (slices.count > small.slices || threads.length > small.threads || header.excerpt !== null || header.imported !== undefined)
+  if (slices.count > limits.slices || threads.length > limits.threads || header.excerpt !== null || header.imported !== undefined)
     return null;
   if (!traceHas(trace, 'level full') || !traceHas(trace, 'no gaps') || hasTests(trace)) return null;
   // This saves a live run the arrows of each update.
   for (let task = 0, calls = 0; task < trace.tasks.count; task++)
-    if (functionCodes.has(trace.tasks.kind[task]) && isUserCall(trace, task) && ++calls > small.calls) return null;
+    if (functionCodes.has(trace.tasks.kind[task]) && isUserCall(trace, task) && ++calls > limits.calls) return null;
   const chosen = swimLaneRows(index, wholeScope(trace));
   const lanes = chosen.rows.flatMap((row) => (row.kind === 'item' ? [row.calls!.tasks] : []));
   const isWhole = chosen.rows[0]?.kind !== 'heading';
-  return isWhole && lanes.length <= small.lanes && lanes.flat().length <= small.calls && chosen.messages.length <= small.arrows
+  return isWhole && lanes.length <= limits.lanes && lanes.flat().length <= limits.calls && chosen.messages.length <= limits.arrows
     ? chosen
     : null;
 }
@@ -103,7 +109,12 @@ export function stepsOfCalls(
 }
 
 /** A band for each of `threads`, and for each thread of a call or an arrow. */
-export function bandsOf(index: TraceIndex, { calls, arrows, steps }: LaneContent, threads: Iterable<ThreadIndex> = []): ChosenRows {
+export function bandsOf(
+  index: TraceIndex,
+  { calls, arrows, steps }: LaneContent,
+  threads: Iterable<ThreadIndex> = [],
+  { sharesLanes = true }: { sharesLanes?: boolean } = {},
+): ChosenRows {
   const { trace } = index;
   const byThread = Map.groupBy(calls, (call) => trace.tasks.thread[call]);
   const ofArrows = arrows.flatMap(({ message }) => eventsOf(index, message)).map((event) => threadOfEvent(trace, event));
@@ -112,7 +123,7 @@ export function bandsOf(index: TraceIndex, { calls, arrows, steps }: LaneContent
     .filter((thread) => shown.has(thread))
     .flatMap((thread): ChosenRow[] => [
       { kind: 'thread', thread },
-      ...packCalls(trace, byThread.get(thread) ?? []).map((lane) => rowOf(index, lane)),
+      ...packCalls(trace, byThread.get(thread) ?? [], sharesLanes).map((lane) => rowOf(index, lane)),
     ]);
   const messages = arrows.map(({ from, to, ...arrow }) => ({ ...arrow, from: itemOf(from), to: itemOf(to) }));
   return { rows, messages, steps, swimLanes: { durationNs: trace.header.durationNs, folds: [] } };

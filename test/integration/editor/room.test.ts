@@ -1,6 +1,6 @@
 // The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
@@ -9,7 +9,7 @@ import { measureRoom } from '../../support/timelineRoom.ts';
 import { toggleBreakpoint } from '../../support/vscode/debugging.ts';
 import { root } from '../../support/vscode/server.ts';
 import { type DebugWindow, openDebugWindow, runFile, useSharedWorkbench, workspace } from '../../support/vscode/sharedWorkbench.ts';
-import { timeoutMs } from '../../support/vscode/waitFor.ts';
+import { timeoutMs, waitFor } from '../../support/vscode/waitFor.ts';
 import type { Workbench } from '../../support/vscode/workbench.ts';
 import { tracesIn } from '../../support/vscode/workspaceFiles.ts';
 
@@ -256,4 +256,43 @@ it('keeps the word "paused" beside a long name', async () => {
     return facts.offsetTop < name.offsetTop + name.offsetHeight;
   });
   expect(isOnFirstLine).toBe(true);
+});
+
+it('holds the lanes of two requests still while F10 goes from one into the other, and says so', async () => {
+  const server = `import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+const both = Promise.withResolvers();
+let count = 0;
+async function answer(request, response) {
+  const waitMs = 1500 * ++count;
+  if (count === 2) setTimeout(both.resolve, 10);
+  await both.promise;
+  await sleep(waitMs);
+  response.end();
+}
+const server = createServer(answer).listen(0, '127.0.0.1', () => writeFileSync(new URL('port', import.meta.url), String(server.address().port)));`;
+  await debugFile('server.mjs', server, 10);
+  const portFile = join(debugWindow.workspace, 'port');
+  const port = await waitFor(() => existsSync(portFile) && readFileSync(portFile, 'utf8'), 'the port');
+  const answers = Promise.allSettled([1, 2].map(() => fetch(`http://127.0.0.1:${port}/tea`)));
+  const lanes = () => timeline.locator('.labels .row[data-kind=tasks] .name').evaluateAll((all) => all.map((name) => name.textContent));
+  const expectStop = async (call: string, line: number, notices: number) => {
+    timeline = await workbench.timeline(`.debug-bar li:first-child:has-text("${call}")`);
+    await timeline
+      .getByRole('group', { name: 'Paused thread' })
+      .filter({ hasText: `.mjs:${line}` })
+      .waitFor({ state: 'attached' });
+    await poll(() => timeline.locator('.debug-bar .switched').count()).toBe(notices);
+    await workbench.takeScreenshot(`room-step-${line}-${notices}`);
+    await poll(lanes).toEqual([expect.stringMatching(/^GET .tea/), expect.stringMatching(/^GET .tea/)]);
+  };
+  await expectStop('answer #1', 10, 0);
+  await workbench.page.locator('.part.statusbar').press('F10');
+  await expectStop('answer #2', 10, 1);
+  await workbench.page.locator('.part.statusbar').press('F10');
+  // The first request has ended meanwhile.
+  await expectStop('answer #2', 11, 0);
+  await workbench.page.locator('.part.statusbar').press('Shift+F5');
+  await answers;
 });

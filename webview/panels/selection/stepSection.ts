@@ -15,11 +15,11 @@ const maxListed = 12;
 /** For screen readers. */
 export function stepText({ steps, omitted }: StepPicture, at: number): string {
   const step = steps[at];
-  return [titleOf(at, steps.length + omitted), step.name, queuePath(step), ...step.effects.slice(0, maxListed)].join(', ');
+  return [titleOf(step.number, steps.at(-1)!.number + omitted), step.name, queuePath(step), ...step.effects.slice(0, maxListed)].join(', ');
 }
 
-function titleOf(at: number, count: number): string {
-  return t('Step {0} of {1}', formatCount(at + 1), formatCount(count));
+function titleOf(number: number, count: number): string {
+  return t('Step {0} of {1}', formatCount(number), formatCount(count));
 }
 
 export function stepSection({ steps, waits, omitted }: StepPicture, at: number, actions: SelectionActions): HTMLElement {
@@ -33,7 +33,7 @@ export function stepSection({ steps, waits, omitted }: StepPicture, at: number, 
       () => actions.run(command),
       command === 'next' ? '→' : '←',
     );
-  const title = element('h2', {}, titleOf(at, steps.length + omitted));
+  const title = element('h2', {}, titleOf(step.number, steps.at(-1)!.number + omitted));
   const place = step.location && sourceLink(step.location, actions.reveal, shortLocation(step.location));
   return element(
     'div',

@@ -1,0 +1,59 @@
+// The lanes at the stops of a debugger hold still.
+
+import { expect, it } from 'vitest';
+import { defaultRowOptions } from '../../../src/layout/rows.ts';
+import { unknownAwaited } from '../../../src/model/wire/records.ts';
+import { replay } from '../../../src/replay/replay.ts';
+import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
+import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
+
+const [first, second, third] = [2, 3, 4];
+const ms = 1e6;
+
+/** Stop 1 is in the first call. That call has ended at stop 2, in the second one. The third call starts after it, and has stop 3. */
+async function pictureAt(stop: number, sinceStop: number) {
+  const main = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    const start = (atMs: number, task: number) => {
+      records.enter(atMs * ms, 1);
+      records.suspend((atMs + 1) * ms, task, 2, unknownAwaited);
+      records.turnEnd((atMs + 1) * ms);
+    };
+    start(10, first);
+    start(20, second);
+    for (const [at, task] of [first, second, third].slice(0, stop).entries()) {
+      const atMs = 100 * (at + 1);
+      if (task === third) start(atMs - 20, third);
+      records.resume((atMs - 1) * ms, task);
+      records.pauseStart(atMs * ms);
+      if (at + 1 === stop) break;
+      records.pauseEnd((atMs + 50) * ms);
+      records.exit((atMs + 51) * ms, task);
+      records.turnEnd((atMs + 51) * ms);
+    }
+  });
+  const trace = replay(testManifest, [main]);
+  const index = Array.from(trace.tasks.id).indexOf([first, second, third][stop - 1]);
+  const subject = { kind: 'task', index, stoppedSinceNs: 100 * sinceStop * ms };
+  const { rows, swimLanes } = await sourceOfTrace(trace).rows({ ...defaultRowOptions, axis: 'auto', subject });
+  return {
+    lanes: rows
+      .slice(1)
+      .map(({ label }) => label)
+      .filter((label) => label.startsWith('f')),
+    steps: swimLanes.picture.steps.filter(({ name }) => name.startsWith('f')).map(({ number, name }) => `${number} ${name}`),
+  };
+}
+
+it('while the user steps, a call that has ended keeps its lane, and new lanes and steps only follow the others', async () => {
+  const pictures = await Promise.all([1, 2, 3].map((stop) => pictureAt(stop, 1)));
+  expect(pictures.map(({ lanes }) => lanes.join())).toEqual(['f #1,f #2', 'f #1,f #2', 'f #1,f #2,f #3']);
+  const last = pictures[2].steps;
+  expect(last.map((step) => step.slice(-2))).toEqual(['#1', '#2', '#1', '#2', '#3', '#3']);
+  expect(pictures.map(({ steps }) => steps)).toEqual([last.slice(0, 3), last.slice(0, 4), last]);
+});
+
+it('after the user has continued, the lanes of ended calls are gone, and the other steps keep their numbers', async () => {
+  const [stepped, continued] = await Promise.all([pictureAt(2, 1), pictureAt(2, 2)]);
+  expect(continued).toEqual({ lanes: ['f #2'], steps: stepped.steps.filter((step) => step.endsWith('#2')) });
+});
