@@ -1,6 +1,6 @@
 // The effects of code: what it has printed, read, written, queried, locked or thrown.
 
-import { eventCode, markCode, outcomeCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, markCode, outcomeCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { EventIndex, TaskIndex } from '../../model/trace/indexes.ts';
@@ -9,7 +9,7 @@ import { slicesOf } from '../../model/trace/taskHistory.ts';
 import { eventAt } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { isUserCall } from '../../model/userCode.ts';
+import { isUserCall, isUserTask } from '../../model/userCode.ts';
 import { exactSourceOf } from '../attribution/commandCalls.ts';
 import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
 import { statementName, taskOfCommand } from '../databases/describeCommands.ts';
@@ -21,7 +21,7 @@ import { printedOutputOf } from './printedOutput.ts';
 import { sharedAccessesOf } from './sharedAccesses.ts';
 
 /** A `note` has its own words, as a performance mark or a line of an answer of `why` has. */
-export type EffectKind = 'print' | 'read' | 'write' | 'statement' | 'request' | 'acquire' | 'release' | 'reject' | 'note';
+export type EffectKind = 'print' | 'read' | 'write' | 'statement' | 'request' | 'acquire' | 'release' | 'reject' | 'throw' | 'note';
 
 export interface Effect {
   readonly kind: EffectKind;
@@ -90,8 +90,11 @@ function* eventEffects(trace: Trace): Generator<Effect> {
 
 function kindOfEvent(trace: Trace, event: EventIndex): EffectKind | undefined {
   const { events, tasks } = trace;
-  if (events.kind[event] === eventCode.mark) return kindOfMark[events.detail[event]];
   const task = events.task[event];
+  if (events.kind[event] === eventCode.mark) {
+    const isThrowOfCallback = events.detail[event] === markCode.uncaughtException && !functionCodes.has(tasks.kind[task]);
+    return isThrowOfCallback && isUserTask(trace, task) ? 'throw' : kindOfMark[events.detail[event]];
+  }
   const isRejection = tasks.settleEvent[task] === event && tasks.outcome[task] === outcomeCode.rejected;
   return isRejection && isUserCall(trace, task) ? 'reject' : undefined;
 }

@@ -37,7 +37,9 @@ export function stepsThatMatter(all: readonly Step[], sentNs: readonly Nanosecon
   const tells = (step: Step): boolean => step.effects.length > 0 || startsLane(step) || sends(step);
 
   const marked = steps.filter(isMarkedStep);
-  const kept = new Set(marked.length > 0 ? marked : steps.filter(tells));
+  // Without a mark, it matters how the calls overlap.
+  const firstSteps = new Map(steps.toReversed().map((step) => [step.task, step]));
+  const kept = new Set(marked.length > 0 ? marked : [...firstSteps.values(), ...steps.filter(tells), ...lastSteps.values()]);
   for (const step of steps.toReversed()) {
     if (kept.size >= roomySteps) break;
     if (tells(step)) kept.add(step);

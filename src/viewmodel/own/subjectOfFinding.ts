@@ -27,8 +27,8 @@ const maxListed = 100;
 
 /** Whether it is a race, a deadlock, or a failure in a call of the user. Any other finding is shown among all lanes. */
 export function hasPicture(trace: Trace, finding: Finding): boolean {
-  if (isAboutOrder(finding)) return tasksOf(trace, finding).length > 1;
-  return failedCallsOf(trace, finding).length > 0;
+  const hasSeveralCalls = isAboutOrder(finding) && tasksOf(trace, finding).length > 1;
+  return hasSeveralCalls || failedCallsOf(trace, finding).length > 0;
 }
 
 export function subjectOfFinding(trace: Trace, finding: Finding): RowSubject {

@@ -28,6 +28,7 @@ const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => str
   release: (lock) => t('releases {0}', lock),
   // The line that throws has no record, and the line of the step must not be taken for it.
   reject: (_, { location }) => (location === null ? t('throws') : t('throws after line {0}', String(location.line))),
+  throw: () => t('throws'),
   note: (text) => text,
 };
 

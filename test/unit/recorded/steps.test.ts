@@ -205,6 +205,15 @@ describe('the picture', () => {
     expect([waits.filter(({ isStuck }) => isStuck).length, steps.flatMap(({ output }) => output)]).toEqual([stuckWaits, []]);
   });
 
+  it.each([
+    ['uncaught-exception/example.ts', [/^throws/]],
+    ['deadlock/nestedLimit.ts', [/^gets limit$/, /^wants limit$/]],
+    ['overlapping-writes/example.ts', [/awaits/, /awaits/, /returns/, /returns/]],
+  ])('has the steps that tell the finding of %s', async (name, words) => {
+    const { steps } = await stepsOfFirstFinding(storedPathOf(name));
+    expect(steps.map(({ effects }) => effects.join())).toEqual(words.map((each) => expect.stringMatching(each)));
+  });
+
   it('names the statement of a step instead of its ending, and has the line of a return of a promise', async () => {
     const { steps } = await open(pathOf('main.mjs', ledger));
     const lastOf = (call) => steps.findLast(({ name }) => name === call);

@@ -4,6 +4,7 @@ import { coroutineCodes } from '../../../model/codes.ts';
 import { type TextValue, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, nameOfSource, sourceLocation } from '../../../model/trace/sourceLocation.ts';
+import { slicesOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { taskKinds } from '../../../model/vocabulary.ts';
 import { findAncestor } from '../../ancestors.ts';
@@ -45,11 +46,18 @@ export function partiesOf(graph: WaitGraph, cycle: readonly WaitNode[], first: S
       name: crossesThreads ? threadName(trace, trace.tasks.thread[task]) : call,
       activity: owner?.basis === 'recorded' ? trace.strings[trace.spans.name[owner.span]] : null,
       task,
-      holds: holds === undefined ? null : callOf(holds, task, holds.holder < 0 ? holds.requestedNs : holds.grantedNs),
+      holds: holds === undefined ? null : callOf(holds, task, heldFromNs(trace, holds)),
       wants: wants === undefined ? null : callOf(wants, wants.requester, wants.requestedNs),
       location: sourceLocation(trace, source),
     };
   });
+}
+
+/** The grant to a job is recorded only when the job first waits, but it has had the lock from its start. */
+function heldFromNs(trace: Trace, { kind, holder, requestedNs, grantedNs }: LockUse): number {
+  if (holder < 0) return requestedNs;
+  const [first] = kind === 'job' ? slicesOf(trace, holder) : [];
+  return first === undefined ? grantedNs : Math.min(grantedNs, trace.slices.startNs.at(first));
 }
 
 /** A party begins after each lock, and at each task that the holder of a lock has not called. */
