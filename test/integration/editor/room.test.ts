@@ -126,13 +126,13 @@ it('has the next step in sight, source code of 100 columns, and as much room for
 });
 
 it('keeps the zoom, the width of the details and its maximized size for the next run', async ({ onTestFinished }) => {
-  const before = await sizeOf('.timeline');
+  const before = await sizeOf('.view');
   await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
   onTestFinished(async () => {
     rmSync(keepFile, { force: true });
     await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowRight');
     await timeline.getByRole('button', { name: 'Maximize or Restore' }).click();
-    await poll(() => sizeOf('.timeline')).toEqual(before);
+    await poll(() => sizeOf('.view')).toEqual(before);
   });
   await expectPicture('.timeline', 600, 600);
   await timeline.getByRole('separator', { name: 'Panel width' }).press('ArrowLeft');
