@@ -55,6 +55,16 @@ export function describeCall(thread: LoggedThread, id: StepId, isNumbered = fals
   return translatableText('{0} ({1}, called from {2})', name, call, userCode);
 }
 
+type Name = TranslatableText | string;
+
+/** For an event that a trace names by the call that it has resumed. */
+export const callTexts = {
+  goesOn: (call: Name): TranslatableText => translatableText('{0} goes on', call),
+  getsLock: (call: Name, lock: string): TranslatableText => translatableText('{0} gets {1}', call, lock),
+  wakes: (call: Name, woken: Name): TranslatableText => translatableText('{0} wakes {1}', call, woken),
+  within: (call: Name, caller: Name): TranslatableText => translatableText('{0} in {1}', call, caller),
+};
+
 /** If a helper such as `now()` has made both readings, only their callers tell them apart. */
 export function describeReading(thread: LoggedThread, id: string, other: string): DecidingEvent {
   const event = eventOf(thread, id, describeCall(thread, id));

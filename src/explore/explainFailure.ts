@@ -4,7 +4,7 @@ import type { DecidingEvent, FailureExplanation } from '../model/schedule/report
 import { beforeStart, type Schedule } from '../model/schedule/schedule.ts';
 import type { Readings } from '../model/schedule/ticks.ts';
 import { translatableText } from '../model/texts/translatableText.ts';
-import { findDecidingPair, findJoinedChunk } from './decidingPair.ts';
+import { type DecidingPair, findDecidingPair, findJoinedChunk } from './decidingPair.ts';
 import { describeAlike, describeCall, describeOperation, describeScheduleStep, eventOf } from './describeStep.ts';
 import { explainTick } from './explainTick.ts';
 import type { Run } from './run.ts';
@@ -27,7 +27,10 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
     };
   }
   const pair = samples.length === 0 ? null : findDecidingPair(failing, passing, samples);
-  if (pair === null) return { ...unknownOrder, delays };
+  return { ...(pair === null ? unknownOrder : explainPair(pair)), delays };
+}
+
+export function explainPair(pair: DecidingPair): Omit<FailureExplanation, 'delays'> {
   const isNumbered = describeAlike(pair.failing, pair.first, pair.passing, pair.second);
   // Calls are numbered as in the passing run.
   const usualFirst = pair.passing.steps.find(({ lineage }) => lineage === pair.first.lineage);
@@ -36,7 +39,7 @@ export function explainFailure(failing: Run, passing: Run, samples: readonly Run
       ? describeScheduleStep(pair.failing, pair.first, isNumbered)
       : describeScheduleStep(pair.passing, usualFirst, isNumbered);
   const order = [first, describeScheduleStep(pair.passing, pair.second, isNumbered)] as const;
-  return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order, delays };
+  return { sentence: translatableText('It fails when {0} before {1}.', order[0].text, order[1].text), order };
 }
 
 export const unknownOrder: FailureExplanation = {

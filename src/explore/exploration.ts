@@ -1,16 +1,16 @@
 // Runs a command under many schedules until one changes its outcome, then shrinks that schedule and explains it. Long because all these phases share one count of runs and one result.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import { hashText } from '../model/schedule/random.ts';
 import type { DecidingEvent, ExplorationProgress, FailureExplanation } from '../model/schedule/report.ts';
-import { type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
+import type { ScheduledRun } from '../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../model/texts/translatableText.ts';
 import { type CommandAim, planOfAim } from './commands/aimCommands.ts';
 import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { aimTicks, withNewSecond } from './newSecond.ts';
-import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, type Run, type Runner, saysNoTestHasRun } from './run.ts';
+import { Outcomes } from './outcomes.ts';
+import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner, saysNoTestHasRun } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
 import { aimDelays, planFor } from './strategies.ts';
 
@@ -65,6 +65,7 @@ export class Exploration {
   runs = 0;
   /** Of each of those runs that has passed. */
   readonly waitingLines: ScheduledRun['waitingLines'][] = [];
+  readonly outcomes: Outcomes = new Outcomes();
   failure: ExplainedFailure | undefined;
   /** The run without delays. */
   baseline: Run | undefined;
@@ -291,13 +292,16 @@ export class Exploration {
   }
 
   #classify(run: ScheduledRun): Run {
-    return classifyRun(run, this.usualErrors);
+    const classified = classifyRun(run, this.usualErrors);
+    this.outcomes.compareWithSameOrder(classified);
+    return classified;
   }
 
   #count(run: Run): Run {
     this.hasPassed ||= run.failure === null;
     this.#hasFailed ||= run.failure !== null;
-    this.#orders.add(hashText(run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join()));
+    this.#orders.add(orderOf(run));
+    this.outcomes.add(run);
     if (run.failure === null) this.waitingLines.push(run.waitingLines);
     this.#options.onProgress({ phase: 'exploring', runs: ++this.runs, maxRuns: this.#options.maxRuns });
     return run;

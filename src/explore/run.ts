@@ -1,7 +1,8 @@
 // One run of a command under the scheduler, and how it failed.
 
 import type { Plan } from '../model/schedule/contract.ts';
-import type { Schedule, ScheduledRun } from '../model/schedule/schedule.ts';
+import { hashText } from '../model/schedule/random.ts';
+import { type Schedule, type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 import { checksumOf, noFailure, savedDeadlock, withoutMessage } from './savedErrors.ts';
 
@@ -90,6 +91,11 @@ export function failureToSave({ failure, ended, deadlock }: Run): Failure {
   if (failure === null) return noFailure;
   const error = deadlock === undefined ? (withoutMessage(failure.error) ?? describeEnd(ended)) : savedDeadlock;
   return { error, signature: checksumOf(failure.signature) };
+}
+
+/** A hash of the order of its steps. */
+export function orderOf({ schedule }: ScheduledRun): number {
+  return hashText(schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join());
 }
 
 export function haveSameOutcome(a: Pick<Run, 'failure'>, b: Pick<Run, 'failure'>): boolean {

@@ -10,14 +10,16 @@ export interface Line {
   /** Replaces `text` in the editor, where the user has links and buttons instead of options. It must keep every caveat. */
   readonly editorText?: string;
   readonly emphasis?: 'good' | 'bad' | 'heading';
-  /** `step` is an item whose order matters, and `error` is a message of the program. */
-  readonly kind?: 'item' | 'step' | 'error';
+  /** `step` is an item whose order matters, `error` is a message of the program, and `outcome` quotes its output. */
+  readonly kind?: 'item' | 'step' | 'error' | 'outcome';
   readonly place?: SourceLocation | null;
   /** Whether `text` already names the file of `place`, without its folder. */
   readonly namesPlace?: boolean;
   readonly code?: string;
   /** The index of the event or sentence of a failure that this line tells, for the editor's links. */
   readonly storyIndex?: number;
+  /** The index of the outcome that this line tells, if it has a schedule. */
+  readonly outcomeIndex?: number;
 }
 
 export type Paragraph = readonly Line[];

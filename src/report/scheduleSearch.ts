@@ -4,12 +4,51 @@ import { services } from '../model/kinds/serviceKinds.ts';
 import type { DecidingEvent, ExplorationReport, FailureExplanation, LeftWaiting } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translateCount, translateText } from '../text/translate.ts';
+import { outcomeLines } from './outcomeLines.ts';
 import { mayHaveWritten, serverLines, usedDataLine } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
 const maxWaitingPlaces = 8;
 
 export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
+  const verdict = report.isComplete === undefined ? verdictOfDelays(report) : verdictOfAllOrders(report);
+  const outcomes = outcomeLines(report);
+  return outcomes.length === 0 ? verdict : [...verdict, outcomes];
+}
+
+function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
+  const { runs, outcomes = [], isComplete, isCanceled } = report;
+  const duration = formatDuration(report.durationMs * 1e6);
+  if (runs === 0) return [[canceledLine(duration, ' If it hangs, set a --timeout.')]];
+  const failing = outcomes.filter(({ error }) => error !== null).length;
+  const seen = translateCount(outcomes.length, 'outcome', 'outcomes');
+  const counts =
+    failing === 0
+      ? t('{0}, and none fails', seen)
+      : failing === 1
+        ? t('{0}, and 1 fails', seen)
+        : t('{0}, and {1} fail', seen, formatCount(failing));
+  const waiting = outcomes.filter(({ ending }) => ending === 'waiting').length;
+  const isClear = isComplete && waiting === 0;
+  const leftWaiting: Paragraph =
+    waiting === 0 ? [] : [{ text: t('Outcomes in which calls are left waiting: {0}.', formatCount(waiting)), emphasis: 'bad' }];
+  const heading: Line = {
+    text: isComplete ? t('All orders were tried: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts),
+    emphasis: failing > 0 ? 'bad' : isClear ? 'good' : 'heading',
+  };
+  const effort = t(
+    'That took {0} ({1}). Orders that differ only in independent steps are tried once, and a sleep may take any time.',
+    translateCount(runs, 'run', 'runs'),
+    duration,
+  );
+  const canceled = isCanceled ? [{ text: t('The search was canceled.') }] : [];
+  const summary = [heading, ...leftWaiting, ...doubtLines(report.doubts), ...serverLines(report), ...canceled, { text: effort }];
+  if (report.kind !== 'failure') return [summary];
+  const { error, story } = report.failure;
+  return [summary, [{ text: error, kind: 'error' }, ...(story.order === null ? [] : orderLines(story))]];
+}
+
+function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {
   const schedules = translateCount(report.runs, 'schedule', 'schedules');
   const duration = formatDuration(report.durationMs * 1e6);
   const doubts = doubtLines(report.doubts);

@@ -20,6 +20,8 @@ export interface Internals {
     readonly timerListQueue: { peek(): TimerList | undefined };
     readonly immediateQueue: { readonly head: object | null };
     readonly immediateInfoFields: Readonly<Record<'kCount' | 'kRefCount' | 'kHasOutstanding', number>>;
+    /** Moves a timer into the list of those with this duration. */
+    insert(timer: object, ms: number, startMs: number): void;
     getTimerCallbacks(runTicks: () => void): { processImmediate(): void; processTimers(now: number): number };
   };
   readonly timersBinding: {
@@ -78,7 +80,7 @@ export function loadInternals(): Internals {
   return {
     binding,
     module,
-    timers: fromModule('internal/timers', ['timerListQueue', 'immediateQueue', 'immediateInfoFields', 'getTimerCallbacks']),
+    timers: fromModule('internal/timers', ['timerListQueue', 'immediateQueue', 'immediateInfoFields', 'insert', 'getTimerCallbacks']),
     timersBinding: fromBinding('timers', [
       'immediateInfo',
       'timeoutInfo',

@@ -107,6 +107,12 @@ export class Sites {
     return frame && this.#lineOf(frame);
   }
 
+  /** The line of the user that has called the running function of Node.js or of the scheduler itself; null if a package has. */
+  findDirectUserCode(): SourceLocation | null {
+    const { api, call, userCode } = this.#findCaller();
+    return api === undefined && call === userCode ? this.#locate(userCode) : null;
+  }
+
   hasUserCodeOnStack(): boolean {
     return this.#findCaller().userCode !== undefined;
   }

@@ -7,6 +7,7 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import { endlessFileName, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
+import { Accesses } from './accesses/watchAccesses.ts';
 import { logAwaitingLines } from './awaitingLines.ts';
 import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './children/passOn.ts';
 import { findUnseenPrograms } from './children/unseenPrograms.ts';
@@ -37,9 +38,11 @@ import { watchNativeWork } from './sources/nativeWork.ts';
 import { countSynchronousWaits, informChildren, type Parent } from './sources/otherThreads.ts';
 import { Ports } from './sources/ports.ts';
 import { Resources } from './sources/resources.ts';
+import { watchSharedMemory } from './sources/sharedMemory.ts';
 import { Sockets, watchSocketUses } from './sources/sockets.ts';
 import { ThreadPool } from './sources/threadPool.ts';
 import { holdUserBuffers } from './sources/userBuffers.ts';
+import { startChoosing } from './startChoosing.ts';
 import { Steps } from './steps.ts';
 import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
@@ -94,7 +97,10 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
-  watchFilesAndChildren(thread, isInTool ? withoutCaches(logLimit) : logLimit, actsForUser);
+  const choices = isMainThread && parent === undefined && !isInTool ? contract.plan.choices : undefined;
+  const accesses = choices && new Accesses(internals, log, logLimit);
+  watchFilesAndChildren(thread, isInTool ? withoutCaches(logLimit) : logLimit, actsForUser, accesses);
+  watchSharedMemory(resources, sites, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);
   new FileTimes(internals, () => wallClock.now());
   new ThreadPool(internals, parts, resources).install();
@@ -111,6 +117,9 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const bufferClass = recorded?.steps.every(({ data }) => !data) ? undefined : ownArrayBuffer;
   new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback, bufferClass }).install();
   const checkModules = watchNativeWork(wallClock);
+  const onEndless = (): void => endEndlessRun(thread);
+  const chosenOrder =
+    accesses && startChoosing({ ...parts, accesses, clocks, sites, resources, log, logLimit, onEndless, afterwards: phases }, choices);
   syncBuiltinESMExports();
 
   const logWaitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log) : undefined;
@@ -124,7 +133,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
       const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
       if (wait !== undefined) return wait;
       sockets.findExternal();
-      return poolWait.decide() ?? writes.limitWait((replay ?? phases).decide(hasWaited));
+      return poolWait.decide() ?? writes.limitWait((replay ?? chosenOrder ?? phases).decide(hasWaited));
     },
     resumeImmediates: timers.runImmediates,
     afterStep() {
@@ -145,8 +154,13 @@ function createHeldWrites(
   return new HeldWrites(internals, { ...parts, turns, order });
 }
 
-function watchFilesAndChildren({ internals, contract, inheritance }: Thread, logLimit: LogLimit, actsForUser: () => boolean): void {
-  const lookup = contract.folders && watchWrites(internals, contract.folders, logLimit);
+function watchFilesAndChildren(
+  { internals, contract, inheritance }: Thread,
+  logLimit: LogLimit,
+  actsForUser: () => boolean,
+  accesses: Accesses | undefined,
+): void {
+  const lookup = contract.folders && watchWrites(internals, contract.folders, logLimit, () => accesses?.noteFileChange());
   beforeSpawn(internals, (spawned) => {
     const isOfUser = actsForUser();
     if (lookup && isOfUser) for (const name of findUnseenPrograms(spawned, lookup)) logLimit('unseenProgram', name);
@@ -170,13 +184,15 @@ function createParts(
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, wallClock, delays, notify);
   const marks = new Map(contract.marks.filter(({ thread }) => thread === log.name).map(({ lineage, text }) => [lineage, text]));
-  const onEndless = (): void => {
-    if (contract.debuggedThread !== null) return;
-    writeFileSync(join(folder, endlessFileName), '');
-    process.kill(process.pid, 'SIGKILL');
-  };
+  const onEndless = (): void => endEndlessRun({ folder, contract });
   const steps = new Steps({ time, wallClock, log, sites, operations, marks, onEndless });
   return { time, wallClock, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
+}
+
+function endEndlessRun({ folder, contract }: Pick<Thread, 'folder' | 'contract'>): void {
+  if (contract.debuggedThread !== null) return;
+  writeFileSync(join(folder, endlessFileName), '');
+  process.kill(process.pid, 'SIGKILL');
 }
 
 function readRecorded(folder: string, thread: string): ThreadSchedule | undefined {

@@ -3,6 +3,7 @@
 import { escapeNonAscii } from './editList.ts';
 import { closest, type Path } from './paths.ts';
 import { canRead } from './probePlaces.ts';
+import { bindingOf } from './scopes.ts';
 import { lastNameOfNode, receiverOf } from './sharedState/flows.ts';
 import { is, type Node, unwrap } from './syntax.ts';
 
@@ -13,14 +14,23 @@ export function literalOperand(value: string | number): string {
 /**
  * Undefined if the expression can't be evaluated at `at` without side effects.
  * @param mayBeSkipped - the program itself may not evaluate the expression, so its operand must not throw either
+ * @param readsGlobals - a global may be read too, although that can run a getter
  */
-export function operandOf(expression: Node | undefined, at: Path, mayBeSkipped: boolean = false): string | undefined {
+export function operandOf(
+  expression: Node | undefined,
+  at: Path,
+  mayBeSkipped: boolean = false,
+  readsGlobals: boolean = false,
+): string | undefined {
   const node = expression && unwrap(expression);
   const inner = (part: Node | undefined, isOptional: boolean = false): string | undefined =>
-    operandOf(part, at, mayBeSkipped || isOptional);
+    operandOf(part, at, mayBeSkipped || isOptional, readsGlobals);
   if (is(node, 'ThisExpression')) return mayBeSkipped && mayPrecedeSuper(at) ? undefined : '[this]';
   if (is(node, 'StringLiteral', 'NumericLiteral')) return literalOperand(node.value);
-  if (is(node, 'Identifier')) return canRead(node.name, at, mayBeSkipped) ? `[${escapeNonAscii(node.name)}]` : undefined;
+  if (is(node, 'Identifier')) {
+    const isReadableGlobal = readsGlobals && !mayBeSkipped && bindingOf(node.name, at) === undefined;
+    return isReadableGlobal || canRead(node.name, at, mayBeSkipped) ? `[${escapeNonAscii(node.name)}]` : undefined;
+  }
   if (is(node, 'CallExpression') && lastNameOfNode(node.callee) === 'get')
     return memberOperand(inner(receiverOf(node.callee)), inner(node.arguments[0]));
   if (!is(node, 'MemberExpression', 'OptionalMemberExpression')) return undefined;

@@ -92,6 +92,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
       isDebugged,
       isOfPackage: request.isOfPackage,
       holdsMessages: request.holdsMessages,
+      tracksAccesses: request.tracksAccesses,
     },
     optional,
   );
@@ -132,7 +133,17 @@ function hasModuleSyntax(program: NodeOf<'Program'>): boolean {
 
 type Settings = Pick<
   Walk,
-  'source' | 'lines' | 'tree' | 'compiled' | 'isLibrary' | 'desugar' | 'isModule' | 'isDebugged' | 'isOfPackage' | 'holdsMessages'
+  | 'source'
+  | 'lines'
+  | 'tree'
+  | 'compiled'
+  | 'isLibrary'
+  | 'desugar'
+  | 'isModule'
+  | 'isDebugged'
+  | 'isOfPackage'
+  | 'holdsMessages'
+  | 'tracksAccesses'
 >;
 
 function createWalk(settings: Settings, optional: RunOptional): Walk {

@@ -103,6 +103,8 @@ export interface Walk {
   readonly bodyProbes: Map<Node, Wrapper>;
   /** See `TransformRequest`. */
   readonly holdsMessages: boolean | undefined;
+  /** See `TransformRequest.tracksAccesses`. */
+  readonly tracksAccesses: boolean | undefined;
   readonly isOfPackage: boolean | undefined;
   /** By async function: the statements to run when it throws. See duties/. */
   readonly onThrow: Map<Node, Code>;

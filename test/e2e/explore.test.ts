@@ -144,7 +144,8 @@ setTimeout(() => (process.exitCode = Number(!fs.existsSync('data'))), 50);`,
   await expect.poll(() => existsSync(ready)).toBe(true);
   running.child.kill('SIGINT');
   const { code, stdout } = await running.ended;
-  expect([code, readdirSync(out).sort(), stdout.includes('Timeline:')]).toEqual([1, kept, kept.length > 1]);
+  expect([code, readdirSync(out).sort(), stdout.includes('Timeline:')]).toEqual([1, [...kept, 'a-outcomes'].sort(), kept.length > 1]);
+  expect(stdout).toContain(join('a-outcomes', '1.schedule.json'));
   expect(stdout).toContain('The search was canceled.');
 });
 

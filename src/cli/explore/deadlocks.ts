@@ -6,6 +6,7 @@
 import { findAllAtEnd } from '../../analysis/left/findLeft.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { deadlock } from '../../analysis/rules/deadlock/rule.ts';
+import { orderOf } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
@@ -44,12 +45,22 @@ export class Deadlocks {
   /** Adds the deadlock also to a run that has failed anyway, unless that would take the whole time limit again. */
   async explain<Run extends ScheduledRun>(run: Run): Promise<Run> {
     const lines = keyOf(run.waitingLines);
-    if (lines === '' || run.ended === 'timeLimit' || this.#harmless.has(lines)) return run;
+    if (lines === '' || run.ended === 'timeLimit') return run;
+    if (this.#harmless.has(lines)) return { ...run, isLeftWaiting: this.#harmless.get(lines)!.length > 0 };
 
-    const order = run.schedule.threads.flatMap((thread) => userSteps(thread).map(({ id }) => id)).join();
-    const found = await entryOf(this.#verdicts, `${lines} ${order}`, () => this.#findInReplay(run));
+    const found = await entryOf(this.#verdicts, `${lines} ${orderOf(run)}`, () => this.#findInReplay(run));
     if (found.deadlock === undefined) this.#harmless.set(lines, found.waitingPlaces);
-    return { ...run, deadlock: found.deadlock };
+    return { ...run, deadlock: found.deadlock, isLeftWaiting: found.waitingPlaces.length > 0 };
+  }
+
+  /** For a run that was traced to this file, which is deleted. */
+  judgeTraced(run: ScheduledRun, path: string): ScheduledRun {
+    const trace = run.ended === 'timeLimit' ? undefined : loadTrace(path);
+    removeOwn(path);
+    if (trace === undefined && run.ended === 0) this.#command.limits.add([['uncheckedWait', 'an unknown line']]);
+    if (trace === undefined) return run;
+    const { deadlock: found, waitingPlaces } = this.#judgeTrace(trace, run);
+    return { ...run, deadlock: found, isLeftWaiting: waitingPlaces.length > 0 };
   }
 
   /** Takes the waiting lines of each run that has passed. Undefined if no trace of them has a call that waits. */
@@ -70,8 +81,10 @@ export class Deadlocks {
     const hurried = await this.#trace(run, false);
     const needsRealTime = hurried !== undefined && deadlockIn(hurried) === undefined && this.#needsRealTime(hurried, run.schedule);
     const trace = needsRealTime ? await this.#trace(run, true) : hurried;
-    if (trace === undefined) return { deadlock: undefined, waitingPlaces: [] };
+    return trace === undefined ? { deadlock: undefined, waitingPlaces: [] } : this.#judgeTrace(trace, run);
+  }
 
+  #judgeTrace(trace: Trace, run: ScheduledRun): Verdict {
     const found = deadlockIn(trace);
     if (found === undefined && run.ended === 0) this.#doubtYoungCycle(trace);
     const waits = findAllAtEnd(trace).filter(({ kind }) => kind === 'wait');

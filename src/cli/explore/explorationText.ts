@@ -8,6 +8,7 @@ import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
 import { translateText } from '../../text/translate.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
 import { showPath, type TextStyle } from '../terminal/style.ts';
+import { areAtOneLine } from './namedCalls.ts';
 
 /** Returns a function that takes the reports of one search in turn, and returns the text that each adds to the earlier ones. */
 export function createGrowingText(style: TextStyle): (report: ExplorationReport, isFinal: boolean) => string {
@@ -18,8 +19,9 @@ export function createGrowingText(style: TextStyle): (report: ExplorationReport,
     const failure = report.kind === 'failure' ? report.failure : undefined;
     const isRefuted = earlier !== undefined && (failure?.seed !== earlier.seed || (shownCause !== undefined && !failure.story.order));
     const all = paragraphsOf(report);
-    // Two commands get their lines only from the timeline.
-    const hasCause = failure?.story.order?.some(({ place }) => place !== null) === true;
+    // Two commands get their lines only from the timeline, and two events at one line their calls.
+    const order = failure?.story.order ?? null;
+    const hasCause = order?.some(({ place }) => place !== null) === true && !areAtOneLine(order);
     const known = isFinal || hasCause ? all : [all[0]!, all.at(-1)!];
     // The heading and the error differ only in details, such as a duration or a temporary path.
     const isNew = (line: Line): boolean => !earlier || (line !== all[0]![0] && line.kind !== 'error' && !shown.has(JSON.stringify(line)));
@@ -48,10 +50,21 @@ export function explorationMarkdown(report: ExplorationReport): string {
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   const { tried, file } = report;
   const verdict = tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, tried);
-  if (report.kind === 'failure') return [...verdict, nextSteps(report.failure, report)];
-  if (file === null) return verdict;
+  const further = furtherSteps(report);
+  if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
+  if (file === null) return [...verdict, further];
   const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
-  return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report)]];
+  return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
+}
+
+function furtherSteps({ outcomes = [], fitsAllOrders }: ExplorationReport): Paragraph {
+  const schedule = outcomes[0]?.schedule;
+  const replay = schedule && {
+    text: 'Replay an outcome by its number:',
+    code: `trace-concurrency replay ${quoteForShell(showPath(schedule))}`,
+  };
+  const all = fitsAllOrders && { text: 'This program is small. To try every order, add --all.' };
+  return [replay || [], all || []].flat().map((line) => ({ ...line, kind: 'item' }));
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, { hasReset }: ExplorationReport): Paragraph {

@@ -2,6 +2,7 @@
 
 export const exploreHelp = `Usage: trace-concurrency explore [options] program [args…]
        trace-concurrency explore [options] -- command [args…]
+       trace-concurrency explore --all program [args…]
        trace-concurrency explore --faults all [--start COMMAND]… [client]
 
 Runs a test or program many times, each time with its timers and I/O callbacks
@@ -15,8 +16,12 @@ Select as few tests as you can:
   trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
 
 Options (must come before the program)
+  --all          Try every order of a small program with one thread, and list
+                 all that it can print. A sleep may then take any time
   --runs N       Try at most N schedules. Default: 100, or no limit with --for
-  --for 30s      Start no further schedule after this time
+                 or --all
+  --for 30s      Start no further schedule after this time. Default with --all
+                 and without --runs: 60s
   --seed S       Start with this seed, to try other schedules. Default: 0
   --jobs N       Run N schedules at a time. Use 1 if the runs share a port.
                  Default: the number of processors, at most 8, and 1 with

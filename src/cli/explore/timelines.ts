@@ -6,7 +6,14 @@ import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
-import { commandMarks, type DecidingEvent, type FoundFailure, orderMarks, startMarks } from '../../model/schedule/report.ts';
+import {
+  commandMarks,
+  type DecidingEvent,
+  type FailureExplanation,
+  type FoundFailure,
+  orderMarks,
+  startMarks,
+} from '../../model/schedule/report.ts';
 import { beforeStart } from '../../model/schedule/schedule.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -22,6 +29,9 @@ import { writeOutput } from '../output/output.ts';
 import { exploredRunToShare } from '../output/sharedValues.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { withDeadlockOfTrace } from './deadlocks.ts';
+import { areAtOneLine, withNamedCalls } from './namedCalls.ts';
+import { keepFailure, type Session } from './session.ts';
+import { withSwappedCommands } from './swappedCommands.ts';
 
 interface Recorder {
   readonly command: ScheduledCommand;
@@ -29,10 +39,37 @@ interface Recorder {
   readonly signal: AbortSignal;
 }
 
+/** No run may have passed. */
+type Found = Omit<ExplainedFailure, 'passing'> & { readonly passing: Run | undefined };
+
+/** Saves the failure with its timelines, and with what their traces add to its explanation. */
+export async function withTimelines(
+  found: Found,
+  usualErrors: readonly string[],
+  session: Session,
+  installation: Installation,
+): Promise<FoundFailure> {
+  const { command, request, path } = session;
+  request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
+  const record = (story: FailureExplanation): Promise<FoundFailure['timelines']> =>
+    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation);
+  const recorded = await record(found.story);
+  const named = needsNamesOfCalls(found) ? withNamedCalls(found.story, recorded) : found.story;
+  // The marks of the timelines have the words of the events.
+  const timelines = named === found.story ? recorded : await record(named);
+  const story = withSwappedCommands(named, timelines);
+  return { ...keepFailure({ ...found, story }, usualErrors, session), timelines };
+}
+
+/** A delay is that of an operation, so its search names the operations if their lines tell them apart. Two commands have their own names. */
+function needsNamesOfCalls({ story: { order }, failing, passingOrder }: Found): boolean {
+  return order !== null && passingOrder === undefined && (failing.choices !== undefined || areAtOneLine(order));
+}
+
 /** The files are next to the schedule's `path`. Returns null if the run doesn't fail while it is traced. */
-export async function recordTimelines(
+async function recordTimelines(
   recorder: Recorder,
-  { failing, passing, story, passingOrder }: ExplainedFailure,
+  { failing, passing, story, passingOrder }: Found,
   path: string,
   installation: Installation,
 ): Promise<FoundFailure['timelines']> {
@@ -41,7 +78,8 @@ export async function recordTimelines(
   const failingTrace = await record(failing, story.order ?? [], `${stem}-failing.ctrace`);
   if (failingTrace === null) return null;
   const html = `${stem}-failing.html`;
-  const passingTrace = await record(passing, passingOrder ?? story.order?.toReversed() ?? [], `${stem}-passing.ctrace`);
+  const usualOrder = passingOrder ?? story.order?.toReversed() ?? [];
+  const passingTrace = passing === undefined ? null : await record(passing, usualOrder, `${stem}-passing.ctrace`);
   await writeOutput(html, pageAtOrder(installation, failingTrace, passingTrace), 0o600);
   return { failing: failingTrace, passing: passingTrace, html };
 }

@@ -3,7 +3,7 @@
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
 import { UsageError } from '../../host/options/usageError.ts';
-import { defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
+import { defaultAllOrdersMs, defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
 import type { OutsideServer } from '../../model/schedule/servers.ts';
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { serverLines } from '../../report/outsideServers.ts';
@@ -14,13 +14,15 @@ import { readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
 import { createGrowingText, explorationMarkdown } from '../explore/explorationText.ts';
-import { type ExploreRequest, exploreCommand } from '../explore/exploreCommand.ts';
+import { exploreAllOrders } from '../explore/exploreAllOrders.ts';
+import { exploreCommand } from '../explore/exploreCommand.ts';
 import { type BreakRequest, breakCluster } from '../explore/faults/breakCluster.ts';
 import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFoundNodes } from '../explore/faults/options.ts';
 import { stepCluster } from '../explore/faults/stepCluster.ts';
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
 import { readsYes } from '../explore/question.ts';
+import type { ExploreRequest } from '../explore/session.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
@@ -29,6 +31,7 @@ import { styleFor } from '../terminal/style.ts';
 export const exploreSubcommand: Subcommand = {
   help: exploreHelp,
   options: {
+    all: 'flag',
     runs: 'value',
     for: 'value',
     seed: 'value',
@@ -95,9 +98,10 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   };
   const printLine = (report: ExplorationReport): void => printProgress({ ...lastProgress, report }, flags);
   const onInterim = flags.has('json') && !process.stderr.isTTY ? printLine : format ? undefined : print;
+  const searchOrders = flags.has('all') ? exploreAllOrders : exploreCommand;
   const search =
     cluster === null
-      ? exploreCommand({ ...request, signal, onInterim, onServers }, installation)
+      ? searchOrders({ ...request, signal, onInterim, onServers }, installation)
       : breakCluster({ ...request, ...cluster, signal }, installation);
   const report = await search.finally(() => {
     // A question about the last run needs no answer.
@@ -117,6 +121,7 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
 function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'losesInner' | 'repeatsInner' | 'rules' | 'checks'> | null {
   const { values, flags, lists } = parsed;
   if (values.has('faults') || flags.has('step')) {
+    if (flags.has('all')) throw new UsageError("--all can't be used with --faults or --step, because it is for a program with one thread");
     refuseResetOfCluster(parsed);
     return { ...readKinds(parsed), rules: readRules(parsed), checks: readChecks(parsed) };
   }
@@ -127,7 +132,8 @@ function readCluster(parsed: ParsedOptions): Pick<BreakRequest, 'kinds' | 'loses
 }
 
 function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'onProgress'> {
-  const searchMs = readMs(parsed, 'for');
+  const maxRuns = readCount(parsed, 'runs');
+  const searchMs = readMs(parsed, 'for') ?? (parsed.flags.has('all') && maxRuns === null ? defaultAllOrdersMs : null);
   const variables = readVariables(parsed);
   if (variables.variablesIn !== undefined && parsed.flags.has('no-timeline'))
     throw new UsageError("--variables can't be used with --no-timeline, which records no trace");
@@ -136,7 +142,7 @@ function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'on
     ...variables,
     isInPlace: parsed.flags.has('in-place'),
     seed: readQuantity(parsed, 'seed', (text) => (/^\d{1,12}$/.test(text) ? Number(text) : null), 'a whole number') ?? 0,
-    maxRuns: readCount(parsed, 'runs') ?? (searchMs === null ? defaultRuns : null),
+    maxRuns: maxRuns ?? (searchMs === null ? defaultRuns : null),
     searchMs,
     jobs: readCount(parsed, 'jobs'),
     reset: readReset(parsed),
@@ -155,7 +161,9 @@ function printProgress(progress: ExplorationProgress, flags: ParsedOptions['flag
   else if (flags.has('progress')) process.stderr.write(`${flags.has('json') ? JSON.stringify(progress) : progressText(progress)}\n`);
 }
 
-function progressText({ phase, runs, maxRuns }: ExplorationProgress): string {
+function progressText({ phase, runs, maxRuns, outcomes, openOrders }: ExplorationProgress): string {
+  if (outcomes !== undefined)
+    return `Tried ${formatQuantity(runs, 'order')} with ${formatQuantity(outcomes, 'outcome')}, ${formatCount(openOrders ?? 0)} more known…`;
   switch (phase) {
     case 'exploring':
       return `Tried ${maxRuns === null ? formatQuantity(runs, 'schedule') : `${formatCount(runs)} of ${formatQuantity(maxRuns, 'schedule')}`}…`;

@@ -12,6 +12,8 @@ export interface ExploreOptions {
   readonly program: ExploredProgram;
   readonly runs: number;
   readonly seed: number;
+  /** Then `runs` does not apply. */
+  readonly triesAllOrders?: boolean;
   readonly isInPlace: boolean;
   readonly environment: Readonly<Record<string, string>>;
   /** Path of the Node.js executable. */
@@ -33,10 +35,11 @@ export interface FailedExploration extends ExploreOptions {
 export const moreRuns = 1000;
 
 /** The arguments of the command line that replay a failure. They contain the command, because the file has its secrets masked. */
-export function replayArguments(
-  { failure, node, program, replayTail }: FailedExploration,
-  ...options: readonly string[]
-): readonly string[] {
-  const tail = replayTail ?? ['--', ...(program.kind === 'program' ? [node] : []), ...program.args];
-  return ['replay', failure.file, '--node', node, ...options, ...tail];
+export function replayArguments(failed: FailedExploration, ...options: readonly string[]): readonly string[] {
+  return ['replay', failed.failure.file, '--node', failed.node, ...options, ...(failed.replayTail ?? replayTailOf(failed))];
+}
+
+/** The command of the program, as the last arguments of `replay`. */
+export function replayTailOf({ node, program }: ExploreOptions): readonly string[] {
+  return ['--', ...(program.kind === 'program' ? [node] : []), ...program.args];
 }

@@ -20,6 +20,7 @@ import { programOfSource, testOfTarget } from '../tests/testAtCursor.ts';
 import { completeSearchStep } from '../walkthrough.ts';
 import { type Exploration, type ExploredProgram, type FailedExploration, moreRuns } from './exploration.ts';
 import { ExplorationView } from './explorationView.ts';
+import { recordOutcome } from './recordOutcome.ts';
 import { debugFailure, replayFailure } from './repeatFailure.ts';
 import type { ResultCommand } from './resultPage.ts';
 import { type ExploreRequest, startExploration } from './startExploration.ts';
@@ -48,7 +49,16 @@ export function exploreCommands(
     makeFileFail: async (target) => exploreChosen(await chooseFile(dist, target)),
     exploreProgram: (program) => explore({ program: toExplored(program, mainFileOf(program)) }),
     async exploreAgain() {
-      if (view.shown !== null) await explore({ program: view.shown.program, seed: view.shown.seed, runs: view.shown.runs });
+      if (view.shown === null) return;
+      const { program, seed, runs, triesAllOrders = false } = view.shown;
+      await explore({ program, seed, runs, triesAllOrders });
+    },
+    async exploreAllOrders() {
+      if (view.shown !== null) await explore({ program: view.shown.program, triesAllOrders: true });
+    },
+    async showOutcome(index) {
+      const trace = view.shown && (await recordOutcome(view.shown, Number(index), context));
+      if (trace) await revealRun(vscode.Uri.file(trace), dependencies.panel, timelines, true);
     },
     async exploreMore() {
       const { shown } = view;

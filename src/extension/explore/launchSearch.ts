@@ -62,7 +62,8 @@ export function programArguments({ kind, args }: Program): readonly string[] {
 }
 
 interface SearchRequest {
-  readonly runs: number;
+  /** Null for a search that is limited by time. */
+  readonly runs: number | null;
   readonly seed: number;
   /** The last arguments of `explore`, which end with the program. */
   readonly args: readonly string[];
@@ -85,13 +86,14 @@ export async function launchSearch(
     void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
     return null;
   }
-  const options = ['--progress', '--out', newPaths(launcher).schedule, '--runs', String(runs), '--seed', String(seed)];
+  const limit = runs === null ? [] : ['--runs', String(runs)];
+  const options = ['--progress', '--out', newPaths(launcher).schedule, ...limit, '--seed', String(seed)];
   isSearching = true;
   const search = withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
       const done = progress.phase === 'exploring' ? progress.runs : shownRuns;
-      shown.report({ message: progressText(progress, runs), increment: (100 * (done - shownRuns)) / runs });
+      shown.report({ message: progressText(progress, runs), ...(runs !== null && { increment: (100 * (done - shownRuns)) / runs }) });
       shownRuns = done;
       if (progress.report !== undefined) onInterim?.(progress.report);
       if (progress.servers !== undefined) void mayUseServers?.(progress.servers).then(answer);
@@ -104,8 +106,10 @@ export async function launchSearch(
   return Promise.resolve(search).finally(() => (isSearching = false));
 }
 
-function progressText({ phase, runs }: ExplorationProgress, maxRuns: number): string {
-  if (phase === 'exploring') return vscode.l10n.t('tried {0} of {1} runs', formatCount(runs), formatCount(maxRuns));
+function progressText({ phase, runs, outcomes = 0 }: ExplorationProgress, maxRuns: number | null): string {
+  if (phase === 'exploring' && maxRuns === null)
+    return vscode.l10n.t('orders: {0}, outcomes: {1}', formatCount(runs), formatCount(outcomes));
+  if (phase === 'exploring') return vscode.l10n.t('tried {0} of {1} runs', formatCount(runs), formatCount(maxRuns!));
   return phase === 'shrinking' ? vscode.l10n.t('found a failure, looking for its cause') : vscode.l10n.t('recording the timelines');
 }
 
@@ -114,11 +118,12 @@ export function launchCommand(
   { program, node, environment, isInPlace, context }: Launcher,
   [subcommand, ...rest]: readonly [string, ...string[]],
   onProgress?: (progress: ExplorationProgress) => void,
+  printsJson: boolean = true,
 ): LaunchedCommand {
   const args = [
     context.asAbsolutePath('dist/cli.cjs'),
     subcommand,
-    '--json',
+    ...(printsJson ? ['--json'] : []),
     '--node',
     node,
     ...(isInPlace ? ['--in-place'] : []),

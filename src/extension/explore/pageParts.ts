@@ -15,21 +15,26 @@ ${parts.join('\n')}
 </html>`;
 }
 
-/** `linkStory` returns the HTML of a line that has a `storyIndex`. */
+/** `linkStory` returns the HTML of a line that has a `storyIndex`. A line with an `outcomeIndex` opens the steps of that outcome. */
 export function linesAsHtml(paragraphs: readonly Paragraph[], linkStory: (text: string, index: number) => string): readonly string[] {
-  const item = ({ text: content, storyIndex }: Line): string =>
-    `<li>${storyIndex === undefined ? escapeHtml(content) : linkStory(content, storyIndex)}</li>`;
+  const item = ({ text: content, storyIndex, outcomeIndex }: Line): string => {
+    if (outcomeIndex !== undefined) return `<li>${link('showOutcome', content, [outcomeIndex])}</li>`;
+    return `<li>${storyIndex === undefined ? escapeHtml(content) : linkStory(content, storyIndex)}</li>`;
+  };
   const blocksOf = ({ text: content, kind, emphasis }: Line, at: number, lines: Paragraph): readonly string[] => {
     if (kind === undefined) return [emphasis === 'heading' ? text('h2', content) : text('p', content, emphasis)];
     if (kind === 'error') return [text('pre', content)];
     if (lines[at - 1]?.kind === kind) return [];
     const end = lines.findIndex((line, index) => index > at && line.kind !== kind);
     const items = lines.slice(at, end < 0 ? undefined : end).map(item);
-    return [kind === 'step' ? `<ol>${items.join('')}</ol>` : `<ul>${items.join('')}</ul>`];
+    return [kind === 'step' ? `<ol>${items.join('')}</ol>` : `<ul class="${kind}">${items.join('')}</ul>`];
   };
   return paragraphs.flatMap((lines) => {
     const shown = lines
-      .map((line) => ({ ...line, text: line.kind === 'error' ? line.text : reword(line.editorText ?? line.text) }))
+      .map((line) => ({
+        ...line,
+        text: line.kind === 'error' || line.kind === 'outcome' ? line.text : reword(line.editorText ?? line.text),
+      }))
       .filter((line) => line.text !== '');
     return shown.flatMap(blocksOf);
   });
@@ -63,6 +68,7 @@ h1 { font-size: 1.1em; margin-top: 4px; }
 p { margin: 6px 0; }
 ol, ul { margin: 4px 0 12px; padding-left: 20px; }
 li { margin: 2px 0; }
+ul.outcome { list-style: none; padding-left: 0; }
 pre { margin: 6px 0; padding: 6px 8px; white-space: pre-wrap; font: 0.92em var(--vscode-editor-font-family);
   background: var(--vscode-textCodeBlock-background); }
 a { text-decoration: var(--text-link-decoration, none); }

@@ -14,6 +14,8 @@ export const resultCommands = [
   'writeRegressionTest',
   'exploreAgain',
   'exploreMore',
+  'exploreAllOrders',
+  'showOutcome',
   'showFailureTimelines',
   'compareFailure',
   'showFailureSource',
@@ -38,13 +40,15 @@ export function resultPage(name: string, report: ExplorationReport, language: st
 
 function actionsOf(report: ExplorationReport, isRunning: boolean): readonly string[] {
   const again = button('exploreAgain', t('Search Again'));
+  const all = report.fitsAllOrders ? [button('exploreAllOrders', t('Try All Orders'), report.kind === 'noFailure' ? 'primary' : '')] : [];
   switch (report.kind) {
     case 'failure':
-      return failureActions(report.failure, isRunning ? [] : [button('writeRegressionTest', t('Write a Regression Test')), again]);
+      return failureActions(report.failure, isRunning ? [] : [button('writeRegressionTest', t('Write a Regression Test')), ...all, again]);
     case 'alwaysFails':
-      return [again, output(report.output)];
+      return [...all, again, output(report.output)];
     case 'noFailure':
-      return [button('exploreMore', t('Try {0} More', formatCount(moreRuns)), 'primary'), again];
+      if (report.isComplete !== undefined) return [again];
+      return [...all, button('exploreMore', t('Try {0} More', formatCount(moreRuns)), all.length === 0 ? 'primary' : ''), again];
   }
 }
 

@@ -6,24 +6,24 @@ import type { Exploration, ExploreOptions } from './exploration.ts';
 import { launchSearch, prepareLauncher, programArguments } from './launchSearch.ts';
 import { confirmServers, resetOptions } from './realServers.ts';
 
-export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed'>>;
+export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed' | 'triesAllOrders'>>;
 type WatchedRequest = ExploreRequest & { readonly onInterim: (known: Exploration) => void };
 
 /** Resolves to null if nothing has run. Rejects if the command line reports an error. */
 export async function startExploration(request: WatchedRequest, context: vscode.ExtensionContext): Promise<Exploration | null> {
-  const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0 } = request;
+  const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0, triesAllOrders = false } = request;
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
   const firstMessage = vscode.l10n.t('running it without delays');
   const onInterim = (known: Exploration['report']): void => request.onInterim({ ...launcher, program, runs, seed, report: known });
   const reset = resetOptions(program);
   const report = await launchSearch(launcher, {
-    runs,
+    runs: triesAllOrders ? null : runs,
     seed,
-    args: ['--ask', ...reset, ...programArguments(program)],
+    args: [...(triesAllOrders ? ['--all'] : []), '--ask', ...reset, ...programArguments(program)],
     firstMessage,
     onInterim,
     mayUseServers: (servers) => confirmServers(servers, reset.length > 0),
   });
-  return report && { ...launcher, program, runs, seed, report };
+  return report && { ...launcher, program, runs, seed, triesAllOrders, report };
 }

@@ -1,7 +1,7 @@
 // Runs a command with a time limit, and ends all its processes afterwards.
 
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
-import { captureOutput } from '../launch/captureOutput.ts';
+import { captureOutput, type OutputListener } from '../launch/captureOutput.ts';
 import type { CommandLine } from '../launch/startProgram.ts';
 import { startCommand } from '../system/commands.ts';
 import { endTree } from '../system/processTree.ts';
@@ -14,7 +14,7 @@ export interface LimitedCommand {
   /** Null for no limit. */
   readonly limitMs: number | null;
   readonly signal: AbortSignal;
-  readonly onOutput: (text: string) => void;
+  readonly onOutput: OutputListener;
 }
 
 /** Resolves with how it ended. @throws HostError COMMAND_NOT_FOUND; the reason of `signal` */

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { entryOf } from '../../model/entryOf.ts';
+import type { Choice } from '../../model/schedule/choices.ts';
 import {
   contractFileName,
   endlessFileName,
@@ -24,6 +25,8 @@ interface RunFacts {
   readonly uncontrolled: Set<string>;
   /** By thread. */
   readonly waitingLines: Map<string, WaitingLines>;
+  readonly choices: Choice[];
+  readonly notUnderstood: string[];
 }
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
@@ -44,7 +47,7 @@ export function readLogs(
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));
-  const facts: RunFacts = { touches: new Map(), uncontrolled: new Set(), waitingLines: new Map() };
+  const facts: RunFacts = { touches: new Map(), uncontrolled: new Set(), waitingLines: new Map(), choices: [], notUnderstood: [] };
   const threads = logs
     .sort()
     .map((name) => parseLog(basename(name, logExtension), readFileSync(join(folder, name), 'utf8'), facts, recordsNames));
@@ -58,7 +61,8 @@ export function readSharedLog<Entry>(path: string): readonly Entry[] {
   return lines.map((line) => valueOrNull(() => JSON.parse(line) as Entry)).filter((entry) => entry !== null);
 }
 
-function parseLog(name: string, text: string, { touches, uncontrolled, waitingLines }: RunFacts, recordsNames: boolean): ThreadSchedule {
+function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boolean): ThreadSchedule {
+  const { touches, uncontrolled, waitingLines, choices } = facts;
   const thread = {
     name,
     epochMs: 0,
@@ -69,6 +73,7 @@ function parseLog(name: string, text: string, { touches, uncontrolled, waitingLi
   };
   const turns: Record<string, Turn> = {};
   let holdsUserBuffers = false;
+  let sleepsAnyTime = false;
   // Without the last line, which is empty or incomplete.
   for (const json of text.split('\n').slice(0, -1)) {
     const line = JSON.parse(json) as LogLine;
@@ -80,12 +85,21 @@ function parseLog(name: string, text: string, { touches, uncontrolled, waitingLi
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
     else if (line[0] === 'waiting') waitingLines.set(name, line[1]);
+    else if (line[0] === 'choosing') sleepsAnyTime = true;
+    else if (line[0] === 'choice') choices.push(line[1]);
+    else if (line[0] === 'footprint') choices.push({ ...choices.pop()!, footprint: line[1] });
+    else if (line[0] === 'notUnderstood') facts.notUnderstood.push(line[1]);
     else if (line[0] === 'command') {
       turns[line[1]] = line[2];
       thread.origins[line[1]] = { command: recordsNames ? line[3] : { ...line[3], name: 'command' } };
     } else thread.steps.push(line[1]);
   }
-  return { ...thread, ...(holdsUserBuffers && { holdsUserBuffers }), ...(Object.keys(turns).length > 0 && { turns }) };
+  return {
+    ...thread,
+    ...(holdsUserBuffers && { holdsUserBuffers }),
+    ...(sleepsAnyTime && { sleepsAnyTime }),
+    ...(Object.keys(turns).length > 0 && { turns }),
+  };
 }
 
 /** Numbers the turns anew, because a replay would wait for one that was reserved in vain. */

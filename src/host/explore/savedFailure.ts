@@ -81,7 +81,16 @@ export function orPassingRun(path: string): string {
 }
 
 function besideAsPassing(path: string): string {
-  return `${path.replace(/(?:\.schedule)?\.json$/, '')}-passing${scheduleExtension}`;
+  return `${stemOf(path)}-passing${scheduleExtension}`;
+}
+
+/** The folder beside the file of a search that has the schedule of each outcome. */
+export function outcomesFolderOf(path: string): string {
+  return `${stemOf(path)}-outcomes`;
+}
+
+function stemOf(path: string): string {
+  return path.replace(/(?:\.schedule)?\.json$/, '');
 }
 
 /** As {@link readSchedule}, for the steps of threads. */

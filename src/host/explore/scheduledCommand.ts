@@ -4,9 +4,11 @@ import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
+import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
+import type { OutputListener } from '../launch/captureOutput.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
@@ -56,6 +58,11 @@ export class ScheduledCommand {
   /** All three methods throw a HostError if the command can't be run, and the reason of the signal if it is aborted. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
     return this.#start(plan, [], { usesSourceMaps });
+  }
+
+  /** Runs in a chosen order, and records that in the file `trace`. The values of the tracer tell what each step has used. */
+  choose(seed: number, choices: ChoicePlan, trace: string): Promise<ScheduledRun> {
+    return this.#start({ seed, delays: {}, choices }, [], { trace, variablesIn: [], isPaced: false });
   }
 
   replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<ScheduledRun> {
@@ -109,12 +116,15 @@ export class ScheduledCommand {
     // With --in-place, the user has asked for writes to the project.
     const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
     // A traced run after another run only repeats one that was watched.
-    const watched = (trace === undefined || !this.#hasRun) && { folders: { scratch, own: [slot.logs] } };
+    const isChosen = plan?.choices !== undefined;
+    const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own: [slot.logs] } };
     this.#hasRun = true;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     let output = '';
-    const onOutput = (text: string): void => {
+    const streams = { stdout: '', stderr: '' };
+    const onOutput: OutputListener = (text, stream) => {
       output = (output + text).slice(-keptCharacters);
+      streams[stream] = (streams[stream] + text).slice(-keptCharacters);
       options.onOutput?.(text.replaceAll(root, this.#slots.cwd));
     };
     try {
@@ -138,11 +148,17 @@ export class ScheduledCommand {
       if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
       const ended = await (trace === undefined
         ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
-        : this.#record(request, trace));
-      const { threads, touches, uncontrolled, waitingLines, isEndless } = readLogs(slot.logs, this.#request.recordsNames);
+        : this.#record({ ...request, ...(isChosen && { tracksAccesses: true, isDeep: true }) }, trace));
+      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless } = readLogs(
+        slot.logs,
+        this.#request.recordsNames,
+      );
+      const withOwnPaths = (text: string): string => text.replaceAll(root, this.#slots.cwd);
       return {
         ended: isEndless ? 'timeLimit' : ended,
-        output: output.replaceAll(root, this.#slots.cwd),
+        output: withOwnPaths(output),
+        streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
+        ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
         schedule: { seed: plan?.seed ?? 0, threads },
         touches,
         uncontrolled: [...uncontrolled],
@@ -164,7 +180,10 @@ export class ScheduledCommand {
     return { ...request, environment: withVariables(environment, variables) };
   }
 
-  async #record(request: CommandRequest & Pick<RunRequest, 'onOutput'>, out: string): Promise<ScheduledRun['ended']> {
+  async #record(
+    request: CommandRequest & Pick<RunRequest, 'onOutput' | 'tracksAccesses' | 'isDeep'>,
+    out: string,
+  ): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
     const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
     // The schedule is that of a run in which Node.js alone has loaded the files.

@@ -28,6 +28,10 @@ export class SeenLimits {
     return [...this.#names].map(([kind, names]) => describeLimit(kind, [...names].sort()));
   }
 
+  has(kind: LimitKind): boolean {
+    return this.#names.has(kind);
+  }
+
   add(limits: readonly Limit[]): void {
     const hasWarned = this.#names.has('realFile');
     for (const [kind, name] of limits) entryOf(this.#names, kind, () => new Set<string>()).add(name);

@@ -31,7 +31,15 @@ export interface RecordingOptions
     ChosenFields,
     Pick<
       LaunchContract,
-      'isDebugged' | 'isDeep' | 'isSurvey' | 'takesHeapSnapshot' | 'replacesTool' | 'replacesOldNode' | 'thresholds' | 'includedPaths'
+      | 'isDebugged'
+      | 'isDeep'
+      | 'isSurvey'
+      | 'takesHeapSnapshot'
+      | 'replacesTool'
+      | 'replacesOldNode'
+      | 'thresholds'
+      | 'includedPaths'
+      | 'tracksAccesses'
     > {
   readonly environment: NodeJS.ProcessEnv;
   readonly level: LaunchContract['level'];
@@ -102,6 +110,7 @@ export function prepareRun(
     ...(options.original === undefined ? {} : { copy: { folder: options.cwd, original: options.original.cwd } }),
     ...(options.thresholds === undefined ? {} : { thresholds: options.thresholds }),
     ...(options.isDeep && options.variablesIn && !options.isDebugged && { isDeep: true }),
+    ...(options.tracksAccesses && { tracksAccesses: true }),
     ...(options.isSurvey && { isSurvey: true }),
     ...(options.isDebugged === true ? { isDebugged: true } : {}),
     ...(options.takesHeapSnapshot === true && options.limits?.saveOn === undefined && options.isDebugged !== true

@@ -1,5 +1,6 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
+import type { Choice, ChoicePlan, Footprint } from './choices.ts';
 import type { WritableFolders } from './lockstep.ts';
 import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
 
@@ -25,6 +26,8 @@ export interface Plan {
   /** The date of this thread reaches a whole second at this virtual time. */
   readonly newSecond?: { readonly thread: string; readonly atMs: number };
   readonly overtaking?: Overtaking;
+  /** With these, the first thread runs its callbacks in a chosen order, and a sleep may take any time. */
+  readonly choices?: ChoicePlan;
 }
 
 /** Holds the command of one step until `count` others, of any thread, have reached their servers. */
@@ -87,4 +90,8 @@ export type LogLine =
   | readonly ['command', step: string, turn: Turn, facts: CommandFacts]
   | readonly ['uncontrolled', name: string]
   | readonly ['waiting', lines: WaitingLines]
+  | readonly ['choosing']
+  | readonly ['choice', choice: Choice]
+  | readonly ['footprint', footprint: Footprint]
+  | readonly ['notUnderstood', line: string]
   | readonly ['step', step: ScheduleStep];

@@ -13,6 +13,9 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `cutVariables`: this signal or the time limit has ended the run that records variables.
  * - `uncheckedWait`: these calls were left waiting, and no trace has shown whether that is a deadlock.
  * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
+ * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
+ * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
+ * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
   | 'realFile'
@@ -25,6 +28,10 @@ export type LimitKind =
   | 'uncheckedWait'
   | 'youngCycle'
   | 'manyReadings'
+  | 'sharedMemory'
+  | 'unordered'
+  | 'chance'
+  | 'clock'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -106,6 +113,16 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
       'A run has ended while calls waited for each other. That may be a deadlock, but they had not waited long enough to be sure: {0}.',
       names,
     ),
+  sharedMemory: (names) =>
+    translatableText('The threads may share memory ({0}). The order in which they use it was not controlled.', names),
+  unordered: (names) =>
+    translatableText(
+      'Only the timers, immediates and files of one thread can be tried in every order, but the program also uses: {0}.',
+      names,
+    ),
+  chance: (names) =>
+    translatableText('The program uses chance for more than the length of a sleep, and other values were not tried: {0}.', names),
+  clock: (names) => translatableText('The program reads a clock, and other times were not tried: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

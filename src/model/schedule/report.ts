@@ -7,6 +7,8 @@ import type { Fault } from './faults.ts';
 import type { OutsideServer } from './servers.ts';
 
 export const defaultRuns = 100;
+/** How long `--all` searches without `--runs` or `--for`. */
+export const defaultAllOrdersMs = 60_000;
 
 /** In the traces of a failure, the two events whose order decides have performance marks that start with these texts. */
 export const orderMarks = ['First: ', 'Second: '] as const;
@@ -111,7 +113,21 @@ export interface LeftWaiting {
   readonly places: readonly string[];
 }
 
-export type ExplorationOutcome =
+/** `waiting`: it has ended while calls still waited, but not for each other. */
+export type Ending = 'passed' | 'failed' | 'deadlock' | 'waiting' | 'timeout';
+
+/** What some runs have printed, and how they have ended. */
+export interface Outcome {
+  readonly output: readonly string[];
+  readonly ending: Ending;
+  /** Null if they have not failed. */
+  readonly error: string | null;
+  readonly runs: number;
+  /** Absolute path of a file for `replay`. */
+  readonly schedule: string | null;
+}
+
+export type ExplorationVerdict =
   | { readonly kind: 'failure'; readonly failure: FoundFailure }
   /** `unconfirmed`: runs that failed, but not again with the same delays. */
   | {
@@ -128,7 +144,7 @@ export type ExplorationOutcome =
       readonly hasDeadlock?: boolean;
     };
 
-export type ExplorationReport = ExplorationOutcome & {
+export type ExplorationReport = ExplorationVerdict & {
   readonly version: 1;
   /** The number of schedules that were tried, without those for shrinking. */
   readonly runs: number;
@@ -148,6 +164,14 @@ export type ExplorationReport = ExplorationOutcome & {
   readonly hasFailedOnUsedData?: boolean;
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
+  /** Failures come first. Missing with `--faults`. */
+  readonly outcomes?: readonly Outcome[];
+  /** Set if nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */
+  readonly isOutputVarying?: boolean;
+  /** Without `--all`: set if the program is small, and has used nothing that `--all` could not order. */
+  readonly fitsAllOrders?: boolean;
+  /** Only with `--all`: whether all orders were tried. If not, `doubts` says why. */
+  readonly isComplete?: boolean;
   /** Only with `--faults`. */
   readonly tried?: TriedFaults;
 };
@@ -157,6 +181,9 @@ export interface ExplorationProgress {
   readonly phase: 'exploring' | 'shrinking' | 'recording';
   readonly runs: number;
   readonly maxRuns: number | null;
+  /** Only with `--all`: the outcomes so far, and the orders that are known to be still open. */
+  readonly outcomes?: number;
+  readonly openOrders?: number;
   /** A line is repeated with what is known of a failure. Its schedule is saved, but a later report can refute it. */
   readonly report?: ExplorationReport;
   /** A line is repeated with the outside servers when a run has reached them. With `--ask`, the search then waits for an answer. */

@@ -1,6 +1,7 @@
 // Schedules: the order in which the timers, immediates and I/O callbacks of each thread ran. docs/format.md describes their files.
 
 import type { SourceLocation } from '../trace/sourceLocation.ts';
+import type { Choice } from './choices.ts';
 import type { StepKind } from './stepKinds.ts';
 
 /**
@@ -60,6 +61,8 @@ export interface ThreadSchedule {
   readonly delays: Delays;
   /** Set if the reads of sockets with the option `onread` are among its steps. */
   readonly holdsUserBuffers?: boolean;
+  /** Set if its timers have fired in a chosen order, whatever their durations. */
+  readonly sleepsAnyTime?: boolean;
   /** Of its steps of the kind `command`. Without them, a replay holds no command. */
   readonly turns?: Readonly<Record<StepId, Turn>>;
 }
@@ -146,12 +149,20 @@ export interface ScheduledRun {
   readonly ended: number | `SIG${string}` | 'timeLimit';
   /** Standard output and error; only their end if they are long. */
   readonly output: string;
+  /** The same for each of the two alone. Their order in `output` is a matter of chance. */
+  readonly streams?: Readonly<Record<'stdout' | 'stderr', string>>;
   /** What has made callbacks that were not scheduled, such as `HTTP/2`. */
   readonly uncontrolled?: readonly string[];
   /** At the end of each thread. A traced run has none, because its trace says more. */
   readonly waitingLines?: WaitingLines;
   /** Set if a trace of the run has one. */
   readonly deadlock?: Deadlock | undefined;
+  /** Set if it has ended while calls of the user were waiting, but not in a deadlock. */
+  readonly isLeftWaiting?: boolean;
+  /** Only with `Plan.choices`. */
+  readonly choices?: readonly Choice[];
+  /** Such as `bank.js:12`: from the step that has run this line, the footprints of the choices are unknown. */
+  readonly notUnderstoodAt?: string | undefined;
   /** By `<thread> <step id>`. They are never saved. */
   readonly touches?: ReadonlyMap<string, readonly Touch[]>;
 }

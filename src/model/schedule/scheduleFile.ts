@@ -26,8 +26,8 @@ import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
 import { readingsOfTick } from './ticks.ts';
 
-/** Versions 1, 8 and 9 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
-export const scheduleFileVersion = 9;
+/** Versions 1, 8, 9 and 10 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
+export const scheduleFileVersion = 10;
 export const clusterScheduleVersion = 7;
 const clusterVersions: readonly unknown[] = [2, 3, 4, 5, 6, clusterScheduleVersion];
 export const scheduleExtension = '.schedule.json';
@@ -93,6 +93,7 @@ const thread = shape({
   steps: listOf(step),
   delays: recordOf(isAmount),
   holdsUserBuffers: optional(isBoolean),
+  sleepsAnyTime: optional(isBoolean),
   turns: optional(recordOf(shape({ number: isAmount, unanswered: listOf(isAmount) }))),
 });
 const savedCommand = { version: isAmount, runId: isText, cwd: isText, command: listOf(isText), isProgram: isBoolean };
@@ -168,7 +169,8 @@ export function versionFor(schedule: Schedule | Pick<ClusterScheduleFile, 'rules
 }
 
 function versionForThreads({ threads }: Schedule): number {
-  if (threads.some(({ holdsUserBuffers, turns }) => holdsUserBuffers || turns !== undefined)) return scheduleFileVersion;
+  if (threads.some(({ sleepsAnyTime }) => sleepsAnyTime)) return scheduleFileVersion;
+  if (threads.some(({ holdsUserBuffers, turns }) => holdsUserBuffers || turns !== undefined)) return 9;
   const hasTicks = threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick));
   return hasTicks ? 8 : 1;
 }

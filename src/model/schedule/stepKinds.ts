@@ -60,5 +60,15 @@ export const stepTraits: Readonly<Record<StepKind, StepKindTraits>> = {
   return: { delay: 'none', isInput: false, clause: (operation) => translatableText('{0} returns', operation) },
 };
 
+/** These take place in the thread pool, and not in the event loop. */
+export function isFileEffect(kind: StepKind): boolean {
+  return kind === 'open' || kind === 'read' || kind === 'write' || kind === 'effect';
+}
+
+/** Whether `explore --all` can run such steps in every order. */
+export function canBeChosen(kind: StepKind): boolean {
+  return kind === 'timer' || kind === 'immediate' || kind === 'completion' || isFileEffect(kind);
+}
+
 /** As on a busy machine. Longer pauses happen too, but would break almost every test that has a timer. */
 export const maxPauseMs = 100;

@@ -82,6 +82,8 @@ export interface TransformRequest {
   readonly packageName?: string | undefined;
   /** Whether a simulation can hold the messages between the instances. */
   readonly holdsMessages?: boolean | undefined;
+  /** With `recordsVariables`: each callee and each global gets a spot too, and each spot its consumer. */
+  readonly tracksAccesses?: boolean | undefined;
   /** Whether the code at a position of a bundle comes from a library. Its functions and calls get no probes. Counts from 1. */
   readonly isLibraryAt?: ((line: number, column: number) => boolean) | undefined;
 }

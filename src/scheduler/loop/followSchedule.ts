@@ -108,7 +108,7 @@ export class Replay implements Order {
       // A test runner's timeout must not expire earlier or later than it did.
       if (dueMs === undefined || (dueMs > step.atMs && isBackground(this.#recorded, step))) return undefined;
       const timeMs = Math.max(step.atMs, dueMs);
-      return this.#runAt(timeMs, step.kind === 'timer' ? () => timers.runTimers(timeMs) : timers.runImmediates);
+      return this.#runAt(timeMs, step.kind === 'timer' ? () => this.#runTimer(step.id, timeMs) : timers.runImmediates);
     }
     const operation = operations.find(operationOf(step));
     const callback = operation && operations.peek(operation);
@@ -116,6 +116,11 @@ export class Replay implements Order {
     if (step.data === undefined || callback.bytes === undefined) return this.#runAt(step.atMs, () => steps.deliver(operation!));
     const length = this.#chooseLength(operation!.held, step.data);
     return length === undefined ? undefined : this.#runAt(step.atMs, () => steps.deliver(operation!, length));
+  }
+
+  #runTimer(step: StepId, timeMs: number): void {
+    if (this.#recorded.sleepsAnyTime) this.#parts.timers.fire(step);
+    else this.#parts.timers.runTimers(timeMs);
   }
 
   /**
@@ -139,7 +144,7 @@ export class Replay implements Order {
     if (operation !== undefined) return this.#runAt(0, () => steps.deliver(operation));
     if (timers.hasImmediates && timers.nextImmediate?.site.isBackground !== false) return this.#runAt(0, timers.runImmediates);
     const { nextDueMs, nextTimer } = timers;
-    if (nextDueMs > untilMs || nextTimer?.site.isBackground === false) return undefined;
+    if (this.#recorded.sleepsAnyTime || nextDueMs > untilMs || nextTimer?.site.isBackground === false) return undefined;
     return this.#runAt(nextDueMs, () => timers.runTimers(nextDueMs));
   }
 

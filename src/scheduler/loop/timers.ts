@@ -11,6 +11,18 @@ interface Timeout {
   readonly _destroyed: boolean;
   readonly _idleStart?: number;
   readonly _idleTimeout?: number;
+  /** Of an immediate: the next one in the queue. */
+  readonly _idleNext?: Timeout | null;
+  hasRef(): boolean;
+}
+
+export interface PendingTimer {
+  readonly operation: Operation;
+  readonly keepsRunning: boolean;
+}
+
+function operationIdOf(step: StepId): string {
+  return step.slice(0, step.indexOf('#'));
 }
 
 export class Timers {
@@ -30,7 +42,7 @@ export class Timers {
   /** The fraction of a millisecond at which each timer was created. */
   readonly #fractionsMs = new WeakMap<object, number>();
   #running: { readonly step: Steps['running']; readonly ms: number | undefined } | undefined;
-  /** By the id of the operation. Only kept for a replay. */
+  /** By the id of the operation. Only kept for a replay or a chosen order. */
   #pending: Map<string, Timeout> | undefined;
 
   constructor(internals: Internals, time: VirtualTime, delays: Latencies, steps: Steps, onCreate: () => void) {
@@ -108,14 +120,40 @@ export class Timers {
     this.#processTimers(this.#originMs + Math.floor(timeMs));
   }
 
-  /** Makes {@link dueMsOf} available. */
+  /** Runs the timer of this step alone, whether it is due or not. No other timer has the duration 0, or has started at time 0. */
+  fire(step: StepId): void {
+    this.#internals.timers.insert(this.#pending!.get(operationIdOf(step))!, 0, 0);
+    this.#processTimers(0);
+  }
+
+  /** In the order of their creation. */
+  listTimeouts(): readonly PendingTimer[] {
+    for (const [id, { _destroyed }] of this.#pending!) if (_destroyed) this.#pending!.delete(id);
+    return [...this.#pending!.values()].filter((each) => '_idleTimeout' in each).flatMap((each) => this.#describe(each));
+  }
+
+  /** In the order in which they will run. */
+  listImmediates(): readonly PendingTimer[] {
+    const found: PendingTimer[] = [];
+    for (let at = this.#internals.timers.immediateQueue.head as Timeout | null | undefined; at; at = at._idleNext)
+      found.push(...this.#describe(at));
+    return found;
+  }
+
+  /** Empty for one that was started before user code. */
+  #describe(timer: Timeout): readonly PendingTimer[] {
+    const operation = this.#operations.get(timer);
+    return operation === undefined ? [] : [{ operation, keepsRunning: timer.hasRef() }];
+  }
+
+  /** Makes {@link dueMsOf}, {@link fire} and {@link listTimeouts} available. */
   keepPending(): void {
     this.#pending = new Map();
   }
 
   /** When this step of a timer or immediate can run; undefined if it isn't pending. */
   dueMsOf(step: StepId): number | undefined {
-    const timeout = this.#pending?.get(step.slice(0, step.indexOf('#')));
+    const timeout = this.#pending?.get(operationIdOf(step));
     if (timeout === undefined || timeout._destroyed || nextStepId(this.#operations.get(timeout)!) !== step) return undefined;
     return timeout._idleStart === undefined ? 0 : timeout._idleStart + Math.trunc(timeout._idleTimeout!) - this.#originMs;
   }

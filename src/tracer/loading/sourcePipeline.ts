@@ -42,6 +42,8 @@ export interface SourceDependencies {
   readonly stateFields?: readonly string[] | undefined;
   readonly instances?: readonly string[] | undefined;
   readonly holdsMessages?: boolean;
+  /** See `LaunchContract.tracksAccesses`. */
+  readonly tracksAccesses?: boolean | undefined;
   /** Only with `--variables`. */
   readonly variables?: VariableFiles | undefined;
   /** See `LaunchContract.includedPaths`. */
@@ -82,14 +84,15 @@ export class SourcePipeline implements PrepareDependencies {
 
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, findObstacle: FindObstacle) {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
+    const { tracksAccesses = false } = dependencies;
     locateGlobs(bundles, dependencies.cache);
     const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) =>
-      transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages }));
+      transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages, tracksAccesses }));
     const cached = cacheTransform(
       withProgress(uncached, dependencies),
       dependencies.cache,
-      `${transformer.version} ${isDebugged} ${stateFields ?? ''} ${instances ?? ''} ${holdsMessages} ${includedPaths ?? ''}`,
+      `${transformer.version} ${isDebugged} ${stateFields ?? ''} ${instances ?? ''} ${holdsMessages} ${tracksAccesses} ${includedPaths ?? ''}`,
     );
     const cache = new ResultCache(dependencies.cache);
     this.noteUninstrumented = createUninstrumentedNotes(note);

@@ -78,6 +78,10 @@ export class VariableFiles {
     });
   }
 
+  pathAt(site: number): string {
+    return this.#functions[site]!.file.path;
+  }
+
   isOfPackage(site: number): boolean {
     return this.#functions[site]!.file.isOfPackage;
   }

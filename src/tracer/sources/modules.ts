@@ -29,6 +29,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     // A debugger would stop in these probes.
     variables: contract.variablesIn && !contract.isDebugged && !isAttached ? new VariableFiles(contract.variablesIn, recorder) : undefined,
     holdsMessages: contract.instances !== undefined && contract.scheduler !== undefined,
+    tracksAccesses: contract.tracksAccesses,
     replacesTool: contract.replacesTool === true,
     replacesOldNode: contract.replacesOldNode === true,
     isAttached,

@@ -45,7 +45,7 @@ function quoted(outer: IndexedPath, context: Context, anchor: Anchor, facts: Fac
   const path = innermost(outer);
   const first = region.next;
   if (isLeftAlone(path, context)) return undefined;
-  const operand = anchor.effects === region.effects ? operandOf(path.node, path) : undefined;
+  const operand = anchor.effects === region.effects ? operandOf(path.node, path, false, context.walk.tracksAccesses) : undefined;
   const found = describe(path, context, anchor, true) ?? (facts.use === 'key' ? constant : undefined);
   if (found?.same !== undefined) return found.same;
   if (found === undefined || (operand === undefined && found.role !== 'await')) return undefined;
@@ -68,6 +68,7 @@ function addSpot(path: IndexedPath, { role, facts: own }: Found, first: number, 
   if (name) found.name = name;
   if (packageName) found.packageName = packageName;
   const spot = region.add(role, place, found, formulaFacts(node, region), own, facts);
+  if (walk.tracksAccesses) region.expressions.set(path, spot);
   if (hasSecret) spot.isSecret = true;
   if (isDerived(node)) spot.isDerived = true;
   return spot;

@@ -69,6 +69,7 @@ function partsOf(path: IndexedPath): readonly [IndexedPath, ...IndexedPath[]] {
 
 function planCallee(callee: IndexedPath, context: Context, anchor: Anchor, planner: Planner): Facts {
   if (is(callee.node, 'MemberExpression', 'OptionalMemberExpression')) return planner.member(callee, context, anchor, anchor);
+  if (context.walk.tracksAccesses) return { holder: planner.quoted(callee, context, anchor, { use: 'holder' })?.index ?? 0 };
   const isName = is(unwrap(withoutReceiver(callee.node)), 'Identifier', 'MemberExpression') && callee.orderAfter - callee.order <= 5;
   // A function that another one has made, as `memoize` does, can have a state.
   const isMade = is(callee.node, 'Identifier') && originsOf(context.walk.bindings, callee.node.name).some((call) => !isRequire(call));

@@ -2,7 +2,8 @@
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
-import type { PlannedSpot, SpotRole } from '../../model/facts/spots.ts';
+import type { ConsumedSpot } from '../../model/facts/consumers.ts';
+import type { SpotRole } from '../../model/facts/spots.ts';
 import { escapeNonAscii } from '../editList.ts';
 import { takesName } from '../probePlaces.ts';
 import type { Code } from '../sharedState/statementProbes.ts';
@@ -11,7 +12,7 @@ import type { IndexedPath } from '../treeIndex.ts';
 import { type Walk, wrapOutside } from '../walk.ts';
 import { withoutViteNames } from './describe.ts';
 
-export type Draft = { -readonly [Field in keyof PlannedSpot]: PlannedSpot[Field] };
+export type Draft = { -readonly [Field in keyof ConsumedSpot]: ConsumedSpot[Field] };
 export type Facts = Partial<Draft>;
 
 /** What is known about the code around a node. */
@@ -23,6 +24,8 @@ export interface Context {
   /** By function, loop or program around the node: an expression for the id that its variables have as their scope. */
   readonly scopes: ReadonlyMap<Node, string>;
   readonly isSecret: boolean;
+  /** Those of the file so far, by their function, field or program. */
+  readonly regions: Map<Node, Region>;
   /** Plans the functions and classes in a part of the tree that gets no probes itself. */
   planInner(path: IndexedPath, context: Context): void;
 }
@@ -40,12 +43,17 @@ export const counter: string = `${G}N`;
 /** For each function. They enlarge its frame, and so lower the depth to which it can recurse. */
 const maxCaches = 16;
 
+const targetRoles: ReadonlySet<SpotRole> = new Set(['parameter', 'declaration', 'item', 'caught', 'setVariable']);
+
 const furtherSites = /\0<\d+>/g;
 
 export class Region {
   readonly spots: Draft[] = [];
   /** The indexes of the spots of expressions. */
   readonly spotsByNode: Map<Node, number> = new Map();
+  /** These two are filled only for `explore --all`. A target is a variable that gets a value. */
+  readonly expressions: Map<IndexedPath, Draft> = new Map();
+  readonly spotsOfTargets: Map<Node, number> = new Map();
   /** The id of the call itself, also in its loops. */
   readonly id: string;
   /** Counts the expressions that can have changed something. */
@@ -71,8 +79,9 @@ export class Region {
   }
 
   /** Later facts replace earlier ones. */
-  add(role: SpotRole, { start }: Node, ...facts: readonly (Facts | undefined)[]): Draft {
-    const { line, column } = this.#walk.lines.positionAt(start);
+  add(role: SpotRole, node: Node, ...facts: readonly (Facts | undefined)[]): Draft {
+    if (this.#walk.tracksAccesses && targetRoles.has(role)) this.spotsOfTargets.set(node, this.next);
+    const { line, column } = this.#walk.lines.positionAt(node.start);
     const spot: Draft = { index: this.next, role, use: 'operand', line, column, first: this.next };
     for (const each of facts) if (each !== undefined) copyFacts(each, spot);
     if (spot.name?.includes('__vi')) spot.name = withoutViteNames(spot.name, this.#walk.bindings);
@@ -156,6 +165,9 @@ export class Region {
 
   finish(): void {
     for (const { node, open, close } of this.#wrappers) wrapOutside(node, this.code(open()), this.code(close()), this.#walk);
+  }
+
+  describeSpots(): void {
     // Without its ellipses, the text mostly takes one byte for each character instead of two.
     this.#walk.edits.describe(this.#site, { spots: JSON.stringify(this.spots).replaceAll('…', '\\u2026') });
   }

@@ -11,12 +11,14 @@ import { generatorName } from '../generators.ts';
 import { declaredName, nameOfNode } from '../names.ts';
 import { outermost, takesName } from '../probePlaces.ts';
 import { existsAtRuntime } from '../structure.ts';
-import { type FunctionNode, is, isFunction, type NodeOf } from '../syntax.ts';
+import { type FunctionNode, is, isFunction, type Node, type NodeOf } from '../syntax.ts';
 import { bodyOf, childOf, childrenOf, type IndexedPath } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
 import { planBlindWrite } from './blindWrites.ts';
+import { describeConsumers } from './consumers.ts';
 import { literalKey } from './describe.ts';
 import { planner } from './expressions.ts';
+import { markGaps } from './gaps.ts';
 import { patternProbes } from './patternReads.ts';
 import { type Context, emptyDeclarator, joined, lastId, peek, probe, Region } from './region.ts';
 import { planStatement } from './statements.ts';
@@ -36,13 +38,20 @@ export function planValueProbes(walk: Walk): void {
   region.spots[exitSpot]!.line = walk.lines.lineAt(statements.at(-1)!.node.end);
   const enter = `${probe('o')}(\0)`;
   walk.statements.add('before', statements[0]!, region.code(`var ${isWrapper ? emptyDeclarator(enter) : `${id}=${enter}`};`));
-  planStatement(root, { walk, region, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });
+  const regions = new Map<Node, Region>([[root.node, region]]);
+  planStatement(root, { walk, region, regions, id, scopes: new Map(isWrapper ? [] : [[root.node, id]]), isSecret: false, planInner });
   walk.statements.add(
     'after',
     statements.at(-1)!,
     region.code(`var ${isWrapper ? '' : `${region.variables},`}${emptyDeclarator(exitProbe(id))};`),
   );
   region.finish();
+
+  if (walk.tracksAccesses) {
+    for (const each of regions.values()) describeConsumers(each);
+    markGaps(regions, walk);
+  }
+  for (const each of regions.values()) each.describeSpots();
 }
 
 function planInner(path: IndexedPath, context: Context): void {
@@ -64,6 +73,7 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
       ? generatorName(path, className, walk.source)
       : declaredName(node, outermost(path).parent!.node, className, walk.source, node.async ? 'async' : '');
   const region = new Region(node, { name: name.replace(/([( ]) …/, '$1…'), isAsync: node.async }, id, walk);
+  outer.regions.set(node, region);
   const context: Context = { ...outer, region, id, scopes: new Map(outer.scopes).set(node, id), isSecret: false };
   for (const each of childrenOf(path)) if (each !== body && !walk.compiled.restored.has(node)) planInner(each, outer);
   const parameters = node.params
@@ -95,6 +105,7 @@ function planField(path: IndexedPath, node: NodeOf<'ClassProperty' | 'ClassPriva
   const [value, key] = [childOf(path, node.value!), literalKey(node.key, node.computed)];
   if (key === undefined || walk.isLibrary(node)) return planInner(value, outer);
   const region = new Region(node, { name: `${classNameOf(path, walk)}.${key}` }, lastId, walk);
+  outer.regions.set(node, region);
   const context = contextOfValue(key, { ...outer, region, id: lastId, isSecret: false });
   const self = region.add('this', node, { name: 'this', use: 'holder' });
   planner.wrapped(value, context);

@@ -38,11 +38,30 @@ export function decidingOrderOf(trace: Trace): RowSubject | null {
     const block = callbackOf(trace, mark);
     const atNs = Math.max(mark.atNs, trace.slices.startNs.at(block) + 1);
     const starter = findMark(trace, startMarks[at])?.task ?? trace.slices.task[block];
-    const calls = [resumedCall(trace, block), findAncestor(trace, starter, (task) => isUserTask(trace, task)), starter];
+    const calls = [
+      trace.slices.task[userBlocksOf(trace, block)[0]] ?? -1,
+      findAncestor(trace, starter, (task) => isUserTask(trace, task)),
+      starter,
+    ];
     return [{ task: calls.find((call) => call >= 0)!, atNs, text: mark.text.slice(prefix.length), location: null }];
   });
   if (notes.length === 0) return null;
-  return { kind: 'task', index: notes[0].task, notes, calls: notes.map(({ task }) => ({ name: '', tasks: withCallers(trace, task) })) };
+  const calls = notes.map(({ task }) => ({ name: '', tasks: withCallers(trace, task) }));
+  const failed = findFailedCall(trace, notes[0].atNs);
+  const needsLane = failed !== undefined && !calls.some(({ tasks }) => tasks.includes(failed));
+  return { kind: 'task', index: notes[0].task, notes, calls: needsLane ? [...calls, { name: '', tasks: [failed] }] : calls };
+}
+
+/** Of a run that has failed: the first call that has thrown since that time. */
+function findFailedCall(trace: Trace, fromNs: number): TaskIndex | undefined {
+  if (trace.header.ended?.code === 0) return undefined;
+  return effectsOf(trace).find(({ kind, atNs }) => kind === 'reject' && atNs >= fromNs)?.task;
+}
+
+/** The blocks of the user's code that the callback of the first or the second event has run. Empty if the trace lacks that event. */
+export function resumedBlocksOf(trace: Trace, event: number): readonly SliceIndex[] {
+  const mark = findMark(trace, orderMarks[event]);
+  return mark === undefined ? [] : userBlocksOf(trace, callbackOf(trace, mark));
 }
 
 /** The command that is the first or the second event. Undefined if the event is something else, such as a write of different commands. */
@@ -65,11 +84,12 @@ function findMark(trace: Trace, prefix: string): Effect | undefined {
   return effectsOf(trace).find(({ kind, text }) => kind === 'note' && text.startsWith(prefix));
 }
 
-/** The first call of the user's code among a callback and its jobs; −1 if there is none. */
-function resumedCall(trace: Trace, callback: SliceIndex): TaskIndex {
+/** The blocks of the user's code among a callback and its jobs. */
+function userBlocksOf(trace: Trace, callback: SliceIndex): readonly SliceIndex[] {
+  const blocks: SliceIndex[] = [];
   for (let block = callback; block >= 0 && macrotaskOf(trace, block) === macrotaskOf(trace, callback); block = blockOf(trace, block, 1))
-    if (isUserTask(trace, trace.slices.task[block])) return trace.slices.task[block];
-  return -1;
+    if (isUserTask(trace, trace.slices.task[block])) blocks.push(block);
+  return blocks;
 }
 
 function withCallers(trace: Trace, task: TaskIndex): readonly TaskIndex[] {

@@ -137,7 +137,7 @@ function printInTurn(early, final) {
 }
 
 const named = race.map((name) => ({ text: translatableText('{0}', name), place: null }));
-const located = race.map((name) => ({ text: translatableText('{0} (a.js:1)', name), place: { file: 'a.js', line: 1, column: 1 } }));
+const located = race.map((name, at) => ({ text: translatableText('{0} (a.js)', name), place: { file: 'a.js', line: at + 1, column: 1 } }));
 
 it.each([
   ['with their lines', located],

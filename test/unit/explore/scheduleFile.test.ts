@@ -16,7 +16,7 @@ it('reads a valid file, without its control characters', () => {
 it.each([
   ['{"version":', 'f: expected a .schedule.json file from "explore", found no valid JSON'],
   ['null', 'f: the file: expected an object, found null'],
-  ['{"version":10}', 'f: expected version 9, found 10'],
+  ['{"version":11}', 'f: expected version 10, found 11'],
   [JSON.stringify({ ...valid, version: 2, faults: [{ kind: 'flood' }] }), 'faults.0.kind: expected delay, lose, '],
   [withThread({ name: '../../.bashrc' }), 'threads.0.name: expected the name of a thread, found "../../.bashrc"'],
   [withThread({ steps: [{ ...step, kind: 'toString' }] }), 'threads.0.steps.0.kind: expected a kind of step'],

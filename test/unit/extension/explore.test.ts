@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { portableSchedule } from '../../../src/extension/explore/portableSchedule.ts';
 import { resultPage } from '../../../src/extension/explore/resultPage.ts';
 import { findTestLines } from '../../../src/extension/tests/findTestLines.ts';
-import type { ExplorationOutcome, ExplorationReport } from '../../../src/model/schedule/report.ts';
+import type { ExplorationReport, ExplorationVerdict } from '../../../src/model/schedule/report.ts';
 import type { ScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
 
 it('finds the lines of tests, and which of them wait for something', () => {
@@ -22,7 +22,7 @@ it.each([1])('saves %i', async () => {});`;
 });
 
 describe('the result page', () => {
-  const pageOf = (outcome: ExplorationOutcome, isCanceled = false, doubts: ExplorationReport['doubts'] = []): string =>
+  const pageOf = (outcome: ExplorationVerdict, isCanceled = false, doubts: ExplorationReport['doubts'] = []): string =>
     resultPage('<b>name', { ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled, doubts, file: null }, 'en');
 
   it('does not let a name, an error or output become a link', () => {

@@ -1,10 +1,10 @@
 // What the report of a search says about calls that wait.
 
 import { expect, it } from 'vitest';
-import type { ExplorationOutcome } from '../../../src/model/schedule/report.ts';
+import type { ExplorationVerdict } from '../../../src/model/schedule/report.ts';
 import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
 
-function linesOf(outcome: ExplorationOutcome) {
+function linesOf(outcome: ExplorationVerdict) {
   return scheduleSearchReport({
     ...outcome,
     version: 1,

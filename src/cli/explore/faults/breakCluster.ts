@@ -14,7 +14,7 @@ import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../../model/schedule/machine.ts';
-import type { ExplorationOutcome, ExplorationReport, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
+import type { ExplorationReport, ExplorationVerdict, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import { removeOwn } from '../../../ownFiles/ownFiles.ts';
@@ -24,7 +24,7 @@ import { standalonePage } from '../../output/htmlExport.ts';
 import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
 import { unlessCanceled } from '../cancelation.ts';
-import { type ExploreRequest, jobsOf, startClock } from '../exploreCommand.ts';
+import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
 import type { Checks } from './options.ts';
 import { defaultLimitMs, Session } from './session.ts';
 
@@ -56,7 +56,7 @@ export async function breakCluster(request: BreakRequest, installation: Installa
     const { baseline, failing, unconfirmed, runs, orders } = search;
     const passingPath = failing === undefined && baseline?.failure === null && request.out !== undefined ? passingPathOf(path) : null;
     if (passingPath !== null) session.save(passingPath, baseline!, search.rules, []);
-    const outcome: ExplorationOutcome =
+    const outcome: ExplorationVerdict =
       failing === undefined
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
         : { kind: 'failure', failure: await keepFailure(search, session, path, request, installation) };

@@ -11,14 +11,15 @@ import { heapWatchOf } from '../profile/liveAllocations.ts';
 import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { Account } from './account.ts';
 import { createFingerprintWriter } from './fingerprintFile.ts';
-import { ValueRecorder } from './valueRecorder.ts';
+import { ForwardedValues } from './forwardedValues.ts';
+import { ValueRecorder, type ValueSink } from './valueRecorder.ts';
 
 const part = 'variables';
 
 export function withValues(probes: Probes, tracer: Tracer): Probes {
   const { loading, recorder } = tracer;
   if (loading?.variables === undefined) return probes;
-  recorder.observe('variablesRecorded', 0, {});
+  if (!tracer.contract.tracksAccesses) recorder.observe('variablesRecorded', 0, {});
   return { ...probes, V: Object.freeze(createValueProbes(tracer, loading.variables)) };
 }
 
@@ -32,16 +33,18 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
   files.onSites = (end) => {
     for (let at = accounts.length; at < end; at++) accounts[at] = new Account();
   };
-  const [writeStep, writeValue] = [values.step.bind(values), values.value.bind(values)];
+  const sink: ValueSink = contract.tracksAccesses ? new ForwardedValues(files) : values;
+  const writeStep = sink.step.bind(sink);
+  const writeValue = sink.value.bind(sink);
   const writeOperand = (site: number, spot: number, id: number, operand: Operand, scope: number): void => {
     const value = evaluate(operand, peekExactly);
-    if (value !== unreadable) values.value(site, spot, id, value, scope);
-    else if (values.spotsAt(site)[spot]!.isChange) values.missed(site, spot);
+    if (value !== unreadable) sink.value(site, spot, id, value, scope);
+    else sink.unreadable(site, spot);
   };
   const writeMissed = (site: number, spot: number): void => {
     const { missedAt } = accounts[site]!;
     for (let at = missedAt.length; at < spot; at++) missedAt[at] = 0;
-    values.missed(site, spot);
+    sink.missed(site, spot);
     missedAt[spot] = values.values;
   };
   let starts = 0;

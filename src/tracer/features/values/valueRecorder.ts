@@ -50,7 +50,15 @@ const valuesBeforeSharing = cheapValues / 2;
 const valueCode = observationTypes.value.code;
 const shapes = Object.fromEntries(valueShapes.map((name) => [name, codeIn(valueShapes, name)])) as Readonly<Record<ValueShape, number>>;
 
-export class ValueRecorder {
+export interface ValueSink {
+  step(site: number, spot: number, id: number, scope: number): void;
+  value(site: number, spot: number, id: number, value: unknown, scope: number): void;
+  missed(site: number, spot: number): void;
+  /** Only code of the program could have told the value. */
+  unreadable(site: number, spot: number): void;
+}
+
+export class ValueRecorder implements ValueSink {
   readonly objects: KnownObjects = new KnownObjects();
   /** The number of its records, and of those among them that are neither spots nor missed. */
   records = 0;
@@ -108,6 +116,10 @@ export class ValueRecorder {
     this.spotsAt(site);
     this.#write(site, spot, 0, shapes.missed, 0, 0, '');
     this.values--;
+  }
+
+  unreadable(site: number, spot: number): void {
+    if (this.spotsAt(site)[spot]!.isChange) this.missed(site, spot);
   }
 
   value(site: number, index: number, id: number, value: unknown, scope: number): void {

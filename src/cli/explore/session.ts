@@ -1,0 +1,151 @@
+// What the search with delays and the search of all orders have in common: the request, the time limits, and the files that they save.
+
+import { availableParallelism } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { ExplainedFailure } from '../../explore/exploration.ts';
+import type { SeenOutcome } from '../../explore/outcomes.ts';
+import { errorLine, failureToSave, linesOf, type Run } from '../../explore/run.ts';
+import { checksumOf } from '../../explore/savedErrors.ts';
+import { HostError } from '../../host/errors.ts';
+import { outcomesFolderOf, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { LimitListener } from '../../host/explore/seenLimits.ts';
+import type { ServerListener } from '../../host/explore/seenServers.ts';
+import type { CommandRequest } from '../../host/explore/slots.ts';
+import type {
+  DecidingEvent,
+  ExplorationProgress,
+  ExplorationReport,
+  FailureExplanation,
+  FoundFailure,
+  Outcome,
+} from '../../model/schedule/report.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { translateText } from '../../text/translate.ts';
+import type { Installation } from '../installation.ts';
+import { Deadlocks } from './deadlocks.ts';
+
+export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener, ServerListener {
+  readonly seed: number;
+  readonly maxRuns: number | null;
+  readonly searchMs: number | null;
+  /** These three have defaults. */
+  readonly jobs: number | null;
+  readonly limitMs: number | null;
+  readonly out: string | undefined;
+  readonly recordsTimelines: boolean;
+  readonly onProgress: (progress: ExplorationProgress) => void;
+  /** Gets what is known of a failure before the search has ended. Its schedule is saved by then. */
+  readonly onInterim?: ((report: ExplorationReport) => void) | undefined;
+}
+
+export interface Session {
+  readonly command: ScheduledCommand;
+  readonly deadlocks: Deadlocks;
+  /** Of the schedule's file. */
+  readonly path: string;
+  readonly request: ExploreRequest;
+}
+
+const firstLimitMs = 120_000;
+const minLimitMs = 10_000;
+const maxDefaultJobs = 8;
+export const keptOutput = 8000;
+/** A longer output of an outcome keeps its end. */
+const maxOutputLines = 1000;
+
+/** Dispose of its command at the end. @throws HostError */
+export function openSession(request: ExploreRequest, { preload, scheduler }: Installation): Session {
+  const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
+  const command = new ScheduledCommand({ ...request, preload, scheduler });
+  command.limitMs = request.limitMs ?? firstLimitMs;
+  return { command, deadlocks: new Deadlocks(command), path, request };
+}
+
+/** The first run sets the time limit of the others, and shows whether there is anything to schedule. @throws HostError if there is not */
+export async function runFirst(start: () => Promise<ScheduledRun>, { command, request: { limitMs, cwd } }: Session): Promise<ScheduledRun> {
+  const startMs = performance.now();
+  const run = await start();
+  command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
+  if (run.schedule.threads.length > 0) return run;
+  const lines = linesOf(run.output);
+  const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
+  const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
+  throw new HostError('INPUT_MISSING', reason === undefined ? problem : `${problem}: ${reason}`);
+}
+
+export function jobsOf({ isInPlace, jobs, reset }: ExploreRequest, hasOutsideServer = false): number {
+  if (isInPlace) return 1;
+  const wouldDisturbEachOther = hasOutsideServer || reset !== undefined;
+  return jobs ?? (wouldDisturbEachOther ? 1 : Math.min(availableParallelism(), maxDefaultJobs));
+}
+
+/** Returns a function that says whether this time has passed. */
+export function startClock(ms: number): () => boolean {
+  const endMs = performance.now() + ms;
+  return () => performance.now() > endMs;
+}
+
+/** `thread`: the one that waits for a debugger. */
+export function saveRun(
+  run: Run,
+  summary: string,
+  usualErrors: readonly string[],
+  { command, path, request }: Session,
+  thread?: string,
+): void {
+  const { threads } = run.schedule;
+  // A loader can have threads of its own.
+  const ofUser = threads.find(({ sites }) => Object.values(sites).some(({ userCode }) => userCode !== null)) ?? threads[0];
+  saveFailure(path, {
+    summary,
+    failure: failureToSave(run),
+    usualErrors: usualErrors.map(checksumOf),
+    thread: thread ?? ofUser?.name ?? '',
+    cwd: request.cwd,
+    command: request.command,
+    isProgram: request.kind === 'program',
+    limitMs: Math.ceil(command.limitMs!),
+    ...run.schedule,
+    threads: threads.map((logged) => ({ ...logged, origins: undefined })),
+  });
+}
+
+/** With `savesSchedules`, each gets a file for `replay`. */
+export function reportOutcomes(
+  seen: readonly SeenOutcome[],
+  savesSchedules: boolean,
+  usualErrors: readonly string[],
+  session: Session,
+): readonly Outcome[] {
+  return seen.map(({ output, ending, runs, run }, at) => {
+    const path = savesSchedules ? join(outcomesFolderOf(session.path), `${at + 1}${scheduleExtension}`) : null;
+    if (path !== null) saveRun(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, usualErrors, { ...session, path });
+    return { output: output.slice(-maxOutputLines), ending, error: run.failure?.error ?? null, runs, schedule: path };
+  });
+}
+
+export function keepFailure(
+  { seed, story, failing }: Omit<ExplainedFailure, 'passing'>,
+  usualErrors: readonly string[],
+  session: Session,
+): FoundFailure {
+  saveRun(failing, translateText(story.sentence), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
+  return {
+    error: failing.failure!.error,
+    seed,
+    story: withAbsolutePlaces(story, session.request.cwd),
+    output: failing.output.slice(-keptOutput),
+    file: session.path,
+    timelines: null,
+  };
+}
+
+function withAbsolutePlaces({ sentence, order, delays }: FailureExplanation, cwd: string): FailureExplanation {
+  const locate = (event: DecidingEvent): DecidingEvent => ({
+    ...event,
+    place: event.place && { ...event.place, file: resolve(cwd, event.place.file) },
+  });
+  return { sentence, order: order && [locate(order[0]), locate(order[1])], delays: delays.map(locate) };
+}

@@ -1,0 +1,56 @@
+// Lists the outcomes of a search, each in one line.
+
+import type { Ending, ExplorationReport, Outcome } from '../model/schedule/report.ts';
+import { formatCount } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import type { Line, Paragraph } from './reportLines.ts';
+
+const maxOutcomes = 30;
+/** Of the output of one outcome. */
+const maxCharacters = 300;
+
+const endingTexts: Readonly<Record<Ending, () => string>> = {
+  passed: () => t('passes'),
+  failed: () => t('fails'),
+  deadlock: () => t('deadlocks'),
+  waiting: () => t('ends with calls waiting'),
+  timeout: () => t('does not end'),
+};
+
+/** Empty if the verdict says all: the search with delays has seen one outcome, which has printed nothing. */
+export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: ExplorationReport): Paragraph {
+  if (isOutputVarying) return [{ text: t('The output differs from run to run, as it does with times or ids, so it is not listed.') }];
+  if (outcomes.length === 0 || (isComplete === undefined && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
+
+  const outputs = withoutSharedLines(outcomes.map(({ output }) => output));
+  const items = outcomes.slice(0, maxOutcomes).map((outcome, at) => describeOutcome(outcome, outputs[at]!, at));
+  const left = outcomes.length - items.length;
+  const text = t('{0} more are in the result of --json.', formatCount(left));
+  const rest = left === 0 ? [] : [{ text, editorText: t('{0} more are not listed.', formatCount(left)) }];
+  return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
+}
+
+function describeOutcome({ ending, error, schedule }: Outcome, output: string, at: number): Line {
+  const shown = output.length > maxCharacters ? `${output.slice(0, maxCharacters)}…` : output;
+  const printed = shown === '' ? t('prints nothing') : t('prints {0}', shown);
+  const end = ending === 'failed' && error !== null ? `${endingTexts.failed()}: ${error}` : endingTexts[ending]();
+  return { text: `${at + 1}. ${t('{0}, and {1}', printed, end)}`, kind: 'outcome', ...(schedule !== null && { outcomeIndex: at }) };
+}
+
+/** Each output as one text. If some are too long, the lines with which all of them start and end are left out. */
+function withoutSharedLines(outputs: readonly (readonly string[])[]): readonly string[] {
+  const join = (lines: readonly string[]): string => lines.map((line) => `“${line}”`).join(' ');
+  if (outputs.length === 1 || outputs.every((lines) => join(lines).length <= maxCharacters)) return outputs.map(join);
+
+  const start = countSharedStart(outputs);
+  const rests = outputs.map((lines) => lines.slice(start));
+  const end = countSharedStart(rests.map((lines) => lines.toReversed()));
+  return rests.map((lines) =>
+    [start > 0 ? '…' : '', join(lines.slice(0, lines.length - end)), end > 0 ? '…' : ''].filter(Boolean).join(' '),
+  );
+}
+
+function countSharedStart([first = [], ...others]: readonly (readonly string[])[]): number {
+  const differing = first.findIndex((line, at) => others.some((lines) => lines[at] !== line));
+  return differing < 0 ? first.length : differing;
+}

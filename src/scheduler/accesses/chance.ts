@@ -1,0 +1,98 @@
+// Follows each result of `Math.random`, to tell whether it decides more than the length of a sleep.
+//
+//     const ms = Math.floor(Math.random() * 20);     the call, the argument of `floor`, its result and the variable are random
+//     await sleep(ms);                               so is the parameter of `sleep`, which ends as the duration of a timer
+//     console.log(ms);                               any other use makes the program depend on chance
+
+import type { ConsumedSpot } from '../../model/facts/consumers.ts';
+import type { Call, Frame, Scope } from './frames.ts';
+
+export interface RandomRow {
+  readonly spot: ConsumedSpot;
+  readonly frame: Frame;
+  readonly value: unknown;
+  /** Of the variable that the spot reads or sets. */
+  readonly variable: { readonly scope: Scope; readonly key: string } | undefined;
+}
+
+export class Chance {
+  readonly #onDependence: () => void;
+  readonly #ofMath: ReadonlySet<unknown> = new Set(Reflect.ownKeys(Math).map((key) => Reflect.get(Math, key)));
+  readonly #random: unknown = Math.random;
+  /** By function that starts a timer: the position of the duration among its arguments. */
+  readonly #durations: ReadonlyMap<unknown, number>;
+  /** Whether a spot has announced the next call of `Math.random`. */
+  #isExpected = false;
+  #hasDrawn = false;
+  #hasGap = false;
+
+  constructor(onDependence: () => void) {
+    this.#onDependence = onDependence;
+    const promises = process.getBuiltinModule('timers/promises');
+    this.#durations = new Map<unknown, number>([
+      [setTimeout, 2],
+      [setInterval, 2],
+      [process.getBuiltinModule('timers').setTimeout, 2],
+      [promises.setTimeout, 1],
+    ]);
+  }
+
+  /** To be called when the callee is known. */
+  noteCall({ callee, facts, caller }: Call): void {
+    if (callee !== this.#random || facts.result === undefined) return;
+    this.#isExpected = true;
+    caller.randomSpots.add(facts.result);
+  }
+
+  /** To be called for each call of `Math.random`. */
+  noteDraw(): void {
+    if (!this.#isExpected || this.#hasGap) this.#onDependence();
+    this.#isExpected = false;
+    this.#hasDrawn = true;
+  }
+
+  /** Code has run whose reads are not all seen. */
+  noteGap(): void {
+    this.#hasGap = true;
+    if (this.#hasDrawn) this.#onDependence();
+  }
+
+  noteValue(row: RandomRow): void {
+    if (this.#hasDrawn && isRandom(row) && !this.#passOn(row)) this.#onDependence();
+  }
+
+  /** Returns false if the number goes where it is not followed. */
+  #passOn({ spot, frame, value, variable }: RandomRow): boolean {
+    if (typeof value !== 'number') return false;
+    if (spot.role === 'declaration' || spot.role === 'parameter') {
+      variable?.scope.randomKeys.add(variable.key);
+      // Other files can import a variable of a module.
+      return variable !== undefined && !variable.scope.isModule;
+    }
+    if (spot.numberSpot !== undefined) return markSpot(frame, spot.numberSpot);
+    if (spot.consumer?.kind === 'argument') return this.#passToCall(frame.callOf(spot.consumer.call), spot.consumer.position);
+    const { startedBy } = frame;
+    return spot.use === 'returned' && startedBy !== undefined && markSpot(startedBy.caller, startedBy.facts.result);
+  }
+
+  #passToCall(call: Call, position: number): boolean {
+    if (this.#ofMath.has(call.callee)) return markSpot(call.caller, call.facts.result);
+    if (!call.isProbed) return this.#durations.get(call.callee) === position;
+    call.randomPositions.add(position);
+    return position > 0;
+  }
+}
+
+function isRandom({ spot, frame, value, variable }: RandomRow): boolean {
+  if (frame.randomSpots.delete(spot.index)) return true;
+  if (spot.role === 'variable') return variable?.scope.randomKeys.has(variable.key) === true;
+  const positions = frame.startedBy?.randomPositions;
+  if (spot.role !== 'parameter' || positions === undefined) return false;
+  // A rest parameter has the arguments from its position on.
+  return positions.has(spot.position!) || (Array.isArray(value) && [...positions].some((each) => each > spot.position!));
+}
+
+function markSpot(frame: Frame, spot: number | undefined): boolean {
+  if (spot !== undefined) frame.randomSpots.add(spot);
+  return spot !== undefined;
+}

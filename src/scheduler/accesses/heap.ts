@@ -1,0 +1,182 @@
+// Turns the uses of objects into reads and writes.
+//
+//     account.balance         reads that field
+//     account.balance = 0     writes it
+//     list.sort()             hands the list to code without probes
+//
+// What is handed over counts as read, with all that it leads to. Whether such an object was written too, its state shows at the end of the
+// step. So no method of a collection has to be known by its name. An object whose state can't be seen, such as a promise or an iterator,
+// counts as written, and is presumed to lead to what was handed over when it got its content.
+
+import { types } from 'node:util';
+import type { Footprints } from './footprints.ts';
+import { type Effect, kindOfFunction, type Platform } from './platform.ts';
+
+/** A step that hands over more fields and entries than this is not understood. */
+const maxParts = 200_000;
+
+export class Heap {
+  readonly #footprints: Footprints;
+  readonly #platform: Platform;
+  /** By object with a hidden state: what it may lead to. */
+  readonly #contents = new WeakMap<object, readonly unknown[]>();
+  /** By function that settles a promise: that promise, or null if it is unknown. */
+  readonly #promises = new WeakMap<object, object | null>();
+  /** What the running step has handed over, with its state at that time. */
+  readonly #states = new Map<object, readonly unknown[] | undefined>();
+  #parts = 0;
+
+  constructor(footprints: Footprints, platform: Platform) {
+    this.#footprints = footprints;
+    this.#platform = platform;
+  }
+
+  /** The object has a hidden state, which may lead to these values. */
+  hide(object: object, contents: readonly unknown[]): void {
+    this.#contents.set(object, contents);
+  }
+
+  contentsOf(object: object): readonly unknown[] {
+    return this.#contents.get(object) ?? [];
+  }
+
+  /** For the result of a call that has got these values. */
+  noteResult(result: object, handed: readonly unknown[]): void {
+    if (this.#contents.has(result) || types.isProxy(result) || this.#platform.has(result)) return;
+    const isBound = typeof result === 'function' && kindOfFunction(result) === 'bound';
+    if (isBound || isNativeIterator(result)) this.hide(result, handed);
+  }
+
+  /** Only the first call for a function counts. */
+  noteFunction(value: object, promise: object | null): void {
+    if (kindOfFunction(value) === 'resolver' && !this.#promises.has(value)) this.#promises.set(value, promise);
+  }
+
+  /** Returns the value of the field, or undefined if that is not certain. The holder is handed over if its code has no probes. */
+  read(holder: object, key: PropertyKey): unknown {
+    for (let at: object | null = holder; at !== null; at = Object.getPrototypeOf(at)) {
+      if (isExotic(at)) break;
+      this.#footprints.access(at, key, false);
+      const property = Reflect.getOwnPropertyDescriptor(at, key);
+      if (property === undefined) continue;
+      if ('value' in property) return property.value;
+      const accessors = [property.get, property.set].filter((each) => each !== undefined);
+      if (accessors.some((each) => kindOfFunction(each) !== 'probed')) this.#handOverWith(holder, accessors);
+      return undefined;
+    }
+    if (isExotic(holder) || inheritsFromProxy(holder)) this.handOver(holder);
+    return undefined;
+  }
+
+  /** To be called before the write. A new key changes the order of the keys, and the length of an array. */
+  write(holder: object, key: PropertyKey): void {
+    this.read(holder, key);
+    if (isExotic(holder)) return;
+    const changesShape = key === 'length' || !Object.hasOwn(holder, key);
+    this.#footprints.access(holder, changesShape ? undefined : key, true);
+  }
+
+  handOver(value: unknown): void {
+    const open = [value];
+    while (open.length > 0 && this.#footprints.isUnderstood) {
+      const next = open.pop();
+      if (Object(next) !== next || this.#states.has(next as object)) continue;
+      for (const inner of this.#visit(next as object)) open.push(inner);
+    }
+  }
+
+  /** Adds the writes of the code without probes. */
+  endStep(): void {
+    for (const [object, before] of this.#states)
+      if (before !== undefined && !areEqual(before, stateOf(object))) this.#footprints.access(object, undefined, true);
+    this.#states.clear();
+    this.#parts = 0;
+  }
+
+  #handOverWith(holder: object, accessors: readonly object[]): void {
+    // The stack of an error is such a field.
+    if (!types.isNativeError(holder)) for (const each of accessors) this.handOver(each);
+    this.handOver(holder);
+  }
+
+  /** Returns what the object leads to. */
+  #visit(object: object): readonly unknown[] {
+    this.#states.set(object, undefined);
+    const effect = this.#platform.get(object);
+    if (effect !== undefined) return this.#noteEffect(effect);
+    if (types.isProxy(object)) return this.#giveUp();
+    if (types.isModuleNamespaceObject(object)) return this.#giveUp();
+    if (this.#contents.has(object) || types.isPromise(object) || types.isGeneratorObject(object)) {
+      this.#footprints.access(object, undefined, true);
+      return this.contentsOf(object);
+    }
+    if (typeof object === 'function' && kindOfFunction(object) === 'resolver') return this.#settle(object);
+    if (typeof object === 'function' && kindOfFunction(object) !== 'probed') return this.#giveUp();
+    if (isNativeIterator(object)) return this.#giveUp();
+    if (ArrayBuffer.isView(object)) return [object.buffer];
+
+    const state = stateOf(object);
+    this.#parts += state.length;
+    if (this.#parts > maxParts) return this.#giveUp();
+    this.#states.set(object, state);
+    this.#footprints.access(object, undefined, false);
+    return state;
+  }
+
+  #settle(resolver: object): readonly unknown[] {
+    const promise = this.#promises.get(resolver);
+    if (promise) this.#footprints.access(promise, undefined, true);
+    else this.#footprints.accessWorld('resolvers', true);
+    return [];
+  }
+
+  #noteEffect(effect: Effect): readonly unknown[] {
+    if (effect === 'prints') this.#footprints.accessWorld('output', true);
+    if (effect === 'clearsTimer') this.#footprints.accessWorld('timers', true);
+    if (effect === 'anything') this.#footprints.accessAll();
+    return [];
+  }
+
+  #giveUp(): readonly unknown[] {
+    this.#footprints.giveUp();
+    return [];
+  }
+}
+
+/** Its fields are not what they seem: they run code, or are the bytes of a buffer that other views can share. */
+function isExotic(object: object): boolean {
+  return types.isProxy(object) || ArrayBuffer.isView(object);
+}
+
+/** As `list.values()`, or the result of its `map`. */
+function isNativeIterator(object: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(object);
+  if (prototype === null || types.isProxy(prototype)) return false;
+  const tag: unknown = Reflect.getOwnPropertyDescriptor(prototype, Symbol.toStringTag)?.value;
+  return typeof tag === 'string' && tag.includes('Iterator');
+}
+
+function inheritsFromProxy(object: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(object);
+  return prototype !== null && (types.isProxy(prototype) || inheritsFromProxy(prototype));
+}
+
+/** All that code without probes can see and change in the object itself. */
+function stateOf(object: object): readonly unknown[] {
+  const state: unknown[] = [Object.getPrototypeOf(object), Object.isExtensible(object)];
+  const isError = types.isNativeError(object);
+  for (const key of Reflect.ownKeys(object)) {
+    if (isError && key === 'stack') continue;
+    const { value, get, set, writable, enumerable } = Reflect.getOwnPropertyDescriptor(object, key)!;
+    state.push(key, value, get, set, writable, enumerable);
+  }
+  if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => state.push(key, value));
+  if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => state.push(value));
+  if (types.isDate(object)) state.push(Date.prototype.getTime.call(object));
+  if (types.isAnyArrayBuffer(object) && object.byteLength > 0) state.push(Buffer.from(object).toString('latin1'));
+  return state;
+}
+
+function areEqual(before: readonly unknown[], after: readonly unknown[]): boolean {
+  return before.length === after.length && before.every((value, at) => Object.is(value, after[at]));
+}

@@ -1,0 +1,224 @@
+// Tells from the values of `--variables` which variables and objects the running step uses.
+//
+// Code can only get at an object through a variable, and each variable has a spot, or else its function has a gap. So it is enough to
+// follow each value to its consumer. `forks[i].take(order)` reads `forks`, `i`, that element and its `take`. If `take` has probes, its own
+// values tell the rest. Otherwise the element and `order` are handed over: see heap.ts.
+
+import { types } from 'node:util';
+import type { ConsumedSpot, Consumer, ProbedFunction, ValueListener } from '../../model/facts/consumers.ts';
+import { globalScope } from '../../model/facts/spots.ts';
+import { topLevelName } from '../../model/userCode.ts';
+import type { Chance } from './chance.ts';
+import type { Footprints } from './footprints.ts';
+import { type Call, Frame, type Scope } from './frames.ts';
+import type { Heap } from './heap.ts';
+import { kindOfFunction, type Platform } from './platform.ts';
+
+const variableRoles: ReadonlySet<string> = new Set(['variable', 'parameter', 'declaration', 'item', 'caught', 'setVariable']);
+
+export class ValueAccesses implements ValueListener {
+  /** What the code without probes that may run now is working with. A callback or a promise that it creates can use that later. */
+  handed: readonly unknown[] = [];
+  /** The promise that was created last, until the parameters of its executor have been seen. */
+  newPromise: object | null = null;
+  readonly #footprints: Footprints;
+  readonly #heap: Heap;
+  readonly #chance: Chance;
+  readonly #platform: Platform;
+  readonly #scopes = new Map<number, Scope>();
+  /** The scopes of the top-level code of all files. */
+  readonly #modules = new Map<Scope, string>();
+  /** The call whose callee or argument was the last value. */
+  #lastCall: Call | undefined;
+  #last: { readonly file: string; readonly line: number } | undefined;
+
+  constructor(footprints: Footprints, heap: Heap, chance: Chance, platform: Platform) {
+    this.#footprints = footprints;
+    this.#heap = heap;
+    this.#chance = chance;
+    this.#platform = platform;
+  }
+
+  /** Of the last spot that has run; undefined before the program has started. */
+  get line(): { readonly file: string; readonly line: number } | undefined {
+    return this.#last;
+  }
+
+  step(within: ProbedFunction, index: number, id: number, scope: number): void {
+    const { role } = within.spots[index]!;
+    if (role === 'enter') this.#enter(within, id);
+    else this.newPromise = null;
+    const frame = this.#resume(within, index, id);
+    if (frame === undefined || role === 'enter') return;
+
+    if (role === 'pass') this.#addScope(scope, { frame, isModule: false, randomKeys: new Set() });
+    if (role === 'statement') frame.startStatement();
+    const returnsToCaller = role === 'exit' && !within.spots[0]!.isAsync;
+    if (returnsToCaller) this.handed = [...frame.handedToCaller, ...this.handed];
+    else if (role !== 'exit') this.handed = [];
+    this.#lastCall = undefined;
+  }
+
+  value(within: ProbedFunction, index: number, id: number, value: unknown, scope: number): void {
+    const spot = within.spots[index]!;
+    const frame = this.#resume(within, index, id);
+    if (frame === undefined) return;
+    if (spot.role !== 'parameter') this.newPromise = null;
+    if (Object(value) === value) this.#meet(value as object, spot, frame);
+
+    const variable = variableRoles.has(spot.role) ? this.#accessVariable(spot, scope || id) : undefined;
+    if (spot.role === 'import' && !this.#platform.has(value)) this.#readModules(within.file);
+    this.#accessOpenField(frame, index, value);
+    this.#lastCall = undefined;
+    this.handed = [];
+    if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
+    // An iterator that yields promises gives them to a combinator, whose callbacks count together.
+    if (spot.use === 'yielded') this.handed = [value, frame.iterated];
+    this.#chance.noteValue({ spot, frame, value, variable });
+  }
+
+  missed({ file, spots }: ProbedFunction, index: number): void {
+    this.#noteGap(file, spots[index]!.line);
+  }
+
+  #enter({ file, spots }: ProbedFunction, id: number): void {
+    const startedBy = this.#lastCall?.isProbed ? this.#lastCall : undefined;
+    const frame = new Frame(this.#footprints.step, startedBy, this.handed);
+    const scope = { frame, isModule: spots[0]!.name === topLevelName, randomKeys: new Set<string>() };
+    this.#addScope(id, scope);
+    if (scope.isModule) this.#modules.set(scope, file);
+    this.#lastCall = undefined;
+    this.handed = [];
+  }
+
+  #addScope(id: number, scope: Scope): void {
+    this.#scopes.set(id, scope);
+    this.#footprints.addOwner(scope);
+  }
+
+  /** Undefined for a call whose start was not seen. */
+  #resume({ file, spots }: ProbedFunction, index: number, id: number): Frame | undefined {
+    const { step } = this.#footprints;
+    const { gapLine } = spots[0]!;
+    const frame = this.#scopes.get(id)?.frame;
+    // What runs before the first choice is the same in all orders.
+    if (frame === undefined || (gapLine !== undefined && step > 0)) this.#noteGap(file, gapLine ?? spots[index]!.line);
+    this.#last = { file, line: spots[index]!.line };
+    if (frame === undefined || frame.step === step) return frame;
+
+    frame.step = step;
+    for (const use of frame.uses) use();
+    for (const subject of frame.iterated) this.#heap.handOver(subject);
+    return frame;
+  }
+
+  #noteGap(file: string, line: number): void {
+    this.#last = { file, line };
+    this.#footprints.giveUp();
+    this.#chance.noteGap();
+  }
+
+  #meet(object: object, { role }: ConsumedSpot, frame: Frame): void {
+    if (role === 'literal') this.#footprints.addOwner(object);
+    else this.#footprints.numberOf(object);
+    if (typeof object === 'function') this.#heap.noteFunction(object, this.newPromise);
+    if (role !== 'call') return;
+    this.#heap.noteResult(object, frame.handed);
+    // A result of Node.js, such as a stream, can go on working without ever being used.
+    this.#heap.handOver(object);
+  }
+
+  /** The head of a loop has no scope of its own, and uses the variables of the last pass. */
+  #accessVariable({ role, key = '', block = 0 }: ConsumedSpot, id: number): { readonly scope: Scope; readonly key: string } | undefined {
+    const isWrite = role !== 'variable';
+    if (id === globalScope) return void this.#footprints.access(globalThis, key, isWrite);
+    const scope = this.#scopes.get(id);
+    if (scope === undefined) return void this.#footprints.giveUp();
+    this.#footprints.access(scope, `${block} ${key}`, isWrite);
+    return { scope, key: `${block} ${key}` };
+  }
+
+  /** An import can be any variable of another file. */
+  #readModules(importer: string): void {
+    for (const [scope, file] of this.#modules) if (file !== importer) this.#footprints.access(scope, undefined, false);
+  }
+
+  #consume(value: unknown, consumer: Consumer, frame: Frame, within: ProbedFunction): void {
+    switch (consumer.kind) {
+      case 'none':
+        return;
+      case 'field':
+        return this.#accessField(value, consumer, frame, within);
+      case 'receiver':
+        return this.#startMethod(value, consumer.key, frame.startCall(consumer.call), within);
+      case 'callee':
+        return this.#startCall(value, frame.startCall(consumer.call));
+      case 'argument':
+        return this.#passArgument(value, consumer.position, frame.callOf(consumer.call));
+      case 'loop':
+        frame.iterated.add(value);
+        return this.#handOver(value, frame);
+      case 'unknown':
+        return this.#handOver(value, frame);
+    }
+  }
+
+  #accessField(value: unknown, { key, keySpot, isWrite }: Consumer & { kind: 'field' }, frame: Frame, { file }: ProbedFunction): void {
+    if (Object(value) !== value) return;
+    const holder = value as object;
+    if (types.isModuleNamespaceObject(holder)) this.#readModules(file);
+    else if (keySpot !== undefined) frame.openFields.set(keySpot, { holder, isWrite });
+    else this.#use(frame, () => (isWrite ? this.#heap.write(holder, key!) : this.#heap.read(holder, key!)));
+  }
+
+  #accessOpenField(frame: Frame, spot: number, key: unknown): void {
+    const field = frame.openFields.get(spot);
+    if (field === undefined) return;
+    frame.openFields.delete(spot);
+    const { holder, isWrite } = field;
+    // An object becomes a key by its own code.
+    if (Object(key) === key) return this.#handOver(holder, frame);
+    const name = typeof key === 'symbol' ? key : String(key);
+    this.#use(frame, () => (isWrite ? this.#heap.write(holder, name) : this.#heap.read(holder, name)));
+  }
+
+  #startMethod(receiver: unknown, key: string, call: Call, { file }: ProbedFunction): void {
+    if (receiver === null || receiver === undefined) return;
+    const isNamespace = types.isModuleNamespaceObject(receiver);
+    if (isNamespace) this.#readModules(file);
+    this.#startCall(this.#heap.read(Object(receiver), key), call);
+    if (!call.isProbed && !isNamespace) this.#passArgument(receiver, 0, call);
+  }
+
+  #startCall(callee: unknown, call: Call): void {
+    call.callee = callee;
+    call.isProbed = typeof callee === 'function' && kindOfFunction(callee) === 'probed' && !isDerivedClass(callee);
+    this.#chance.noteCall(call);
+    this.#passArgument(callee, 1, call);
+  }
+
+  /** `position`: 0 for a value that code without probes takes apart first. */
+  #passArgument(value: unknown, position: number, call: Call): void {
+    if (!call.isProbed || position === 0) {
+      call.handed.push(value);
+      this.#handOver(value, call.caller);
+    }
+    this.#lastCall = call;
+    this.handed = call.handed;
+  }
+
+  #handOver(value: unknown, frame: Frame): void {
+    this.handed = [value];
+    if (Object(value) === value) this.#use(frame, () => this.#heap.handOver(value));
+  }
+
+  #use(frame: Frame, use: () => void): void {
+    frame.uses.push(use);
+    use();
+  }
+}
+
+/** Its constructor passes its arguments on, perhaps to one without probes. */
+function isDerivedClass(callee: object): boolean {
+  return typeof Object.getPrototypeOf(callee) === 'function' && Object.getPrototypeOf(callee) !== Function.prototype;
+}

@@ -1,0 +1,66 @@
+// Finds the functions that use a variable without a spot, so that their values don't show all that they have read or written.
+//
+//     function wait(ms = delay) {}      the default of a parameter has no probe
+//     next()[key].run()                 V8 quotes `key`, and a probe before the call of `next` would read it too early
+
+import { closest } from '../paths.ts';
+import { outermost } from '../probePlaces.ts';
+import { bindingOf } from '../scopes.ts';
+import { keyOf } from '../state/writes.ts';
+import { is, isFunction, type Node } from '../syntax.ts';
+import { childrenOf, type IndexedPath } from '../treeIndex.ts';
+import type { Walk } from '../walk.ts';
+import { isWritten } from './consumers.ts';
+import type { Region } from './region.ts';
+
+const usesOfState: ReadonlySet<string> = new Set(['Identifier', 'ThisExpression', 'Super', 'PrivateName', 'Import', 'ImportExpression']);
+
+/** `regions`: by the function, field or program whose code each has. */
+export function markGaps(regions: ReadonlyMap<Node, Region>, { tree, lines }: Walk): void {
+  const open = [...childrenOf(tree.root)];
+  for (let path = open.pop(); path !== undefined; path = open.pop()) {
+    if (path.isErased) continue;
+    for (const child of childrenOf(path)) open.push(child);
+    if (!usesOfState.has(path.type) || !needsSpot(path)) continue;
+    const owner = closest(path, (node) => regions.has(node) || isFunction(node))?.node;
+    const region = owner && regions.get(owner);
+    if (region !== undefined && !hasSpot(path, region)) region.spots[0]!.gapLine ??= lines.lineAt(path.node.start);
+  }
+}
+
+function needsSpot(path: IndexedPath): boolean {
+  const { node } = path;
+  const outer = path.parent!.node;
+  if (node.type === 'Super') return !is(outer, 'CallExpression');
+  if (node.type === 'PrivateName') return isPrivateRead(path);
+  if (!is(node, 'Identifier')) return true;
+  if (node.name === 'undefined' || /^(?:Import|Export|TSEnum)/.test(outer.type)) return false;
+
+  const { property, key, id, superClass, computed } = outer as unknown as Readonly<Record<string, unknown>>;
+  if (property === node || key === node) return computed === true;
+  if (is(outer, 'VariableDeclarator')) return outer.init !== null;
+  return id !== node && superClass !== node;
+}
+
+/** Unlike other fields, a private one can't be found by looking into its object. */
+function isPrivateRead({ node, parent }: IndexedPath): boolean {
+  if (!is(parent!.node, 'MemberExpression', 'OptionalMemberExpression')) return is(parent!.node, 'BinaryExpression');
+  const declaresMethod = (member: Node): boolean => is(member, 'ClassPrivateMethod') && keyOf(member.key!) === keyOf(node);
+  const isMethod = closest(parent, (each) => is(each, 'ClassBody') && each.body.some(declaresMethod)) !== undefined;
+  return !isMethod && !isWritten(parent!);
+}
+
+function hasSpot(path: IndexedPath, region: Region): boolean {
+  const { node } = path;
+  if (node.type === 'PrivateName') return region.spotsByNode.has(path.parent!.node);
+  if (is(node, 'Identifier') && !hasKnownScope(node.name, path)) return false;
+  return region.spotsByNode.has(node) || region.spotsOfTargets.has(outermost(path).node) || region.spotsOfTargets.has(node);
+}
+
+/** The probes know no call that owns `arguments`, or a variable of a namespace or a static block. */
+function hasKnownScope(name: string, path: IndexedPath): boolean {
+  const binding = bindingOf(name, path);
+  if (binding === undefined) return name !== 'arguments';
+  const owner = closest(binding.scope, (node) => isFunction(node) || is(node, 'TSModuleBlock', 'StaticBlock'));
+  return owner === undefined || isFunction(owner.node);
+}
