@@ -9,6 +9,7 @@ import { CommandAims } from './commands/commandAims.ts';
 import { findDecidingCommands } from './commands/decidingCommands.ts';
 import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.ts';
 import { aimTicks, withNewSecond } from './newSecond.ts';
+import { outcomeOfRun } from './outcomeOfRun.ts';
 import { Outcomes } from './outcomes.ts';
 import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner, saysNoTestHasRun } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
@@ -65,7 +66,7 @@ export class Exploration {
   runs = 0;
   /** Of each of those runs that has passed. */
   readonly waitingLines: ScheduledRun['waitingLines'][] = [];
-  readonly outcomes: Outcomes = new Outcomes();
+  readonly outcomes: Outcomes<Run> = new Outcomes(outcomeOfRun);
   failure: ExplainedFailure | undefined;
   /** The run without delays. */
   baseline: Run | undefined;
@@ -293,7 +294,7 @@ export class Exploration {
 
   #classify(run: ScheduledRun): Run {
     const classified = classifyRun(run, this.usualErrors);
-    this.outcomes.compareWithSameOrder(classified);
+    this.outcomes.compareWithSameOrder(classified, `${classified.schedule.seed} ${orderOf(classified)}`);
     return classified;
   }
 

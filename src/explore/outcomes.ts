@@ -3,14 +3,19 @@
 import { hashText } from '../model/schedule/random.ts';
 import type { Ending } from '../model/schedule/report.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
-import { orderOf, type Run } from './run.ts';
 
-export interface SeenOutcome {
+export interface RunOutcome {
   readonly output: readonly string[];
   readonly ending: Ending;
+  readonly error: string | null;
+  /** Tells one failure from another, whose errors may differ in details. */
+  readonly signature: string | null;
+}
+
+export interface SeenOutcome<AnyRun> extends RunOutcome {
   readonly runs: number;
-  /** The first run that has had it. */
-  readonly run: Run;
+  /** The first run that has had it, or null if no further run was kept. */
+  readonly run: AnyRun | null;
 }
 
 /** Failures come first. */
@@ -18,12 +23,19 @@ const endings: readonly Ending[] = ['deadlock', 'failed', 'timeout', 'waiting', 
 /** If this share of at least so many runs have outcomes of their own, a list of them says nothing about orders. */
 const varying = { share: 0.9, runs: 10 };
 
-export class Outcomes {
-  readonly #seen = new Map<string, SeenOutcome>();
-  /** By a seed and an order: the hash of its outcome. */
+export class Outcomes<AnyRun> {
+  readonly #outcomeOf: (run: AnyRun) => RunOutcome;
+  readonly #maxKeptRuns: number;
+  readonly #seen = new Map<string, SeenOutcome<AnyRun>>();
+  /** By an order: the hash of its output. */
   readonly #byOrder = new Map<string, number>();
   #runs = 0;
   #hasOrderWithTwoOutputs = false;
+
+  constructor(outcomeOf: (run: AnyRun) => RunOutcome, maxKeptRuns: number = Number.POSITIVE_INFINITY) {
+    this.#outcomeOf = outcomeOf;
+    this.#maxKeptRuns = maxKeptRuns;
+  }
 
   get size(): number {
     return this.#seen.size;
@@ -34,27 +46,27 @@ export class Outcomes {
     return this.#hasOrderWithTwoOutputs || (this.#runs >= varying.runs && this.#seen.size >= varying.share * this.#runs);
   }
 
-  add(run: Run): void {
-    const key = keyOf(run);
-    const known = this.#seen.get(key) ?? { output: printedLines(run), ending: endingOf(run), runs: 0, run };
+  add(run: AnyRun): void {
+    const outcome = this.#outcomeOf(run);
+    const key = JSON.stringify([outcome.output, outcome.ending, outcome.signature]);
+    const known = this.#seen.get(key) ?? { ...outcome, runs: 0, run: this.size < this.#maxKeptRuns ? run : null };
     this.#seen.set(key, { ...known, runs: known.runs + 1 });
     this.#runs++;
   }
 
   /** Two runs with one order show whether the order alone decides what is printed. */
-  compareWithSameOrder(run: Run): void {
-    const order = `${run.schedule.seed} ${orderOf(run)}`;
-    const hash = hashText(printedLines(run).join('\n'));
+  compareWithSameOrder(run: AnyRun, order: string): void {
+    const hash = hashText(this.#outcomeOf(run).output.join('\n'));
     this.#hasOrderWithTwoOutputs ||= (this.#byOrder.get(order) ?? hash) !== hash;
     this.#byOrder.set(order, hash);
   }
 
-  list(): readonly SeenOutcome[] {
+  list(): readonly SeenOutcome<AnyRun>[] {
     return [...this.#seen].sort(([a, one], [b, other]) => rankOf(one) - rankOf(other) || (a < b ? -1 : 1)).map(([, outcome]) => outcome);
   }
 
   /** One for each ending, without output. */
-  listEndings(): readonly SeenOutcome[] {
+  listEndings(): readonly SeenOutcome<AnyRun>[] {
     return [...Map.groupBy(this.list(), ({ ending }) => ending).values()].map((group) => ({
       ...group[0]!,
       output: [],
@@ -63,29 +75,14 @@ export class Outcomes {
   }
 }
 
-function rankOf({ ending }: SeenOutcome): number {
-  return endings.indexOf(ending);
+/** Within one ending, those that can be replayed come first. */
+function rankOf({ ending, run }: SeenOutcome<unknown>): number {
+  return 2 * endings.indexOf(ending) + Number(run === null);
 }
 
-function keyOf(run: Run): string {
-  return JSON.stringify([printedLines(run), endingOf(run), run.failure?.signature]);
-}
-
-function endingOf({ ended, deadlock, failure, isLeftWaiting }: Run): Ending {
-  if (deadlock !== undefined) return 'deadlock';
-  if (ended === 'timeLimit') return 'timeout';
-  if (failure !== null) return 'failed';
-  return isLeftWaiting ? 'waiting' : 'passed';
-}
-
-/** The standard error follows the standard output. It is left out if the run has crashed, because it then has the report of Node.js. */
-function printedLines({ streams, output, ended }: Run): readonly string[] {
-  const texts = streams === undefined ? [output] : ended === 0 ? [streams.stdout, streams.stderr] : [streams.stdout];
-  return texts.flatMap((text) =>
-    text === ''
-      ? []
-      : cleanText(text)
-          .replace(/\r?\n$/, '')
-          .split(/\r?\n/),
-  );
+export function printedLines(text: string): readonly string[] {
+  if (text === '') return [];
+  return cleanText(text)
+    .replace(/\r?\n$/, '')
+    .split(/\r?\n/);
 }

@@ -4,6 +4,7 @@ import type { FailureKind, FaultKind } from '../model/kinds/faultKinds.ts';
 import type { ExplorationReport, FoundFailure, StorySentence, TriedFaults } from '../model/schedule/report.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { t, translatable, translateCount, translateText } from '../text/translate.ts';
+import { outcomeLines } from './outcomeLines.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 import { canceledLine, noFailureLine } from './scheduleSearch.ts';
 
@@ -28,6 +29,12 @@ const failureNames: Readonly<Record<FailureKind, { readonly found: string; reado
 };
 
 export function faultSearchReport(report: ExplorationReport, tried: TriedFaults): readonly Paragraph[] {
+  const verdict = verdictOfFaults(report, tried);
+  const outcomes = outcomeLines(report);
+  return outcomes.length === 0 ? verdict : [...verdict, outcomes];
+}
+
+function verdictOfFaults(report: ExplorationReport, tried: TriedFaults): readonly Paragraph[] {
   const runs = translateCount(report.runs, 'run', 'runs');
   const duration = formatDuration(report.durationMs * 1e6);
   const doubts = doubtLines(tried.doubts);

@@ -5,7 +5,8 @@ import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import type { Line, Paragraph } from './reportLines.ts';
 
-const maxOutcomes = 30;
+/** The outcomes of all orders are the answer. Those of another search are only a sample beside its verdict. */
+const maxOutcomes = { ofAllOrders: 30, ofSample: 8 };
 /** Of the output of one outcome. */
 const maxCharacters = 300;
 
@@ -17,13 +18,14 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
   timeout: () => t('does not end'),
 };
 
-/** Empty if the verdict says all: the search with delays has seen one outcome, which has printed nothing. */
+/** Empty if the verdict says all: a search with delays or faults has seen one outcome, which has printed nothing. */
 export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: ExplorationReport): Paragraph {
   if (isOutputVarying) return [{ text: t('The output differs from run to run, as it does with times or ids, so it is not listed.') }];
   if (outcomes.length === 0 || (isComplete === undefined && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
 
   const outputs = withoutSharedLines(outcomes.map(({ output }) => output));
-  const items = outcomes.slice(0, maxOutcomes).map((outcome, at) => describeOutcome(outcome, outputs[at]!, at));
+  const listed = outcomes.slice(0, isComplete === undefined ? maxOutcomes.ofSample : maxOutcomes.ofAllOrders);
+  const items = listed.map((outcome, at) => describeOutcome(outcome, outputs[at]!, at));
   const left = outcomes.length - items.length;
   const text = t('{0} more are in the result of --json.', formatCount(left));
   const rest = left === 0 ? [] : [{ text, editorText: t('{0} more are not listed.', formatCount(left)) }];

@@ -152,6 +152,32 @@ it('a search finds a crash that a node does not survive, and its schedule replay
   expect(await cli(['replay', file])).toMatchObject({ code: 2, stderr: expect.stringContaining('If you trust it') });
 });
 
+function projectWithTwoDatagrams(onMessage) {
+  const made = project();
+  const program = `const socket = require('node:dgram').createSocket('udp4').bind(7001, '127.0.0.1', () => {
+      for (const text of ['ONE', 'TWO']) socket.send(text, 7001, '127.0.0.1');
+      setTimeout(() => socket.close(), 200);
+    });
+    socket.on('message', ${onMessage});`;
+  writeFileSync(join(made.cwd, 'two.cjs'), program);
+  return made;
+}
+
+it('a search lists the outcomes of its runs, each with a schedule that prints it again', async () => {
+  const { cli } = projectWithTwoDatagrams('(text) => console.log(String(text))');
+  const { outcomes } = JSON.parse((await cli(['explore', '--faults=lose', '--json', '--runs=4', 'two.cjs'])).stdout);
+  const withLoss = outcomes.find(({ output }) => output.length === 1);
+  expect(withLoss).toMatchObject({ output: [expect.stringMatching(/^two \| (ONE|TWO)$/)], ending: 'passed' });
+  const { stdout, stderr } = await cli(['replay', withLoss.schedule]);
+  expect([stdout.match(/ONE|TWO/g), stderr]).toEqual([[withLoss.output[0].slice(-3)], expect.stringContaining('The same run')]);
+});
+
+it('a failure without a fault names the datagram that has overtaken another', async () => {
+  const { cli } = projectWithTwoDatagrams("(text) => require('node:assert').ok((socket.first ??= String(text)) === 'ONE')");
+  const { stdout } = await cli(['explore', '--faults=lose', '--no-timeline', '--runs=1', '--seed=1', 'two.cjs']);
+  expect(stdout).toMatch(/without any injected fault:\n.*has received TWO .*overtaken the earlier datagram ONE \(two.cjs:2\)/);
+});
+
 it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it @variant', async () => {
   const { cwd, cli } = project();
   // The second plan of this seed fails. The soak test `faults` searches for the same bug from the default seed.

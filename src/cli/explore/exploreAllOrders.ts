@@ -8,7 +8,8 @@ import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
-import { type ExploreRequest, jobsOf, keepFailure, openSession, reportOutcomes, runFirst, type Session, startClock } from './session.ts';
+import { reportOutcomes } from './reportOutcomes.ts';
+import { type ExploreRequest, jobsOf, keepFailure, openSession, outcomeFilesOf, runFirst, type Session, startClock } from './session.ts';
 import { withTimelines } from './timelines.ts';
 
 /** If it is canceled, returns what is known by then. @throws HostError */
@@ -21,7 +22,7 @@ export async function exploreAllOrders(request: ExploreRequest, installation: In
   try {
     await unlessCanceled(search.explore(), request.signal);
     const doubts = [...search.doubts, ...command.limits.doubts];
-    const outcomes = reportOutcomes(search.outcomes.list(), true, search.usualErrors, session);
+    const outcomes = reportOutcomes(search.outcomes.list(), outcomeFilesOf(search.usualErrors, session));
     const durationMs = performance.now() - startMs;
     const verdict = await judge(search, session, installation);
     return {
@@ -65,8 +66,8 @@ async function judge(
   session: Session,
   installation: Installation,
 ): Promise<ExplorationVerdict> {
-  const failing = outcomes.list().find(({ run }) => run.failure !== null)?.run;
-  if (failing === undefined) return { kind: 'noFailure', unconfirmed: 0, error: null };
+  const failing = outcomes.list().find(({ error }) => error !== null)?.run;
+  if (!failing) return { kind: 'noFailure', unconfirmed: 0, error: null };
 
   const { request } = session;
   const found = { seed: request.seed, failing, ...explainOrder(failing, runs) };

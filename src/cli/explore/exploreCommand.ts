@@ -9,13 +9,14 @@ import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
+import { reportSeenOutcomes } from './reportOutcomes.ts';
 import {
   type ExploreRequest,
   jobsOf,
   keepFailure,
   keptOutput,
   openSession,
-  reportOutcomes,
+  outcomeFilesOf,
   runFirst,
   type Session,
   saveRun,
@@ -94,16 +95,12 @@ function createRunner(session: Session): Runner {
   };
 }
 
-/** A single outcome needs no schedule of its own. */
 function describeOutcomes(
   { outcomes, usualErrors, baseline }: Exploration,
   session: Session,
 ): Pick<ExplorationReport, 'outcomes' | 'isOutputVarying' | 'fitsAllOrders'> {
-  const seen = outcomes.isVarying ? outcomes.listEndings() : outcomes.list();
-  const savesSchedules = !outcomes.isVarying && seen.length > 1;
   return {
-    outcomes: reportOutcomes(seen, savesSchedules, usualErrors, session),
-    isOutputVarying: outcomes.isVarying,
+    ...reportSeenOutcomes(outcomes, outcomeFilesOf(usualErrors, session)),
     fitsAllOrders: session.request.kind === 'program' && baseline !== undefined && fitsAllOrders(baseline),
   };
 }

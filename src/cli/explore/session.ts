@@ -1,13 +1,12 @@
 // What the search with delays and the search of all orders have in common: the request, the time limits, and the files that they save.
 
 import { availableParallelism } from 'node:os';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import type { SeenOutcome } from '../../explore/outcomes.ts';
 import { errorLine, failureToSave, linesOf, type Run } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
-import { outcomesFolderOf, prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { LimitListener } from '../../host/explore/seenLimits.ts';
 import type { ServerListener } from '../../host/explore/seenServers.ts';
@@ -18,13 +17,12 @@ import type {
   ExplorationReport,
   FailureExplanation,
   FoundFailure,
-  Outcome,
 } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
-import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { Deadlocks } from './deadlocks.ts';
+import type { OutcomeFiles } from './reportOutcomes.ts';
 
 export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener, ServerListener {
   readonly seed: number;
@@ -53,7 +51,6 @@ const minLimitMs = 10_000;
 const maxDefaultJobs = 8;
 export const keptOutput = 8000;
 /** A longer output of an outcome keeps its end. */
-const maxOutputLines = 1000;
 
 /** Dispose of its command at the end. @throws HostError */
 export function openSession(request: ExploreRequest, { preload, scheduler }: Installation): Session {
@@ -112,18 +109,8 @@ export function saveRun(
   });
 }
 
-/** With `savesSchedules`, each gets a file for `replay`. */
-export function reportOutcomes(
-  seen: readonly SeenOutcome[],
-  savesSchedules: boolean,
-  usualErrors: readonly string[],
-  session: Session,
-): readonly Outcome[] {
-  return seen.map(({ output, ending, runs, run }, at) => {
-    const path = savesSchedules ? join(outcomesFolderOf(session.path), `${at + 1}${scheduleExtension}`) : null;
-    if (path !== null) saveRun(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, usualErrors, { ...session, path });
-    return { output: output.slice(-maxOutputLines), ending, error: run.failure?.error ?? null, runs, schedule: path };
-  });
+export function outcomeFilesOf(usualErrors: readonly string[], session: Session): OutcomeFiles<Run> {
+  return { path: session.path, save: (run, summary, path) => saveRun(run, summary, usualErrors, { ...session, path }) };
 }
 
 export function keepFailure(

@@ -15,6 +15,7 @@ import { InnerMessages } from './innerMessages.ts';
 import { InnerNodes } from './innerNodes.ts';
 import { type CheckedInvariant, Judge } from './judge.ts';
 import { type LifeListener, Lives } from './lives.ts';
+import { Overtakings } from './overtakings.ts';
 import { type Message, type SimulatedNode, Stage } from './stage.ts';
 
 export interface RunSetup {
@@ -36,6 +37,7 @@ export class Coordinator implements LifeListener {
   readonly lives: Lives;
   readonly injector: Injector;
   readonly judge: Judge;
+  readonly overtakings: Overtakings = new Overtakings();
   /** The end of what each node has printed. */
   readonly outputs: Map<SimulatedNode, string> = new Map();
   readonly timersMs: number[] = [];
@@ -195,7 +197,7 @@ export class Coordinator implements LifeListener {
         return void addresses.find(effect.id)?.groups[effect.isMember ? 'add' : 'delete'](effect.host);
       case 'datagram':
         if (!isReachable(addresses, effect)) throw refusal(node, `sends a datagram to ${formatAddress(effect.to)}`, effect.sent.place);
-        return sendDatagram(stage, addresses, addresses.find(effect.id)!.node, effect);
+        return sendDatagram(this, addresses.find(effect.id)!.node, effect);
       case 'worker':
         return this.lives.addWorker(node, effect.threadId, effect.name);
       case 'posted':

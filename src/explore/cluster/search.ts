@@ -5,10 +5,12 @@ import { type FaultKind, failureKinds, messageFaults } from '../../model/kinds/f
 import type { Fault, RunRules } from '../../model/schedule/faults.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import type { ExplorationProgress } from '../../model/schedule/report.ts';
+import { Outcomes } from '../outcomes.ts';
 import { removeUnneeded } from '../removeUnneeded.ts';
 import { checksumsOf, describeEntry, findDifference, signatureOf } from './compareRuns.ts';
 import type { ContestPlan } from './contest.ts';
 import { addNodes, type NodeEvidence } from './nodeEvidence.ts';
+import { outcomeOfCluster } from './outcomeOfCluster.ts';
 import { planContest } from './planContest.ts';
 import { Knowledge, planFaults } from './planFaults.ts';
 import type { ClusterRun } from './simulation.ts';
@@ -33,6 +35,8 @@ export interface SearchOptions {
 
 /** The plans of a round use only what earlier rounds have shown, so they don't depend on which runs end first. */
 const roundSize = 24;
+/** A run holds its nodes and its history, so only this many outcomes keep one for their schedule. */
+const maxKeptRuns = 30;
 
 /** Its fields have what is known so far, also if it is canceled. */
 export class FaultSearch {
@@ -56,6 +60,7 @@ export class FaultSearch {
   readonly unknownReads: ClusterRun['unknownReads'] = new Map();
   readonly nodes: Map<string, NodeEvidence> = new Map();
   readonly orders: Set<number> = new Set();
+  readonly outcomes: Outcomes<ClusterRun> = new Outcomes(outcomeOfCluster, maxKeptRuns);
   /** Those that failed, but not again. */
   readonly unconfirmed: ClusterRun[] = [];
   knowledge: Knowledge | undefined;
@@ -136,6 +141,7 @@ export class FaultSearch {
 
   #count(run: ClusterRun): void {
     this.runs++;
+    this.outcomes.add(run);
     this.hasFailed ||= run.failure !== null;
     for (const [field, values] of run.values) for (const value of values) entryOf(this.values, field, () => new Set<string>()).add(value);
     addNodes(this.nodes, run.nodes);

@@ -7,6 +7,7 @@ import { Coordinator, type RunSetup } from './coordinator.ts';
 import { findHeldUp, type HeldUp } from './heldUp.ts';
 import type { AppliedFault, EventCount, Injector } from './injector.ts';
 import type { ClusterFailure, Judge } from './judge.ts';
+import type { Overtaking } from './overtakings.ts';
 import type { SimulatedNode, Stage } from './stage.ts';
 
 export interface ClusterRun {
@@ -18,6 +19,8 @@ export interface ClusterRun {
   readonly failure: ClusterFailure | null;
   /** Empty unless it has failed. */
   readonly heldUp: readonly HeldUp[];
+  /** Empty unless it has failed without a fault. */
+  readonly overtakings: readonly Overtaking[];
   /** Undefined if the program was still running. */
   readonly ending: RealEnding | undefined;
   readonly endMs: number;
@@ -130,7 +133,7 @@ export class Simulation {
   }
 
   get result(): ClusterRun {
-    const { stage, injector, judge, connections, addresses, ending, outputs, timersMs, sharedFiles } = this.coordinator;
+    const { stage, injector, judge, connections, addresses, ending, outputs, overtakings, timersMs, sharedFiles } = this.coordinator;
     const { applied, events } = injector;
     const happened = new Set(applied.map(({ planned }) => planned));
     return {
@@ -139,6 +142,7 @@ export class Simulation {
       missed: this.#setup.plan.faults.filter((fault) => !happened.has(fault)),
       failure: judge.failure,
       heldUp: judge.failure === null ? [] : findHeldUp(applied, stage),
+      overtakings: judge.failure !== null && applied.length === 0 ? overtakings.latest : [],
       ending,
       endMs: stage.nowMs,
       traceMs: stage.nextTraceMs,

@@ -10,6 +10,7 @@ import { type TextValue, type TranslatableText, translatableText } from '../../m
 import type { HeldUp } from './heldUp.ts';
 import type { AppliedFault } from './injector.ts';
 import type { ClusterFailure, NamedState } from './judge.ts';
+import type { Overtaking } from './overtakings.ts';
 import type { ClusterRun } from './simulation.ts';
 import type { Message, Occurrence, SimulatedNode } from './stage.ts';
 
@@ -28,9 +29,16 @@ const maxLineLength = 200;
 
 const duration = (ms: number): TextValue => ({ ns: Math.round(ms * 1e6) });
 
-/** The sentences of the faults, and of the messages that a delay has held up, in the order of the diagram. */
-export function tellFaults(run: Pick<ClusterRun, 'applied' | 'nodes' | 'heldUp'>, nameOf: NameOf): readonly StorySentence[] {
-  const sentences = [...tellApplied(run, nameOf), ...run.heldUp.flatMap((each) => tellHeldUp(each, nameOf))];
+/** The sentences of the faults, and of the messages that were held up or overtaken, in the order of the diagram. */
+export function tellFaults(
+  run: Pick<ClusterRun, 'applied' | 'nodes' | 'heldUp' | 'overtakings'>,
+  nameOf: NameOf,
+): readonly StorySentence[] {
+  const sentences = [
+    ...tellApplied(run, nameOf),
+    ...run.heldUp.flatMap((each) => tellHeldUp(each, nameOf)),
+    ...run.overtakings.map((each) => tellOvertaking(each, nameOf)),
+  ];
   return sentences.sort((a, b) => (a.sentMs ?? a.atMs) - (b.sentMs ?? b.atMs));
 }
 
@@ -76,6 +84,13 @@ function tellHeldUp({ delayed, to, messages }: HeldUp, nameOf: NameOf): readonly
     const text = count > 0 && at === maxHeldUp - 1 ? translatableText('{0} Further messages that wait there: {1}.', told, { count }) : told;
     return { text, atMs, places: place === null ? [] : [place] };
   });
+}
+
+function tellOvertaking({ message, overtaken, to, atMs }: Overtaking, nameOf: NameOf): StorySentence {
+  const event = describeEvent({ events: [], sender: message.from, receiver: to, message, isReceipt: true }, [], nameOf);
+  const effect = translatableText('it has overtaken the earlier datagram {0}', at(nameOfMessage(overtaken), overtaken.place));
+  const text = translatableText('At {0}, {1}, and {2}.', duration(atMs), event, effect);
+  return { text, atMs, sentMs: message.atMs, places: [overtaken.place ?? [], message.place ?? []].flat() };
 }
 
 export function tellFailure({ failure, outputs, applied }: ClusterRun, nameOf: NameOf): StorySentence {

@@ -5,6 +5,7 @@ import { type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
 import { canBeChosen, isFileEffect } from '../../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SearchOptions } from '../exploration.ts';
+import { outcomeOfRun } from '../outcomeOfRun.ts';
 import { Outcomes } from '../outcomes.ts';
 import { classifyRun, findUsualErrors, type Run } from '../run.ts';
 import { type Attempt, OrderTree } from './orderTree.ts';
@@ -30,7 +31,7 @@ export function fitsAllOrders({ schedule: { threads } }: ScheduledRun): boolean 
 /** Its results are valid at all times, also after the runner has rejected a call. */
 export class AllOrders {
   readonly runs: Run[] = [];
-  readonly outcomes: Outcomes = new Outcomes();
+  readonly outcomes: Outcomes<Run> = new Outcomes(outcomeOfRun);
   usualErrors: readonly string[] = [];
   readonly #tree = new OrderTree();
   readonly #runner: ChoosingRunner;

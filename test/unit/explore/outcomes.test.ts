@@ -1,6 +1,7 @@
 // The outcomes of a search, and their lines in its report.
 
 import { expect, it } from 'vitest';
+import { outcomeOfRun } from '../../../src/explore/outcomeOfRun.ts';
 import { Outcomes } from '../../../src/explore/outcomes.ts';
 import { classifyRun } from '../../../src/explore/run.ts';
 import { outcomeLines } from '../../../src/report/outcomeLines.ts';
@@ -8,8 +9,8 @@ import { outcomeLines } from '../../../src/report/outcomeLines.ts';
 const runOf = (stdout, { seed = 0, ended = 0, stderr = '' } = {}) =>
   classifyRun({ schedule: { seed, threads: [] }, ended, output: stdout + stderr, streams: { stdout, stderr } }, []);
 
-function outcomesOf(runs) {
-  const outcomes = new Outcomes();
+function outcomesOf(runs, maxKeptRuns) {
+  const outcomes = new Outcomes(outcomeOfRun, maxKeptRuns);
   for (const run of runs) outcomes.add(run);
   return outcomes;
 }
@@ -24,6 +25,14 @@ it('counts equal runs once, puts failures first, and leaves the report of a cras
   ]);
 });
 
+it('keeps only so many runs, and lists their outcomes first', () => {
+  const seen = outcomesOf([runOf('b'), runOf('a')], 1).list();
+  expect(seen.map(({ output, run }) => [output, run !== null])).toEqual([
+    [['b'], true],
+    [['a'], false],
+  ]);
+});
+
 it('takes the output for varying if nearly every run has its own', () => {
   const withOutputs = (count) => outcomesOf(Array.from({ length: 20 }, (_, at) => runOf(`${at % count}\n`)));
   expect([withOutputs(19).isVarying, withOutputs(10).isVarying]).toEqual([true, false]);
@@ -32,10 +41,11 @@ it('takes the output for varying if nearly every run has its own', () => {
 });
 
 it('takes the output for varying if one order prints two things', () => {
-  const outcomes = new Outcomes();
-  for (const run of [runOf('1 ms'), runOf('2 ms', { seed: 1 })]) outcomes.compareWithSameOrder(run);
+  const outcomes = new Outcomes(outcomeOfRun);
+  outcomes.compareWithSameOrder(runOf('1 ms'), 'one');
+  outcomes.compareWithSameOrder(runOf('2 ms'), 'other');
   expect(outcomes.isVarying).toBe(false);
-  outcomes.compareWithSameOrder(runOf('3 ms'));
+  outcomes.compareWithSameOrder(runOf('3 ms'), 'one');
   expect(outcomes.isVarying).toBe(true);
 });
 

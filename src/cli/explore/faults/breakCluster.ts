@@ -24,6 +24,7 @@ import { standalonePage } from '../../output/htmlExport.ts';
 import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
 import { unlessCanceled } from '../cancelation.ts';
+import { reportSeenOutcomes } from '../reportOutcomes.ts';
 import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
 import type { Checks } from './options.ts';
 import { defaultLimitMs, Session } from './session.ts';
@@ -61,9 +62,11 @@ export async function breakCluster(request: BreakRequest, installation: Installa
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
         : { kind: 'failure', failure: await keepFailure(search, session, path, request, installation) };
     const tried = describeSearch(search, session);
+    const save = (run: ClusterRun, _: string, file: string): void => session.save(file, run, search.rules, session.tell(run));
     return {
       version: 1,
       ...outcome,
+      ...reportSeenOutcomes(search.outcomes, { path, save }),
       tried,
       doubts: tried.doubts,
       realFiles: tried.sharedFiles,

@@ -1,0 +1,36 @@
+// Puts the outcomes of a search into its report, and saves a schedule for each.
+
+import { join } from 'node:path';
+import type { Outcomes, SeenOutcome } from '../../explore/outcomes.ts';
+import { outcomesFolderOf } from '../../host/explore/savedFailure.ts';
+import type { ExplorationReport, Outcome } from '../../model/schedule/report.ts';
+import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+
+export interface OutcomeFiles<AnyRun> {
+  /** That of the search's own schedule. */
+  readonly path: string;
+  readonly save: (run: AnyRun, summary: string, path: string) => void;
+}
+
+const maxOutputLines = 1000;
+
+/** For a search that has tried only some runs. A single outcome needs no schedule of its own. */
+export function reportSeenOutcomes<AnyRun>(
+  outcomes: Outcomes<AnyRun>,
+  files: OutcomeFiles<AnyRun>,
+): Pick<ExplorationReport, 'outcomes' | 'isOutputVarying'> {
+  const { isVarying, size } = outcomes;
+  const seen = isVarying ? outcomes.listEndings() : outcomes.list();
+  return { outcomes: reportOutcomes(seen, isVarying || size === 1 ? null : files), isOutputVarying: isVarying };
+}
+
+/** With `files`, each gets one for `replay`. */
+export function reportOutcomes<AnyRun>(seen: readonly SeenOutcome<AnyRun>[], files: OutcomeFiles<AnyRun> | null): readonly Outcome[] {
+  return seen.map(({ output, ending, error, runs, run }, at) => {
+    const outcome = { output: output.slice(-maxOutputLines), ending, error, runs };
+    if (files === null || run === null) return { ...outcome, schedule: null };
+    const schedule = join(outcomesFolderOf(files.path), `${at + 1}${scheduleExtension}`);
+    files.save(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, schedule);
+    return { ...outcome, schedule };
+  });
+}
