@@ -2,7 +2,7 @@
 
 import type { Ending } from '../model/schedule/report.ts';
 import { printedLines, type RunOutcome } from './outcomes.ts';
-import type { Run } from './run.ts';
+import { describeEnd, type Run } from './run.ts';
 
 export function outcomeOfRun(run: Run): RunOutcome {
   const { failure } = run;
@@ -17,8 +17,9 @@ function endingOf({ ended, deadlock, failure, isLeftWaiting }: Run): Ending {
   return isLeftWaiting ? 'waiting' : 'passed';
 }
 
-/** The standard error follows the standard output. It is left out if the run has crashed, because it then has the report of Node.js. */
-function printedTexts({ streams, output, ended }: Run): readonly string[] {
+/** The standard error follows the standard output. It is left out if it has Node.js's report of how the run has ended. */
+function printedTexts({ streams, output, ended, failure }: Run): readonly string[] {
   if (streams === undefined) return [output];
-  return ended === 0 ? [streams.stdout, streams.stderr] : [streams.stdout];
+  const isOnlyFromProgram = failure === null || ended === 0 || failure.error === describeEnd(ended);
+  return isOnlyFromProgram ? [streams.stdout, streams.stderr] : [streams.stdout];
 }

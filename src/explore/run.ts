@@ -44,6 +44,11 @@ const summaryLine = /^(\d+ passing|Tests:? +\d+ (passed|skipped|todo)|[ℹ#] pas
 const maxErrorLength = 200;
 const maxDiffLines = 20;
 
+/** Whether a test runner has printed its report, with the durations of the tests. */
+export function hasReportOfTests({ output }: Run): boolean {
+  return linesOf(output).some((line) => summaryLine.test(line));
+}
+
 export function saysNoTestHasRun({ output }: Run): boolean {
   const summaries = linesOf(output).filter((line) => summaryLine.test(line));
   return summaries.length > 0 && !summaries.some((line) => /[1-9]\d* pass|pass [1-9]/.test(line));
@@ -81,7 +86,9 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
   const error = shownAt < 0 ? undefined : joinMessage(lines.slice(shownAt));
   // Jest prints a plain error without its class, below the name of the test.
   const test = jestAt < 0 ? lines[testAt] : lines.slice(jestAt, jestAt + 2).join(': ');
-  const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? ending);
+  const isTopLevelStuck = run.ended === 13 && run.output.includes('unsettled top-level await');
+  const explained = isTopLevelStuck ? `${ending}: a top-level await has never ended` : ending;
+  const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? explained);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
   return { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') };
 }
@@ -117,7 +124,7 @@ export function joinMessage([first = '', ...rest]: readonly string[]): string {
   return first.endsWith(':') ? `${first} ${rest[0] ?? ''}` : first;
 }
 
-function describeEnd(ended: ScheduledRun['ended']): string {
+export function describeEnd(ended: ScheduledRun['ended']): string {
   if (ended === 'timeLimit') return 'It did not end within the time limit';
   return typeof ended === 'number' ? `Exit code ${ended}` : `Killed by ${ended}`;
 }

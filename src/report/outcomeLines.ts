@@ -20,7 +20,10 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
 
 /** Empty if the verdict says all: a search with delays or faults has seen one outcome, which has printed nothing. */
 export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: ExplorationReport): Paragraph {
-  if (isOutputVarying) return [{ text: t('The output differs from run to run, as it does with times or ids, so it is not listed.') }];
+  if (isOutputVarying)
+    return [
+      { text: t('The output differs in nearly every run, so it is not listed. Times and ids do that, and so do many calls that print.') },
+    ];
   if (outcomes.length === 0 || (isComplete === undefined && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
 
   const outputs = withoutSharedLines(outcomes.map(({ output }) => output));

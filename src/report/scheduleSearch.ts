@@ -32,8 +32,10 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
   const isClear = isComplete && waiting === 0;
   const leftWaiting: Paragraph =
     waiting === 0 ? [] : [{ text: t('Outcomes in which calls are left waiting: {0}.', formatCount(waiting)), emphasis: 'bad' }];
+  const verdict = isComplete ? t('All orders were tried: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts);
+  const failsWithoutChoice = isComplete && runs === 1 && failing === 1;
   const heading: Line = {
-    text: isComplete ? t('All orders were tried: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts),
+    text: failsWithoutChoice ? t('It fails, and no other order could change that.') : verdict,
     emphasis: failing > 0 ? 'bad' : isClear ? 'good' : 'heading',
   };
   const effort = t(

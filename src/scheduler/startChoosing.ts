@@ -49,6 +49,10 @@ export function startChoosing(surroundings: Surroundings, plan: ChoicePlan): Ord
     accesses.noteDraw();
     return random();
   });
+  intercept(process, 'reallyExit', (exit, self, args) => {
+    accesses.fileOverlaps.noteExit();
+    return Reflect.apply(exit, self, args);
+  });
   accesses.start();
 
   return {

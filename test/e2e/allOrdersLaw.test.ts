@@ -16,6 +16,7 @@ const stores = [
   ['let variable = 0;', 'variable', 'variable = $'],
   ['const cell = (() => { let n = 0; return { get: () => n, set: (m) => { n = m; } }; })();', 'cell.get()', 'cell.set($)'],
   ["const map = new Map([['n', { n: 0 }]]);", "map.get('n').n", "map.get('n').n = $"],
+  ['const record = { n: 0 }; const take = ({ n }) => n;', 'take(record)', 'record.n = $'],
   ['const list = [0];', 'list.at(-1)', 'list.push($)'],
   ['const set = new Set([0]);', 'Math.max(...set)', 'set.add($)'],
   ['const words = new Int32Array(1); const bytes = new Uint8Array(words.buffer);', 'bytes[0]', 'words.fill($)'],

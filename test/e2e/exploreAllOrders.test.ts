@@ -87,6 +87,11 @@ it.each([
     ['late: passed', ': passed'],
   ],
   [
+    'lets an unreferenced timer fire, and lets the program end before it',
+    "setTimeout(console.log, 5000, 'late').unref();\nsetTimeout(() => {}, 1);",
+    ['late: passed', ': passed'],
+  ],
+  [
     'tries the other callbacks before an exit @variant',
     "setTimeout(() => process.exit(), 1); setTimeout(console.log, 2, 'a');",
     ['a: passed', ': passed'],
@@ -96,6 +101,12 @@ it.each([
     "const fs = require('fs'); fs.stat('a', (error) => console.log(Boolean(error))); fs.mkdir('a', () => {});",
     ['false: passed', 'true: passed'],
   ],
+  [
+    'has no doubt about two reads at once, or about a write before them',
+    "const fs = require('fs'); fs.writeFileSync('a', '1'); fs.stat('a', () => {}); console.log(fs.existsSync('a'));",
+    ['true: passed'],
+  ],
+  ['shows what a program says before it exits @variant', "console.error('no'); process.exitCode = 1;", ['no: failed']],
 ])('%s', async (_, source, expected) => {
   const { outcomes, report } = await exploreAll(source);
   expect({ outcomes, isComplete: report.isComplete }).toEqual({ outcomes: expected, isComplete: true });
@@ -110,12 +121,38 @@ it.each([
   ],
   ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses chance'],
   ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
+  [
+    'a write is not awaited',
+    "const fs = require('fs'); fs.writeFile('a', '1', () => {});\nfs.existsSync('a');",
+    'under way, which may take effect at any moment: app.cjs:2',
+  ],
+  ['a read is not awaited @variant', "const fs = require('fs'); fs.stat('a', () => {}); fs.writeFileSync('a', '1');", 'under way'],
+  [
+    'it exits during a write @variant',
+    "const fs = require('fs'); fs.mkdir('a', () => {}); fs.existsSync('a'); process.exit();",
+    'under way',
+  ],
   ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
   ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
   ['a run never ends @variant', 'setInterval(() => {}, 1);', 'A run has not ended'],
 ])('does not claim all orders if %s', async (_, source, doubt) => {
   const { report, doubts } = await exploreAll(source);
   expect({ isComplete: report.isComplete, doubts }).toEqual({ isComplete: false, doubts: [expect.stringContaining(doubt)] });
+});
+
+it('explains a top-level await that never ends, and does not credit an order with it', async () => {
+  const { stdout } = await launchHere(makeFolder({ 'app.mjs': 'await new Promise(() => {});' }), [
+    'explore',
+    '--all',
+    '--no-timeline',
+    'app.mjs',
+  ]);
+  expect(stdout).toMatch(/^It fails, and no other order could change that\..*Exit code 13: a top-level await has never ended/s);
+});
+
+it('does not take the durations in the report of a test for outcomes @variant', async () => {
+  const { report, outcomes } = await exploreAll(`${sleep}require('node:test')('a', () => Promise.all([sleep(1), sleep(2)]));`);
+  expect([report.isOutputVarying, outcomes]).toEqual([true, [': passed']]);
 });
 
 const chatter = `${sleep}for (const name of 'abcdefgh') sleep(1).then(() => console.log(name));`;

@@ -2,7 +2,7 @@
 
 import { AllOrders, type ChoosingRunner } from '../../explore/orders/allOrders.ts';
 import { explainOrder } from '../../explore/orders/explainOrder.ts';
-import { orderOf } from '../../explore/run.ts';
+import { hasReportOfTests, orderOf } from '../../explore/run.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
@@ -22,13 +22,16 @@ export async function exploreAllOrders(request: ExploreRequest, installation: In
   try {
     await unlessCanceled(search.explore(), request.signal);
     const doubts = [...search.doubts, ...command.limits.doubts];
-    const outcomes = reportOutcomes(search.outcomes.list(), outcomeFilesOf(search.usualErrors, session));
+    const isOutputVarying = search.runs.some(hasReportOfTests);
+    const seen = isOutputVarying ? search.outcomes.listEndings() : search.outcomes.list();
+    const outcomes = reportOutcomes(seen, outcomeFilesOf(search.usualErrors, session));
     const durationMs = performance.now() - startMs;
     const verdict = await judge(search, session, installation);
     return {
       version: 1,
       ...verdict,
       outcomes,
+      isOutputVarying,
       isComplete: doubts.length === 0,
       doubts,
       realFiles: command.limits.realFiles,

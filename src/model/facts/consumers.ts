@@ -55,5 +55,8 @@ export interface ValueListener {
   missed(within: ProbedFunction, spot: number): void;
 }
 
+/** Stands in the text of a function with a pattern among its parameters, as in `({ balance }) => …`. No spot shows what that reads. */
+export const patternMark = '/*__tc$pattern*/';
+
 /** The scheduler puts its {@link ValueListener} into this global, from which the tracer removes it before the program runs. */
 export const valueListenerGlobal = '__tc$values';

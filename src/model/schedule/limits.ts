@@ -15,6 +15,7 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `youngCycle`: calls waited for each other at this line when their thread was ended, but too briefly for the rule `deadlock`.
  * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
  * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
+ * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
  * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
@@ -30,6 +31,7 @@ export type LimitKind =
   | 'manyReadings'
   | 'sharedMemory'
   | 'unordered'
+  | 'overlappingFiles'
   | 'chance'
   | 'clock'
   | UnheldKind;
@@ -120,9 +122,14 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
       'Only the timers, immediates and files of one thread can be tried in every order, but the program also uses: {0}.',
       names,
     ),
+  overlappingFiles: (names) =>
+    translatableText(
+      'The program uses files synchronously while another file operation is under way, which may take effect at any moment: {0}. It was tried only between two callbacks. Is an await missing?',
+      names,
+    ),
   chance: (names) =>
     translatableText('The program uses chance for more than the length of a sleep, and other values were not tried: {0}.', names),
-  clock: (names) => translatableText('The program reads a clock, and other times were not tried: {0}.', names),
+  clock: (names) => translatableText('The program or a function that it calls reads a clock, and other times were not tried: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

@@ -114,6 +114,7 @@ export class Heap {
     if (typeof object === 'function' && kindOfFunction(object) !== 'probed') return this.#giveUp();
     if (isNativeIterator(object)) return this.#giveUp();
     if (ArrayBuffer.isView(object)) return [object.buffer];
+    if (Array.isArray(object) && object.length > maxParts) return this.#giveUp();
 
     const state = stateOf(object);
     this.#parts += state.length;

@@ -2,6 +2,7 @@
 
 import { runInNewContext } from 'node:vm';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
+import { patternMark } from '../../model/facts/consumers.ts';
 
 /**
  * What using one can do, apart from reading and changing its receiver and its arguments. `nothing` includes starting a timer, and using
@@ -72,6 +73,11 @@ const kinds = new WeakMap<object, FunctionKind>();
 export function kindOfFunction(value: object): FunctionKind {
   if (!kinds.has(value)) kinds.set(value, classify(value));
   return kinds.get(value)!;
+}
+
+/** Whether it may read from its arguments before its first probe. A class or a function may have the mark of one within it. */
+export function takesArgumentsApart(probed: object): boolean {
+  return Reflect.apply(fresh.toString, probed, []).includes(patternMark);
 }
 
 function classify(value: object): FunctionKind {

@@ -12,7 +12,7 @@ import type { Chance } from './chance.ts';
 import type { Footprints } from './footprints.ts';
 import { type Call, Frame, type Scope } from './frames.ts';
 import type { Heap } from './heap.ts';
-import { kindOfFunction, type Platform } from './platform.ts';
+import { kindOfFunction, type Platform, takesArgumentsApart } from './platform.ts';
 
 const variableRoles: ReadonlySet<string> = new Set(['variable', 'parameter', 'declaration', 'item', 'caught', 'setVariable']);
 
@@ -192,7 +192,7 @@ export class ValueAccesses implements ValueListener {
 
   #startCall(callee: unknown, call: Call): void {
     call.callee = callee;
-    call.isProbed = typeof callee === 'function' && kindOfFunction(callee) === 'probed' && !isDerivedClass(callee);
+    call.isProbed = typeof callee === 'function' && showsUseOfArguments(callee);
     this.#chance.noteCall(call);
     this.#passArgument(callee, 1, call);
   }
@@ -216,6 +216,10 @@ export class ValueAccesses implements ValueListener {
     frame.uses.push(use);
     use();
   }
+}
+
+function showsUseOfArguments(callee: object): boolean {
+  return kindOfFunction(callee) === 'probed' && !isDerivedClass(callee) && !takesArgumentsApart(callee);
 }
 
 /** Its constructor passes its arguments on, perhaps to one without probes. */

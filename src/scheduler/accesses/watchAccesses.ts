@@ -7,8 +7,10 @@ import type { Footprint } from '../../model/schedule/choices.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import type { Internals } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
+import type { Operations } from '../operations.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { Chance } from './chance.ts';
+import { FileOverlaps } from './fileOverlaps.ts';
 import { Footprints } from './footprints.ts';
 import { Heap } from './heap.ts';
 import { describePlatform } from './platform.ts';
@@ -16,15 +18,18 @@ import { ValueAccesses } from './valueAccesses.ts';
 
 export class Accesses {
   readonly footprints: Footprints;
+  readonly fileOverlaps: FileOverlaps;
   readonly #log: ThreadLog;
   readonly #logLimit: LogLimit;
+  #synchronousFileFunctions: ReadonlySet<unknown> = new Set();
   #started: { readonly heap: Heap; readonly values: ValueAccesses; readonly chance: Chance } | undefined;
 
   /** Create it before file operations are held, so that it sees them when they take place. */
-  constructor({ binding }: Internals, log: ThreadLog, logLimit: LogLimit) {
+  constructor({ binding }: Internals, operations: Operations, log: ThreadLog, logLimit: LogLimit) {
     this.#log = log;
     this.#logLimit = logLimit;
     this.footprints = new Footprints(() => this.#log.write(['notUnderstood', this.line]));
+    this.fileOverlaps = new FileOverlaps(operations, (line) => logLimit('overlappingFiles', line));
     const files = binding('fs');
     for (const name of Object.getOwnPropertyNames(files).filter((each) => /^[a-z]/.test(each)))
       intercept(files, name, (call, self, args) => {
@@ -45,6 +50,8 @@ export class Accesses {
     const heap = new Heap(this.footprints, platform);
     const chance = new Chance(() => this.#logLimit('chance', this.line));
     const values = new ValueAccesses(this.footprints, heap, chance, platform);
+    const fs = process.getBuiltinModule('fs');
+    this.#synchronousFileFunctions = new Set(Object.keys(fs).flatMap((name) => (name.endsWith('Sync') ? Reflect.get(fs, name) : [])));
     this.#started = { heap, values, chance };
     Object.defineProperty(globalThis, valueListenerGlobal, { configurable: true, value: values });
     followCallbacks(this.footprints, heap, values);
@@ -56,6 +63,8 @@ export class Accesses {
 
   noteFileChange(): void {
     this.footprints.accessWorld('files', true);
+    if (this.#isInSynchronousCall) this.fileOverlaps.noteSynchronousCall(this.line, true);
+    else this.fileOverlaps.noteChangeOfStep();
   }
 
   /** Returns what the step has used. Without the tracer, or in a file without probes, nothing is known. */
@@ -67,11 +76,17 @@ export class Accesses {
     return this.footprints.current();
   }
 
+  /** The tracer and the loader of modules use files too. So a call counts only while the program runs a function such as `readFileSync`. */
+  get #isInSynchronousCall(): boolean {
+    return this.#started?.values.handed.some((each) => this.#synchronousFileFunctions.has(each)) === true;
+  }
+
   /** A descriptor has a position, which even a read moves. */
   #noteFileCall(file: unknown): void {
     this.footprints.accessWorld('files', false);
-    if (file === 1 || file === 2) this.footprints.accessWorld('output', true);
-    else if (typeof file === 'number') this.footprints.accessWorld(`descriptor ${file}`, true);
+    if (file === 1 || file === 2) return this.footprints.accessWorld('output', true);
+    if (typeof file === 'number') this.footprints.accessWorld(`descriptor ${file}`, true);
+    if (this.#isInSynchronousCall) this.fileOverlaps.noteSynchronousCall(this.line, false);
   }
 }
 

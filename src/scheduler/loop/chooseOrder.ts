@@ -65,8 +65,11 @@ export class ChosenOrder implements Order {
     if (!isFileEffect(chosen.kind) && (!hasImmediates || chosen.kind !== this.#phase?.kind))
       this.#phase = { kind: chosen.kind, operations: new Set(own.map(({ operation }) => operation)) };
     this.#running = chosen;
-    this.#parts.accesses.footprints.startStep();
-    if (hasImmediates) this.#parts.accesses.footprints.accessAll();
+    const { footprints, fileOverlaps } = this.#parts.accesses;
+    footprints.startStep();
+    fileOverlaps.startStep(chosen.operation);
+    // An unreferenced timer fires only while another callback keeps the process running, so it depends on each of them.
+    if (hasImmediates || !chosen.keepsRunning) footprints.accessAll();
     return this.#run(chosen);
   }
 

@@ -4,6 +4,7 @@
 //                          var id=e(site,outer);id&&p(site,2,id,[order],id);try{        }finally{id&&s(site,1,id)}
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
+import { patternMark } from '../../model/facts/consumers.ts';
 import { exitSpot } from '../../model/facts/spots.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { canBeBlock } from '../declarations.ts';
@@ -80,7 +81,8 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
     .filter((each) => !(is(each, 'Identifier') && each.name === 'this'))
     .flatMap((each, at) => bindingProbes('parameter', each, path, { position: at + 1 }, context));
   const reads = node.params.flatMap((each) => patternProbes(each, undefined, path, context));
-  const start = `${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined([...parameters, ...reads])};`;
+  const mark = walk.tracksAccesses && node.params.some(hasPattern) ? patternMark : '';
+  const start = `${mark}${id}=${probe(node.async ? 'y' : 'e')}(\0,${outerScopeOf(outer)});${joined([...parameters, ...reads])};`;
   const [open, close] = canBeBlock(node) ? [`${start}try{`, `}finally{${exitProbe(id)}}`] : [start, `;${exitProbe(id)}`];
   if (is(body.node, 'BlockStatement')) planStatement(body, context);
   else planResult(body, contextOfValue(name, context));
@@ -88,6 +90,12 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   if (contextOfValue(name, context).isSecret) for (const spot of region.spots) spot.isSecret ||= spot.use === 'returned';
   region.finish();
   walk.bodyProbes.set(node, { open: region.code(`var ${region.variables},${open}`), close: region.code(close) });
+}
+
+function hasPattern(parameter: Node): boolean {
+  if (is(parameter, 'AssignmentPattern')) return hasPattern(parameter.left);
+  if (is(parameter, 'RestElement')) return hasPattern(parameter.argument);
+  return is(parameter, 'ObjectPattern', 'ArrayPattern');
 }
 
 /** The body of an arrow function counts as its statement. */

@@ -37,7 +37,7 @@ it('takes the output for varying if nearly every run has its own', () => {
   const withOutputs = (count) => outcomesOf(Array.from({ length: 20 }, (_, at) => runOf(`${at % count}\n`)));
   expect([withOutputs(19).isVarying, withOutputs(10).isVarying]).toEqual([true, false]);
   expect(withOutputs(19).listEndings()).toMatchObject([{ output: [], ending: 'passed', runs: 20 }]);
-  expect(outcomeLines({ isOutputVarying: true, outcomes: [] })).toEqual([{ text: expect.stringContaining('differs from run to run') }]);
+  expect(outcomeLines({ isOutputVarying: true, outcomes: [] })).toEqual([{ text: expect.stringContaining('differs in nearly every run') }]);
 });
 
 it('takes the output for varying if one order prints two things', () => {

@@ -1,0 +1,44 @@
+// Tells when a synchronous use of files overlaps a file operation that is under way, and one of the two changes a file.
+//
+//     fs.writeFile('a', 'new', done);
+//     fs.readFileSync('a');              the thread pool may have emptied the file by now
+//
+// The scheduler lets an operation take place only between two callbacks, so it tries no such order. Whether an operation changes a file
+// shows when it takes place.
+
+import { isFileEffect } from '../../model/schedule/stepKinds.ts';
+import type { Operation, Operations } from '../operations.ts';
+
+export class FileOverlaps {
+  readonly #operations: Operations;
+  readonly #onOverlap: (line: string) => void;
+  /** By operation that has yet to take place: the line that has read files meanwhile. */
+  readonly #readMeanwhile = new Map<Operation, string>();
+  /** That line for the operation that is taking place. */
+  #lineOfRunning: string | undefined;
+
+  constructor(operations: Operations, onOverlap: (line: string) => void) {
+    this.#operations = operations;
+    this.#onOverlap = onOverlap;
+  }
+
+  noteSynchronousCall(line: string, isChange: boolean): void {
+    const underWay = this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
+    if (isChange && underWay.length > 0) this.#onOverlap(line);
+    for (const operation of underWay) this.#readMeanwhile.set(operation, line);
+  }
+
+  startStep(operation: Operation): void {
+    this.#lineOfRunning = this.#readMeanwhile.get(operation);
+    this.#readMeanwhile.delete(operation);
+  }
+
+  noteChangeOfStep(): void {
+    if (this.#lineOfRunning !== undefined) this.#onOverlap(this.#lineOfRunning);
+  }
+
+  /** It will never show what the remaining operations do. */
+  noteExit(): void {
+    for (const line of this.#readMeanwhile.values()) this.#onOverlap(line);
+  }
+}
