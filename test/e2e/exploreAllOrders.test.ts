@@ -2,8 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { replayRun } from '../../src/host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../src/host/traces/readRecordedRun.ts';
 import { scheduleSearchReport } from '../../src/report/scheduleSearch.ts';
 import { translateText } from '../../src/text/translate.ts';
+import { decidingOrderOf } from '../../src/viewmodel/own/decidingOrder.ts';
 import { commandLine, makeFolder, start } from '../unit/cli/commandLine.ts';
 import { launchHere } from './support/launchHere.ts';
 
@@ -46,6 +49,25 @@ assert.equal(stock, 0);`;
     const { stdout, stderr } = await launchHere(cwd, ['replay', schedule]);
     expect([stdout.split('\n')[0], stderr]).toEqual([output[0], expect.stringContaining('in the same order')]);
   }
+});
+
+it('gives lanes to the call that fails and to the one that is too late, and keeps arguments out of what gets shared', async () => {
+  const source = `const pause = () => require('node:timers/promises').setTimeout(1);
+let wake;
+let isOpen = false;
+async function guest() { await new Promise((resolve) => { wake = resolve; }); if (!isOpen) throw new Error('closed'); }
+async function bell(pin) { await pause(); wake(); }
+async function door(pin) { await pause(); isOpen = true; }
+guest(); door('k7391'); bell('k7392');`;
+  const { failure } = (await explore({ 'app.cjs': source }, '--all', '--for=10m')).report;
+  expect(translateText(failure.story.sentence)).toMatch(/bell\('k7392'\) wakes guest.* before door\('k7391'\) goes on/);
+
+  const { failing, html } = failure.timelines;
+  const trace = replayRun(failing, readRecordedRun(failing));
+  const { calls, notes } = decidingOrderOf(trace);
+  expect(calls.map(({ tasks }) => trace.strings[trace.tasks.name[tasks[0]]])).toEqual(['bell', 'door', 'guest']);
+  expect(notes.map(({ text }) => text)).toEqual(['bell wakes guest (app.cjs:5)']);
+  expect([failure.file, html].filter((path) => readFileSync(path, 'utf8').includes('k739'))).toEqual([]);
 });
 
 it('says that all orders were tried, and tries independent steps once', async () => {

@@ -22,18 +22,35 @@ import { isUserCall } from '../../model/userCode.ts';
 import { taskName } from '../../viewmodel/labels.ts';
 import { resumedBlocksOf } from '../../viewmodel/own/decidingOrder.ts';
 
-/** Returns `story` itself unless the traces show two calls that differ. */
-export function withNamedCalls(story: FailureExplanation, timelines: FoundFailure['timelines']): FailureExplanation {
-  if (story.order === null || timelines === null) return story;
+export interface NamedStories {
+  /** For the report. */
+  readonly told: FailureExplanation;
+  /** For the marks of a trace and the summary of a schedule. These get shared, so they have no arguments. */
+  readonly stored: FailureExplanation;
+}
+
+type NameCall = (index: TraceIndex, task: TaskIndex) => TranslatableText | string;
+
+/** Undefined unless the traces show two calls that differ. */
+export function nameCalls(story: FailureExplanation, timelines: FoundFailure['timelines']): NamedStories | undefined {
+  if (story.order === null || timelines === null) return undefined;
   const [first, second] = story.order;
 
   const load = (path: string): TraceIndex => new TraceIndex(replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords)));
   const failing = load(timelines.failing);
-  const early = nameEvent(first, failing, 0);
   // The failing run may end before the second event, which is the first one of the passing run.
-  const late = nameEvent(second, failing, 1) ?? (timelines.passing === null ? undefined : nameEvent(second, load(timelines.passing), 0));
-  if (early === undefined || late === undefined || JSON.stringify(early.text) === JSON.stringify(late.text)) return story;
-  return { ...story, order: [early, late], sentence: translatableText('It fails when {0} before {1}.', early.text, late.text) };
+  const hasSecond = nameEvent(second, failing, 1, nameOfFunction) !== undefined;
+  const passing = hasSecond || timelines.passing === null ? undefined : load(timelines.passing);
+  const tell = (nameCall: NameCall): FailureExplanation | undefined => {
+    const early = nameEvent(first, failing, 0, nameCall);
+    const late = passing === undefined ? nameEvent(second, failing, 1, nameCall) : nameEvent(second, passing, 0, nameCall);
+    if (early === undefined || late === undefined) return undefined;
+    return { ...story, order: [early, late], sentence: translatableText('It fails when {0} before {1}.', early.text, late.text) };
+  };
+
+  const told = tell(nameWithArguments);
+  if (told === undefined || JSON.stringify(told.order![0].text) === JSON.stringify(told.order![1].text)) return undefined;
+  return { told, stored: tell(nameOfFunction)! };
 }
 
 export function areAtOneLine([first, second]: NonNullable<FailureExplanation['order']>): boolean {
@@ -41,7 +58,7 @@ export function areAtOneLine([first, second]: NonNullable<FailureExplanation['or
 }
 
 /** `position`: whether it is the first or the second marked event of this trace. Undefined if it resumes no call of the user. */
-function nameEvent(event: DecidingEvent, index: TraceIndex, position: number): DecidingEvent | undefined {
+function nameEvent(event: DecidingEvent, index: TraceIndex, position: number, nameCall: NameCall): DecidingEvent | undefined {
   const { trace } = index;
   const isResumedCall = (block: SliceIndex): boolean =>
     functionCodes.has(trace.tasks.kind[trace.slices.task[block]!]!) && waitBefore(trace, block) >= 0;
@@ -50,7 +67,7 @@ function nameEvent(event: DecidingEvent, index: TraceIndex, position: number): D
   if (block === undefined) return undefined;
   const place = placeOfWait(trace, block) ?? event.place;
   if (place === null) return undefined;
-  const text = translatableText('{0} ({1})', describeAction(index, block, blocks), shortLocation(place));
+  const text = translatableText('{0} ({1})', describeAction(index, block, blocks, nameCall), shortLocation(place));
   return { ...event, text, place };
 }
 
@@ -71,7 +88,7 @@ function onlyPassesOn(trace: Trace, block: SliceIndex, next: SliceIndex | undefi
 }
 
 /** `blocks`: all that the callback has resumed. */
-function describeAction(index: TraceIndex, block: SliceIndex, blocks: readonly SliceIndex[]): TranslatableText {
+function describeAction(index: TraceIndex, block: SliceIndex, blocks: readonly SliceIndex[], nameCall: NameCall): TranslatableText {
   const { trace } = index;
   const { slices, waits } = trace;
   const task = slices.task[block]!;
@@ -91,10 +108,14 @@ function describeAction(index: TraceIndex, block: SliceIndex, blocks: readonly S
 }
 
 /** A call without arguments of its own is told apart by the caller that has some. */
-function nameCall(index: TraceIndex, task: TaskIndex): TranslatableText | string {
+function nameWithArguments(index: TraceIndex, task: TaskIndex): TranslatableText | string {
   const { trace } = index;
   const hasArguments = (call: TaskIndex): boolean => /\(.+\)$/.test(wordsOfCall(trace, call));
   const caller = findAncestor(trace, task, (each) => isUserCall(trace, each) && hasArguments(each));
   if (caller < 0 || caller === task) return taskName(index, task);
-  return callTexts.within(trace.strings[trace.tasks.name[task]!]!, taskName(index, caller));
+  return callTexts.within(nameOfFunction(index, task), taskName(index, caller));
+}
+
+function nameOfFunction({ trace }: TraceIndex, task: TaskIndex): string {
+  return trace.strings[trace.tasks.name[task]!]!;
 }

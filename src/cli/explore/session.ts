@@ -19,6 +19,7 @@ import type {
   FoundFailure,
 } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { Deadlocks } from './deadlocks.ts';
@@ -117,8 +118,9 @@ export function keepFailure(
   { seed, story, failing }: Omit<ExplainedFailure, 'passing'>,
   usualErrors: readonly string[],
   session: Session,
+  summary: TranslatableText = story.sentence,
 ): FoundFailure {
-  saveRun(failing, translateText(story.sentence), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
+  saveRun(failing, translateText(summary), usualErrors, session, (story.order?.[0] ?? story.delays[0])?.thread);
   return {
     error: failing.failure!.error,
     seed,

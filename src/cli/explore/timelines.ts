@@ -16,6 +16,7 @@ import {
 } from '../../model/schedule/report.ts';
 import { beforeStart } from '../../model/schedule/schedule.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { withoutValues } from '../../model/stored/withoutValues.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { orderElement } from '../../protocol/pageElements.ts';
@@ -29,7 +30,7 @@ import { writeOutput } from '../output/output.ts';
 import { exploredRunToShare } from '../output/sharedValues.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { withDeadlockOfTrace } from './deadlocks.ts';
-import { areAtOneLine, withNamedCalls } from './namedCalls.ts';
+import { areAtOneLine, nameCalls } from './namedCalls.ts';
 import { keepFailure, type Session } from './session.ts';
 import { withSwappedCommands } from './swappedCommands.ts';
 
@@ -54,11 +55,11 @@ export async function withTimelines(
   const record = (story: FailureExplanation): Promise<FoundFailure['timelines']> =>
     recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation);
   const recorded = await record(found.story);
-  const named = needsNamesOfCalls(found) ? withNamedCalls(found.story, recorded) : found.story;
+  const named = needsNamesOfCalls(found) ? nameCalls(found.story, recorded) : undefined;
   // The marks of the timelines have the words of the events.
-  const timelines = named === found.story ? recorded : await record(named);
-  const story = withSwappedCommands(named, timelines);
-  return { ...keepFailure({ ...found, story }, usualErrors, session), timelines };
+  const timelines = named === undefined ? recorded : await record(named.stored);
+  const story = withSwappedCommands(named?.told ?? found.story, timelines);
+  return { ...keepFailure({ ...found, story }, usualErrors, session, named?.stored.sentence), timelines };
 }
 
 /** A delay is that of an operation, so its search names the operations if their lines tell them apart. Two commands have their own names. */
@@ -89,9 +90,9 @@ async function* pageAtOrder(installation: Installation, failing: string, passing
   yield Buffer.from(orderElement(passing === null ? null : await passingOrderIn(passing)));
 }
 
-/** The page has no values, so this picture has none either. */
+/** The page has no values and no arguments, so this picture has none either. */
 function passingOrderIn(path: string): Promise<PassingOrder | null> {
-  const { values: _, ...trace } = replayRun(path, endOfRun(readRecordedRun(path), maxLoadedRecords));
+  const trace = replayRun(path, withoutValues(endOfRun(readRecordedRun(path), maxLoadedRecords)));
   const index = new TraceIndex(trace);
   return readPassingOrder({
     decidingOrder: async () => decidingOrderOf(trace),

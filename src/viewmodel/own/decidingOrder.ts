@@ -47,9 +47,16 @@ export function decidingOrderOf(trace: Trace): RowSubject | null {
   });
   if (notes.length === 0) return null;
   const calls = notes.map(({ task }) => ({ name: '', tasks: withCallers(trace, task) }));
-  const failed = findFailedCall(trace, notes[0].atNs);
-  const needsLane = failed !== undefined && !calls.some(({ tasks }) => tasks.includes(failed));
-  return { kind: 'task', index: notes[0].task, notes, calls: needsLane ? [...calls, { name: '', tasks: [failed] }] : calls };
+  const others = new Set([findCallOfMissingEvent(trace), findFailedCall(trace, notes[0].atNs)].filter((task) => task !== undefined));
+  const withoutLane = [...others].filter((task) => !calls.some(({ tasks }) => tasks.includes(task)));
+  return { kind: 'task', index: notes[0].task, notes, calls: [...calls, ...withoutLane.map((task) => ({ name: '', tasks: [task] }))] };
+}
+
+/** If the run has ended before the second event: the call that has started its operation. */
+function findCallOfMissingEvent(trace: Trace): TaskIndex | undefined {
+  const start = findMark(trace, orderMarks[1]) === undefined ? findMark(trace, startMarks[1]) : undefined;
+  const call = start === undefined ? -1 : findAncestor(trace, start.task, (task) => isUserTask(trace, task));
+  return call < 0 ? undefined : call;
 }
 
 /** Of a run that has failed: the first call that has thrown since that time. */
