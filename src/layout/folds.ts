@@ -14,6 +14,8 @@ export interface Fold extends TimeWindow {
   readonly kind: 'starting' | 'waiting' | 'pause' | 'idle' | 'undrawn';
   /** Its length in folded time. */
   readonly shownNs: Nanoseconds;
+  /** Set if the time has no lane but is not known to be idle: `2,800 requests`, or `not recorded`. */
+  readonly hides?: string;
 }
 
 /** `folds` are in order of time, and don't overlap. */

@@ -21,7 +21,18 @@ export interface RangeStory {
 
 export type FindingList = Pick<RangeStory, 'findings' | 'findingCount'>;
 
+/** The tests that have passed or failed, and the answered requests, including those that were only counted. */
+export interface Tally {
+  readonly tests: number;
+  readonly requests: number;
+  readonly failedRequests: number;
+  /** False if the trace has gaps, in which others may have ended. */
+  readonly isExact: boolean;
+}
+
 export interface RunStory extends RangeStory {
+  /** What had ended when the analysis began. */
+  readonly tally?: Tally | undefined;
   readonly headline: string;
   /** Set if the headline only says how long the run took, and why. */
   readonly isAboutDuration?: true;

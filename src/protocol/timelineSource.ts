@@ -41,7 +41,7 @@ import { type DiagramFocus, type DiagramNotes, type FocusTarget, isDiagramOption
 import type { LeftList } from './leftList.ts';
 import { isLocation } from './location.ts';
 import { type ComputedSummary, isProfileSubject, type ProfileSubject } from './profile.ts';
-import type { RunStory } from './runStory.ts';
+import type { RunStory, Tally } from './runStory.ts';
 import { isSelection, type Phrase, type Selection } from './selection.ts';
 import type { SiteTiming } from './siteTiming.ts';
 import { type Area, type AreaSummary, isArea, type LaneSummary, type Statistics } from './statistics.ts';
@@ -247,6 +247,8 @@ export interface Overview {
   };
   /** The numbers of rows in the table of requests, tests, outgoing calls and commands. Absent if it is empty. */
   readonly activities?: Readonly<Record<TableKind, number>>;
+  /** Absent until a request or test has ended. */
+  readonly tally?: Tally;
   /** Set if the headline of the run counts its messages. */
   readonly isAboutMessages?: true;
   /** Set if the trace holds values or states, or has seen fields of messages. */

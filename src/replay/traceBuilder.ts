@@ -45,6 +45,8 @@ export class TraceBuilder {
   readonly #groupColumns = new GroupColumns();
   readonly #clock = new ProgramClock();
   #derived: DerivedTables | undefined;
+  /** When the tables were derived, and how many activities had started or ended by then. */
+  #derivedAt = { timeNs: 0, changes: 0 };
   #last: Trace | undefined;
   #isClosed = false;
   /** The open waits for a promise, and their tasks. */
@@ -85,7 +87,10 @@ export class TraceBuilder {
     this.#groupColumns.update(this.#rows, lanes, numberThreads(parts));
     this.#updateOpenRows(parts, isFirstPart);
     const tables = viewTables(this.#rows, this.#groupColumns);
-    if (!mayReuse || threads.length !== this.#last?.threads.length) this.#derived = this.#derive(metadata, tables);
+    const reuses = mayReuse && threads.length === this.#last?.threads.length;
+    if (!reuses) this.#derived = this.#derive(metadata, tables);
+    const changes = parts.reduce((sum, { replay }) => sum + replay.activities.changes, 0);
+    const areSpansBehind = reuses && changes > this.#derivedAt.changes;
     const { order, gaps, ...derived } = this.#derived!;
     const laneOrder = metadata.lanes.order.concat(order);
     let pending = runsOf({ header }).some((run) => isUpToEnd(run.header)) ? undefined : noPendingPromises;
@@ -100,6 +105,7 @@ export class TraceBuilder {
       threads,
       ...tables,
       ...derived,
+      ...(areSpansBehind && { spansUntilNs: this.#derivedAt.timeNs }),
       ...(timeBounds.size > 0 && { timeBounds }),
       // It takes O(promises), and most snapshots of a live trace are not analyzed.
       get pendingPromises() {
@@ -107,7 +113,9 @@ export class TraceBuilder {
         return pending;
       },
     };
-    return this.#clock.convert(this.#last, parts);
+    const trace = this.#clock.convert(this.#last, parts);
+    if (!reuses) this.#derivedAt = { timeNs: trace.header.durationNs, changes };
+    return trace;
   }
 
   /** Like {@link snapshot}, but frees the state of the replay as early as it can, so this must be the last call. */

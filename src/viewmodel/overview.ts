@@ -17,6 +17,7 @@ import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
 import { titleOfTests } from '../text/testTitle.ts';
 import { reword, t } from '../text/translate.ts';
+import { tallyOf } from './activities/tallyOf.ts';
 import { traitsOf } from './runTraits.ts';
 import { countActivities } from './table/tableSpans.ts';
 
@@ -43,6 +44,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.sourceHints && { presumed: header.sourceHints.changed.filter((name) => !header.changedFields?.includes(name)) }),
   };
   const activities = countActivities(trace.spans);
+  const tally = tallyOf(trace);
   const replacedThreads = earlierStartsOf(trace).size;
   return {
     title: opening?.title ?? titleOfRun(header),
@@ -67,6 +69,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
       lostAtMost: header.lostAtMost,
     },
     ...(Object.values(activities).some((count) => count > 0) && { activities }),
+    ...(tally && { tally }),
     ...(isAboutMessages(trace) && { isAboutMessages: true }),
     ...traitsOf(trace),
     ...(Object.values(fields).some((names) => names.length > 0) && { fields }),

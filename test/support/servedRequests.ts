@@ -14,6 +14,7 @@ interface Served {
   readonly atMs: number;
   readonly kind?: 'request' | 'test';
   readonly error?: string;
+  readonly status?: number;
   /** The functions that its handler awaits one after another, each for this many milliseconds. */
   readonly calls?: readonly (readonly [name: (typeof functions)[number], ms: number])[];
 }
@@ -30,7 +31,7 @@ export function declareServer(records: RecordWriter): void {
 }
 
 /** It is named `GET /ID` or `test ID`, and takes 1 ms more than its calls. */
-export function serve(records: RecordWriter, { id, atMs, kind = 'request', error = '', calls = [] }: Served): void {
+export function serve(records: RecordWriter, { id, atMs, kind = 'request', error = '', status = 200, calls = [] }: Served): void {
   const name = kind === 'request' ? `GET /${id}` : `test ${id}`;
   let nowNs = atMs * ms;
   const enter = (callee: (typeof functions)[number]): number => {
@@ -55,6 +56,6 @@ export function serve(records: RecordWriter, { id, atMs, kind = 'request', error
   nowNs += ms;
   records.exit(nowNs, handler);
   const outcome = codeOf(activityOutcomes, error === '' ? 'succeeded' : 'failed');
-  records.activityEnd(nowNs, id, codeOf(spanKinds, kind), name, 0, outcome, error, kind === 'request' ? 200 : 0);
+  records.activityEnd(nowNs, id, codeOf(spanKinds, kind), name, 0, outcome, error, kind === 'request' ? status : 0);
   records.turnEnd(nowNs);
 }

@@ -87,6 +87,25 @@ it('a run without findings has its verdict above the lanes, and its time below t
   expect(await clean.locator('.details-summary').innerText()).toMatch(/\d\sm?s/);
 });
 
+it.each([
+  ['no finding', ''],
+  ['a warning', 'async function forgotten() { await new Promise(() => {}); }\nforgotten();'],
+])('the failed requests of a run with %s are counted once above the lanes, and a click lists them', async (name, rest) => {
+  const server = await openProgram(
+    `${name.replace(' ', '-')}.mjs`,
+    `import { createServer } from 'node:http';
+    const server = createServer((request, response) => response.writeHead(request.url === '/3' ? 503 : 200).end());
+    await new Promise((done) => server.listen(0, '127.0.0.1', done));
+    await Promise.all(Array.from({ length: 10 }, (_, id) => fetch(\`http://127.0.0.1:\${server.address().port}/\${id}\`).then((r) => r.text())));
+    server.close();
+    ${rest}`,
+  );
+  const lines = server.locator('.finding-lines');
+  await lines.getByRole('button', { name: '1 of 10 requests failed' }).click();
+  expect((await lines.textContent()).match(/requests failed/g)).toHaveLength(1);
+  await server.locator('.table-note', { hasText: /^1 of / }).waitFor();
+});
+
 it('further findings are one click away, and similar names keep their ends', async () => {
   const names = ['Orders', 'Invoices', 'Addresses', 'Payments', 'Reviews'].map((end) => `loadAllOfTheCustomersFromTheDatabaseWith${end}`);
   const many = await openProgram(

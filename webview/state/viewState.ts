@@ -9,7 +9,7 @@ import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
 import type { LeftList } from '../../src/protocol/leftList.ts';
-import type { RunStory } from '../../src/protocol/runStory.ts';
+import type { RunStory, Tally } from '../../src/protocol/runStory.ts';
 import type { Area } from '../../src/protocol/statistics.ts';
 import type { Detail, Selection, TimelinePosition } from '../../src/protocol/timelineSource.ts';
 import type { WhyAnswer, WhyQuestion } from '../../src/protocol/values.ts';
@@ -45,6 +45,8 @@ export interface ViewState {
   readonly story: RunStory | null;
   /** Whether the times of the story are yet to come: it has only the findings, or the program has ended since it was loaded. */
   readonly isStoryOutdated: boolean;
+  /** That of the lanes. In a live trace, the story can be far behind it. */
+  readonly tally: Tally | undefined;
   /** How often another part of a long run has been loaded. Each part numbers its items anew. */
   readonly excerptChanges: number;
   /** The id of the finding that the user went to last. */

@@ -100,6 +100,7 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     story: null,
     excerptChanges: 0,
     isStoryOutdated: false,
+    tally: overview.tally,
     answers: [],
     answerRows: new Map(),
     visitedFinding: null,

@@ -14,11 +14,12 @@ import { findingsPage, timePage } from '../panels/run/runPage.ts';
 import { createStoryActions, type StoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import { currentFinding } from '../state/currentFinding.ts';
+import { currentStory } from '../state/currentStory.ts';
 import type { ViewState } from '../state/viewState.ts';
 import type { ViewPanels } from './viewPanels.ts';
 
 /** Returns the lines that a wide and low view has above its lanes. */
-export function showStory(context: ViewContext, { side, commands }: ViewPanels): HTMLElement {
+export function showStory(context: ViewContext, { side, commands, table }: ViewPanels): HTMLElement {
   const { pages, computed, values, element: panel } = side;
   const { store, announcer } = context;
   const actions = createStoryActions(context);
@@ -35,7 +36,7 @@ export function showStory(context: ViewContext, { side, commands }: ViewPanels):
       wrongResult: values.run,
       computed: computed.run,
     };
-    afterPress(pages.run, () => updatePage(pages.run, ...findingsPage(state, actions, sections)));
+    afterPress(pages.run, () => updatePage(pages.run, ...findingsPage({ ...state, story: currentStory(state) }, actions, sections)));
     afterPress(pages.time, () => updatePage(pages.time, ...timePage(state, actions, sections, openRequest)));
   };
   showPages(store.get());
@@ -44,7 +45,7 @@ export function showStory(context: ViewContext, { side, commands }: ViewPanels):
   store.subscribe((now, before) => {
     const { story, detail } = now;
     if (now.pointed !== null && now.cursorNs !== null && now.cursorNs !== before.cursorNs) point(now.cursorNs);
-    if (now.pointed !== before.pointed || story !== before.story || now.isStoryOutdated !== before.isStoryOutdated) showPages(now);
+    if (now.pointed !== before.pointed || hasOtherStory(now, before)) showPages(now);
     if (story !== before.story || detail !== before.detail) showCard(card, findingCard(now, actions, hint()));
     if (story === null || detail !== null || (story.findingCount === before.story?.findingCount && story.isFinal === before.story.isFinal))
       return;
@@ -52,7 +53,11 @@ export function showStory(context: ViewContext, { side, commands }: ViewPanels):
       `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
     );
   });
-  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings });
+  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings, showFailedRequests: table.showFailedRequests });
+}
+
+function hasOtherStory(now: ViewState, before: ViewState): boolean {
+  return now.story !== before.story || now.isStoryOutdated !== before.isStoryOutdated || now.tally !== before.tally;
 }
 
 function createFindingLines({ store, host }: ViewContext, actions: LineActions): HTMLElement {
@@ -60,7 +65,7 @@ function createFindingLines({ store, host }: ViewContext, actions: LineActions):
   const region = element('section', { class: 'finding-lines', 'aria-label': t('Result') }, lines);
   const show = (): void => {
     const state = store.get();
-    const content = isWideAndLow() ? findingLines(state.story, currentFinding(state)?.finding, actions) : [];
+    const content = isWideAndLow() ? findingLines(currentStory(state), currentFinding(state)?.finding, actions) : [];
     afterPress(lines, () => updatePage(lines, ...content));
   };
   const arrange = (): void => {
@@ -70,7 +75,7 @@ function createFindingLines({ store, host }: ViewContext, actions: LineActions):
   arrange();
   followWideAndLow(arrange);
   store.subscribe((now, before) => {
-    if (now.story !== before.story || now.selection !== before.selection || now.visitedFinding !== before.visitedFinding) show();
+    if (hasOtherStory(now, before) || now.selection !== before.selection || now.visitedFinding !== before.visitedFinding) show();
   });
   return region;
 }

@@ -7,6 +7,7 @@ import type { Nanoseconds } from '../../src/model/units.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { listenToKeys } from '../input/keyboard.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
+import { showTally } from '../state/currentStory.ts';
 import type { SerialQueue } from '../state/serialQueue.ts';
 import type { CurrentTheme } from '../theme/currentTheme.ts';
 import type { CurrentTrace } from './currentTrace.ts';
@@ -99,6 +100,7 @@ export async function showNewLanes({ context, area, panels, trace, painter }: Vi
   // The rest of a trace can have standstills, which shorten the run.
   if (overview.standstills) navigation.setDuration(runDuration(overview), windowFrom(minimap.workStartNs, wholeRun(runDuration(overview))));
   trace.show(overview, minimap);
+  showTally(store, overview.tally);
   panels.minimap.setBounds(navigation.bounds, overview);
   area.hovering.leave();
   // If the user has changed the rows meanwhile, the source already answers for those.
@@ -125,6 +127,7 @@ function startLiveUpdates({ context, area, panels, trace, live, painter, frame }
       panels.search.refresh();
       panels.minimap.setBounds(navigation.bounds, overview);
       trace.show(overview, minimap);
+      showTally(store, overview.tally);
       const isLive = live.updates?.state.live ?? false;
       frame.show(overview, isLive);
       panels.summaries.refresh(isLive);

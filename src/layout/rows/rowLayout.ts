@@ -136,6 +136,8 @@ export interface ActivityList {
   readonly kind: 'request' | 'test';
   /** From top to bottom. */
   readonly spans: readonly SpanIndex[];
+  /** Whether later requests have no lane: the list is held and full, or they were only counted. */
+  readonly lacksLatest: boolean;
   /** The width of each fold. */
   readonly foldNs: Nanoseconds;
   /** Changes when a live trace has grown. */

@@ -135,9 +135,9 @@ function isVisible(window: TileWindow, row: number): boolean {
 }
 
 export function endOfSpan(index: TraceIndex, span: SpanIndex): number {
-  const { spans, threads, header } = index.trace;
+  const { spans, threads, header, spansUntilNs = header.durationNs } = index.trace;
   const end = spans.endNs.at(span);
-  return Number.isNaN(end) ? Math.max(spans.startNs.at(span), threads[spans.thread[span]].replayedNs ?? header.durationNs) : end;
+  return Number.isNaN(end) ? Math.max(spans.startNs.at(span), threads[spans.thread[span]].replayedNs ?? spansUntilNs) : end;
 }
 
 function longestPerPixel(index: TraceIndex, window: TileWindow, spans: Uint32Array): number[] {

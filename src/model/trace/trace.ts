@@ -69,6 +69,8 @@ export interface Trace {
   readonly waitedBuffers?: readonly (readonly number[])[];
   readonly messages: MessageTable;
   readonly spans: SpanTable;
+  /** Set if a live trace has newer starts or ends of activities than `spans`, which are then those of this time. */
+  readonly spansUntilNs?: Nanoseconds;
   /** Absent if there are none. */
   readonly commands?: readonly Command[];
   /** Absent if it would be empty. */

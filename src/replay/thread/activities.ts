@@ -16,6 +16,8 @@ interface ActivitySpan extends ReplayedSpan {
 export class Activities {
   readonly list: ActivitySpan[] = [];
   testCount = 0;
+  /** The number of starts and ends. */
+  changes = 0;
   readonly #open = new Map<number, ActivitySpan>();
   /** Those that were seen open since the last gap. */
   #sinceGap: ActivitySpan[] = [];
@@ -31,6 +33,7 @@ export class Activities {
     const activity = { lane: -1, outcome: activityCode.unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, task), { id, activity });
     this.list.push(span);
+    this.changes++;
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);
     this.#sinceGap.push(span);
@@ -64,6 +67,7 @@ export class Activities {
     const span = this.#open.get(id);
     if (span === undefined) return;
     this.#open.delete(id);
+    this.changes++;
     span.endNs = timeNs;
     span.name = name;
     span.activity.outcome = result.outcome < activityOutcomes.length ? result.outcome : activityCode.unknown;

@@ -4,6 +4,7 @@ import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
 import { waterfallOf } from '../../analysis/attribution/waterfall.ts';
 import { isWatched } from '../../analysis/coverage.ts';
+import { observationsOf } from '../../analysis/observations.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { type ChosenRow, layoutChosenRows } from '../../layout/rows/ownRows.ts';
 import { itemKey } from '../../layout/rows/rowKey.ts';
@@ -24,6 +25,7 @@ import { countActivities } from '../table/tableSpans.ts';
 import { captionOf } from './captionOf.ts';
 import { foldPauses, widthOfFolds } from './foldPauses.ts';
 import { failedAndLatestTests, heldList, isDetailed, latestRequests, maxListed } from './listActivities.ts';
+import { nameHidden } from './nameHidden.ts';
 
 /** Below one request or test. */
 const maxWorkRows = 200;
@@ -37,7 +39,8 @@ export function layoutActivities(index: TraceIndex, origin: TraceOrigin, options
   const durationNs = runDuration(trace.header);
   const list = listOf(index, options, earlier?.own?.swimLanes?.activities);
   const isServing = list.kind === 'request' && origin.isGrowing === true;
-  const folds = foldPauses(livesOf(index, list.spans), durationNs, list.foldNs, isServing ? 'idle' : 'pause');
+  const pauses = foldPauses(livesOf(index, list.spans), durationNs, list.foldNs, isServing ? 'idle' : 'pause');
+  const folds = nameHidden(index, pauses, list.kind);
   const lanes = list.spans.flatMap((span) => rowsOfActivity(index, span, options));
   const note = noteRow(trace, origin, list);
   // The note is at the end of the list that is in view first.
@@ -46,14 +49,23 @@ export function layoutActivities(index: TraceIndex, origin: TraceOrigin, options
 }
 
 function listOf(index: TraceIndex, { isHeld }: RowOptions, earlier: ActivityList | undefined): ActivityList {
-  const { spans, header } = index.trace;
+  const { spans, header, spansUntilNs } = index.trace;
   const kind = countActivities(spans).test > 0 ? 'test' : 'request';
-  const version = `${kind} ${spans.count} ${header.durationNs} ${header.ended === null}`;
+  const version = `${kind} ${spans.count} ${header.durationNs} ${spansUntilNs} ${header.ended === null}`;
   // Unfolding a lane changes no other one.
   if (earlier?.version === version) return earlier;
   const current = kind === 'test' ? failedAndLatestTests(index) : latestRequests(index);
   const listed = isHeld && earlier?.kind === kind ? heldList(earlier.spans, current) : current;
-  return { kind, version, spans: listed, foldNs: widthOfFolds(livesOf(index, listed)) };
+  const lives = livesOf(index, listed);
+  const isFull = current.some((span) => !listed.includes(span));
+  const lacksLatest = kind === 'request' && (isFull || hasOmittedAfter(index.trace, lives));
+  return { kind, version, spans: listed, foldNs: widthOfFolds(lives), lacksLatest };
+}
+
+/** Whether requests were only counted after all these had ended. */
+function hasOmittedAfter(trace: Trace, lives: readonly { readonly to: number }[]): boolean {
+  const lastNs = Math.max(...lives.map(({ to }) => to));
+  return observationsOf(trace, 'omittedRequests').some(({ timeNs }) => timeNs > lastNs);
 }
 
 function livesOf(index: TraceIndex, spans: readonly SpanIndex[]): readonly { readonly from: number; readonly to: number }[] {
@@ -95,11 +107,13 @@ function noteOnWork(trace: Trace, span: SpanIndex, count: number): string | null
 }
 
 /** Nothing if the lanes are all that there are. */
-function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans }: ActivityList): readonly ChosenRow[] {
+function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans, lacksLatest }: ActivityList): readonly ChosenRow[] {
   const count = countActivities(trace.spans)[kind];
   const omitted = kind === 'request' ? omittedRequests(trace).count : 0;
   const isCut = spans.length >= maxListed && spans.length < count;
   const note = [
+    trace.spansUntilNs !== undefined && t('The latest records have not been read yet.'),
+    lacksLatest && t('The latest requests have no lane.'),
     isCut && t('The table also lists those without a lane.'),
     (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
     omitted > 0 && t('Under load, {0} more requests were only counted.', formatCount(omitted)),

@@ -23,6 +23,7 @@ import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { reword, t } from '../../text/translate.ts';
+import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { ActionSteps } from './actionSteps.ts';
 import { criticalSteps } from './criticalSteps.ts';
@@ -97,6 +98,7 @@ export function* createStory(
     timeSpent: { ...whole.timeSpent, note: noteOnTime(trace, path, headline) },
     ...(ofEarlierStarts.length > 0 && { earlierStarts: numberFindings(trace, ofEarlierStarts, allTime) }),
     headline,
+    tally: tallyOf(trace),
     ...(isAboutDuration(trace, findings, pathParts) && { isAboutDuration: true as const }),
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
     noFindings: failure ?? describeNoFindings(trace),

@@ -4,6 +4,7 @@ import type { Finding } from '../../analysis/findings/finding.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { RunStory } from '../../protocol/runStory.ts';
 import { t } from '../../text/translate.ts';
+import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { numberFindings } from './numberFindings.ts';
 
@@ -14,6 +15,7 @@ export function earlyStoryOf(trace: Trace, findings: readonly Finding[]): RunSto
     ...numberFindings(trace, findings, allTime),
     ...(trace.values && { hasValues: true as const }),
     headline: t('Analyzing the trace'),
+    tally: tallyOf(trace),
     isFinal: false,
     isAllClear: false,
     lastOutput: null,

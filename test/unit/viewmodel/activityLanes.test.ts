@@ -4,13 +4,15 @@ import { expect, it } from 'vitest';
 import { foldTime } from '../../../src/layout/folds.ts';
 import { newViewOptions, type RowOptions } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { spanCode } from '../../../src/model/codes.ts';
+import { activityCode, spanCode } from '../../../src/model/codes.ts';
+import { observationKinds } from '../../../src/model/facts/observations.ts';
 import type { RecordWriter } from '../../../src/model/wire/recordWriter.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { LiveTrace } from '../../../src/viewmodel/live/liveTrace.ts';
 import { minimapOf } from '../../../src/viewmodel/minimap.ts';
 import { layoutSwimLanes } from '../../../src/viewmodel/own/ownLanes.ts';
 import { Following } from '../../../webview/state/following.ts';
-import { segmentOf, testManifest } from '../../support/recordStream.ts';
+import { recordedBytes, segmentOf, testManifest } from '../../support/recordStream.ts';
 import { declareServer, ms, serve } from '../../support/servedRequests.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { storedTrace } from '../../support/storedRuleTraces.ts';
@@ -146,4 +148,55 @@ it('a request that is read right after a stall has only a least duration, unlike
       .map(({ text }) => text)
       .join(''),
   ).toContain('blocked for 200 ms');
+});
+
+const hiddenBy = ({ folds }) => folds.map(({ hides }) => hides);
+
+it('a fold names the requests without a lane that it hides, and only an idle one names nothing', () => {
+  expect(hiddenBy(layoutOf(serverOf(1000, 60_000)).own.swimLanes)).toEqual([expect.stringMatching(/^79\d requests$/), undefined]);
+});
+
+it('a server whose latest requests were only counted is not idle, and its list says that they have no lane', () => {
+  const layout = layoutOf(
+    traceOf((records) => {
+      serve(records, { id: 1, atMs: 0 });
+      records.observation(5000 * ms, observationKinds.indexOf('omittedRequests'), 0, [700, 0]);
+      records.turnEnd(6000 * ms);
+    }),
+  );
+  expect(hiddenBy(layout.own.swimLanes)).toEqual(['700 requests']);
+  expect(linesOf(layout).at(-1)).toMatch(/^The latest requests have no lane/);
+});
+
+it('a held list that is full says that the latest requests have no lane', () => {
+  const full = layoutOf(serverOf(400), { isHeld: true }, layoutOf(serverOf(200)));
+  const notes = [full, layoutOf(serverOf(600), { isHeld: true }, full)].map((layout) => linesOf(layout).at(-1));
+  expect(notes.map((note) => note.includes('The latest requests have no lane'))).toEqual([false, true]);
+});
+
+it('a request whose end has not been read yet does not grow with the clock', async () => {
+  let nowMs = 0;
+  const live = new LiveTrace(testManifest, { nowMs: () => nowMs++, later: () => undefined, pause: async () => undefined });
+  const start = (records: RecordWriter) => {
+    records.activityStart(10 * ms, 1, spanCode.request, 'GET /1');
+    records.turnEnd(12 * ms);
+  };
+  const first = recordedBytes({}, start);
+  const whole = recordedBytes({}, (records) => {
+    start(records);
+    records.activityEnd(15 * ms, 1, spanCode.request, 'GET /1', 0, activityCode.succeeded, '', 200);
+    records.turnEnd(4000 * ms);
+  });
+  const view = live.open();
+  const listAfter = async (payload: Uint8Array) => {
+    live.push('one', [{ payload }]);
+    await view.advance();
+    return view.rows(newViewOptions);
+  };
+  await listAfter(first);
+  // The tables of the first snapshot are reused for a while.
+  nowMs = -1000;
+  const list = await listAfter(whole.subarray(first.length));
+  expect(linesOf(list)).toEqual(['GET /1 | unfinished | 2.00 ms', 'The latest records have not been read yet.']);
+  expect(hiddenBy(list.swimLanes).at(-1)).toBe('not read yet');
 });

@@ -15,6 +15,7 @@ const maxLines = 3;
 
 export interface LineActions extends StoryActions {
   showAllFindings(): void;
+  showFailedRequests(): void;
 }
 
 /** The headline, unless that only says where the time went. */
@@ -31,19 +32,35 @@ export function hasVerdictLine({ findings }: RunStory): boolean {
 /** @param story - null while the trace is being analyzed */
 export function findingLines(story: RunStory | null, current: NumberedFinding | undefined, actions: LineActions): Child[] {
   if (story === null) return [element('p', { class: 'verdict-line dim' }, t('Analyzing the trace'))];
+  const failed = failedRequestsLink(story, actions);
   const shown = withoutRepeatedSuggestions(story.findings).slice(0, hasVerdictLine(story) ? maxLines - 1 : maxLines);
   const restCount = story.findingCount - shown.length;
   const more = button({ class: 'link more-findings', 'data-key': 'more' }, actions.showAllFindings, t('{0} more', formatCount(restCount)));
   const lines = shown.map((finding) => findingLine(finding, finding.id === current?.id, actions));
-  const list = element('div', { class: 'first-findings' }, element('ol', {}, ...lines), restCount > 0 ? more : null);
-  return [hasVerdictLine(story) ? verdictLine(story) : null, lines.length > 0 ? list : null];
+  const links = [restCount > 0 ? more : null, hasVerdictLine(story) ? null : failed];
+  const list = element('div', { class: 'first-findings' }, element('ol', {}, ...lines), ...links);
+  return [hasVerdictLine(story) ? verdictLine(story, failed) : null, lines.length > 0 ? list : null];
 }
 
-function verdictLine(story: RunStory): HTMLElement {
+function failedRequestsLink({ tally }: RunStory, actions: LineActions): HTMLElement | null {
+  if (tally === undefined || tally.failedRequests === 0) return null;
+  const text = t('{0} of {1} failed', formatCount(tally.failedRequests), translateCount(tally.requests, 'request', 'requests'));
+  return button({ class: 'link failed-requests', 'data-key': 'failed' }, actions.showFailedRequests, text);
+}
+
+/** The link takes the place of the same words in the verdict or its note, and else stands between the two. */
+function verdictLine(story: RunStory, failed: HTMLElement | null): HTMLElement {
   const verdict = verdictOf(story);
   const note = story.findingCount === 0 && verdict !== story.noFindings ? story.noFindings : '';
   const title = [verdict, note].join('\n').trim();
-  return element('p', { class: 'verdict-line', title }, element('strong', {}, verdict), ' ', element('span', { class: 'dim' }, note));
+  const line = (strong: readonly Child[], dim: readonly Child[]): HTMLElement =>
+    element('p', { class: 'verdict-line', title }, element('strong', {}, ...strong), ' ', element('span', { class: 'dim' }, ...dim));
+  if (failed === null) return line([verdict], [note]);
+  const words = failed.textContent;
+  const rest = note.startsWith(words) ? note.slice(words.length) : note && `. ${note}`;
+  return verdict.startsWith(words)
+    ? line([failed, verdict.slice(words.length)], [rest.replace(/^\. /, '')])
+    : line([verdict], [failed, rest]);
 }
 
 /** The suggestion of the current finding is below the lanes, where it has more room. */

@@ -20,6 +20,8 @@ export interface TablePanel {
   show(overview: Overview, live: boolean): void;
   /** @param kind - if the table opens, it lists all rows of this kind */
   toggle(kind?: TableKind): void;
+  /** Opens the table, if it is closed. */
+  showFailedRequests(): void;
   onToggle(listener: (isOpen: boolean) => void): void;
   /** See {@link TableGrid.selectAt}. */
   selectAt(event: MouseEvent): Promise<Point>;
@@ -88,6 +90,10 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
     element: panel,
     grid: grid.element,
     toggle,
+    showFailedRequests() {
+      if (panel.hidden) toggle();
+      change({ kind: 'request', onlyFailed: true });
+    },
     selectAt: (event) => grid.selectAt(event),
     onToggle(listener) {
       onToggle = listener;

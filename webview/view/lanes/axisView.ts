@@ -66,7 +66,8 @@ export function createAxisView(): AxisView {
 
 function cursorLabel(cursorNs: number, { nsPerPixel, folds = [] }: Scale, standstills: readonly Standstill[]): string {
   const fold = foldAt(folds, cursorNs);
-  if (fold !== undefined) return t('{0}. Click to unfold.', fold.kind === 'pause' ? formatDuration(spanOf(fold)) : foldLabel(fold));
+  if (fold !== undefined)
+    return t('{0}. Click to unfold.', fold.kind === 'pause' && !fold.hides ? formatDuration(spanOf(fold)) : foldLabel(fold));
   const pausedNs = stoodStillNs(standstills, cursorNs - breakReach * nsPerPixel, cursorNs + breakReach * nsPerPixel);
   return pausedNs > 0 ? t('Paused in the debugger for {0}', formatDuration(pausedNs)) : formatInstant(cursorNs, nsPerPixel);
 }

@@ -33,11 +33,17 @@ export interface LiveUpdates {
   enqueue<Result>(work: () => Promise<Result>): Promise<Result>;
 }
 
+interface Shown {
+  generation: number;
+  /** Where the last update has left a list of requests that was at its end. Only the next frame scrolls to the new end. */
+  end: Pick<ViewState, 'scrollTop' | 'rowOptions'> | null;
+}
+
 /** @param first - the state of the trace that the page already shows */
 export function followLiveTrace(live: LiveSource, first: TraceChange, dependencies: LiveUpdateDependencies): LiveUpdates {
   const queue = createSerialQueue();
   let state: LiveState = { live: true, paused: false, change: first };
-  const shown = { generation: first.generation };
+  const shown: Shown = { generation: first.generation, end: null };
   /** If the update for this change fails, the next one waits for a newer change. A closed source would fail without end. */
   let tried = first;
   let isUpdating = false;
@@ -84,13 +90,13 @@ export function followLiveTrace(live: LiveSource, first: TraceChange, dependenci
 }
 
 /** Fetches everything before it changes the page and `shown.generation`, so that nothing flickers. */
-async function updateToNewest(live: LiveSource, shown: { generation: number }, dependencies: LiveUpdateDependencies): Promise<void> {
+async function updateToNewest(live: LiveSource, shown: Shown, dependencies: LiveUpdateDependencies): Promise<void> {
   const { store, navigation, following, tiles } = dependencies;
   const { rowOptions, rows, scrollTop } = store.get();
   // The source answers requests in order, so all can be sent at once without waiting for each response.
   const [generation, { overview, minimap, list }, tile] = await Promise.all([
     live.advance(),
-    fetchInitialData(live, { ...rowOptions, isHeld: isHeld(dependencies) }),
+    fetchInitialData(live, { ...rowOptions, isHeld: isHeld(dependencies, shown) }),
     tiles.prefetch(dependencies.viewport(store.get())),
   ]);
   const before = store.get();
@@ -99,6 +105,7 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     reloadSelection(live, before, overview.ended !== null),
   ]);
   shown.generation = generation;
+  const wasAtEnd = !hasScrolledBack(dependencies, shown);
   navigation.setDuration(overview.durationNs, following.isActive ? following.windowFor({ overview, minimap }, list.swimLanes) : null);
   activateTile();
   store.update({
@@ -107,15 +114,21 @@ async function updateToNewest(live: LiveSource, shown: { generation: number }, d
     ...(store.get().selection === before.selection && store.get().reference === before.reference && selected),
     scrollTop: store.get().scrollTop + insertedHeight(rows, list.rows, scrollTop),
   });
+  shown.end = wasAtEnd ? store.get() : null;
   dependencies.onUpdate(overview, minimap);
 }
 
 /** Whether the user is looking at something: a selection, a time of their choice, or earlier requests. */
-function isHeld({ store, following, viewport }: LiveUpdateDependencies): boolean {
-  const { selection, range, swimLanes } = store.get();
+function isHeld(dependencies: LiveUpdateDependencies, shown: Shown): boolean {
+  const { selection, range } = dependencies.store.get();
+  return selection !== null || range !== null || !dependencies.following.isActive || hasScrolledBack(dependencies, shown);
+}
+
+function hasScrolledBack({ store, viewport }: LiveUpdateDependencies, { end }: Shown): boolean {
+  const { swimLanes, scrollTop, rowOptions } = store.get();
+  if (scrollTop === end?.scrollTop && rowOptions === end.rowOptions) return false;
   const { endRow, rowCount } = viewport(store.get());
-  const hasScrolledBack = swimLanes?.activities?.kind === 'request' && endRow < rowCount;
-  return selection !== null || range !== null || !following.isActive || hasScrolledBack;
+  return swimLanes?.activities?.kind === 'request' && endRow < rowCount;
 }
 
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */

@@ -1,0 +1,35 @@
+// Keeps a story that is older than the lanes from passing as current.
+//
+//     the story has   414 requests so far   No problems found so far
+//     the lanes have  3,000 requests
+//     shown           3,000 requests so far   Problems were looked for in only 414 requests
+
+import type { RunStory, Tally } from '../../src/protocol/runStory.ts';
+import { t, translateCount } from '../../src/text/translate.ts';
+import type { Store, ViewState } from './viewState.ts';
+
+/** An equal tally repaints nothing. */
+export function showTally(store: Store<ViewState>, tally: Tally | undefined): void {
+  if (JSON.stringify(tally) !== JSON.stringify(store.get().tally)) store.update({ tally });
+}
+
+/** Its findings stay, but an old story gives no count and no all-clear. */
+export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 'story' | 'isStoryOutdated' | 'tally'>): RunStory | null {
+  if (story === null) return null;
+  const { isAboutDuration: _, ...rest } = story;
+  if (isStoryOutdated) return { ...rest, tally, headline: t('Analyzing the trace'), noFindings: '', isAllClear: false };
+  if (story.isFinal || tally === undefined || totalOf(tally) <= totalOf(story.tally)) return story;
+  const checked = story.tally === undefined ? t('Analyzing the trace') : t('Problems were looked for in only {0}', countOf(story.tally));
+  const progress = tally.isExact ? t('{0} so far', countOf(tally)) : t('At least {0} so far', countOf(tally));
+  // The headline of a finding, such as a hang, is no count.
+  const headline = story.findings.some(({ severity }) => severity === 'error') ? story.headline : progress;
+  return { ...rest, tally, headline, noFindings: checked, isAllClear: false };
+}
+
+function totalOf(tally: Tally | undefined): number {
+  return tally === undefined ? 0 : tally.tests + tally.requests;
+}
+
+function countOf({ tests, requests }: Tally): string {
+  return tests > 0 ? translateCount(tests, 'test', 'tests') : translateCount(requests, 'request', 'requests');
+}
