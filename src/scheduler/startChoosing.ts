@@ -3,7 +3,6 @@
 import type { ChoicePlan } from '../model/schedule/choices.ts';
 import { intercept } from '../tracer/base/patch.ts';
 import type { Clocks } from './clocks.ts';
-import type { LogLimit } from './limitLog.ts';
 import { type ChoosingParts, ChosenOrder } from './loop/chooseOrder.ts';
 import type { Order } from './loop/decision.ts';
 import type { Sites } from './sites.ts';
@@ -13,7 +12,6 @@ interface Surroundings extends Omit<ChoosingParts, 'onUnordered'> {
   readonly clocks: Clocks;
   readonly sites: Sites;
   readonly resources: Resources;
-  readonly logLimit: LogLimit;
 }
 
 /** The jobs of `node:crypto` that draw random numbers. */

@@ -109,11 +109,6 @@ it.each([
     ['late: passed', ': passed'],
   ],
   [
-    'lets an unreferenced timer fire, and lets the program end before it',
-    "setTimeout(console.log, 5000, 'late').unref();\nsetTimeout(() => {}, 1);",
-    ['late: passed', ': passed'],
-  ],
-  [
     'tries the other callbacks before an exit @variant',
     "setTimeout(() => process.exit(), 1); setTimeout(console.log, 2, 'a');",
     ['a: passed', ': passed'],
@@ -154,6 +149,18 @@ it.each([
     "const fs = require('fs'); fs.mkdir('a', () => {}); fs.existsSync('a'); process.exit();",
     'under way',
   ],
+  [
+    'a module is loaded during a write @variant',
+    "const fs = require('fs'); fs.writeFileSync('a.json', '1'); fs.unlink('a.json', () => {}); require('./a.json');",
+    'under way',
+  ],
+  [
+    'the pool fills a buffer',
+    "const fs = require('fs'); fs.read(fs.openSync(__filename), { buffer: Buffer.alloc(1) }, () => {});",
+    'uses a buffer of the program',
+  ],
+  ['the pool compresses a buffer @variant', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'uses a buffer of the program'],
+  ['a timer is unreferenced', 'setTimeout(() => {}, 1).unref();', 'unreferenced timer'],
   ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
   ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
   ['a run never ends @variant', 'setInterval(() => {}, 1);', 'A run has not ended'],

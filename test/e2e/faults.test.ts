@@ -175,6 +175,7 @@ it('a search lists the outcomes of its runs, each with a schedule that prints it
 it('a failure without a fault names the datagram that has overtaken another', async () => {
   const { cli } = projectWithTwoDatagrams("(text) => require('node:assert').ok((socket.first ??= String(text)) === 'ONE')");
   const { stdout } = await cli(['explore', '--faults=lose', '--no-timeline', '--runs=1', '--seed=1', 'two.cjs']);
+  expect(stdout).not.toContain('Outcomes');
   expect(stdout).toMatch(/without any injected fault:\n.*has received TWO .*overtaken the earlier datagram ONE \(two.cjs:2\)/);
 });
 

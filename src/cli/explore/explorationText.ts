@@ -57,8 +57,8 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
 }
 
-function furtherSteps({ outcomes = [], fitsAllOrders }: ExplorationReport): Paragraph {
-  const schedule = outcomes[0]?.schedule;
+function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying }: ExplorationReport): Paragraph {
+  const schedule = isOutputVarying ? null : outcomes[0]?.schedule;
   const replay = schedule && {
     text: 'Replay an outcome by its number:',
     code: `trace-concurrency replay ${quoteForShell(showPath(schedule))}`,

@@ -9,12 +9,17 @@ import { distinctNames, headlineOf } from './tellFailure.ts';
 export function outcomeOfCluster(run: ClusterRun): RunOutcome {
   const { failure, outputs, nodes } = run;
   const nameOf = distinctNames(nodes);
-  // The output of a node with an uncaught error ends with the report of Node.js, whose paths differ from run to run.
   const thrower = failure?.kind === 'error' ? failure.node?.process : undefined;
   const output = [...outputs]
     .toSorted(([a], [b]) => a.id.localeCompare(b.id, 'en'))
-    .flatMap(([node, text]) => printedLines(node === thrower ? '…' : text).map((line) => `${nameOf(node)} | ${line}`));
+    .flatMap(([node, text]) => printedLines(node === thrower ? withoutCrashReport(text) : text).map((line) => `${nameOf(node)} | ${line}`));
   return { output, ending: endingOf(run), error: failure && headlineOf(failure), signature: failure && signatureOf(run) };
+}
+
+/** The report has paths that differ from run to run. It starts with a place, the text of that line, and a caret below it. */
+function withoutCrashReport(output: string): string {
+  const start = [...output.matchAll(/^.+:\d+\n.*\n\s*\^/gm)].at(-1)?.index;
+  return output.slice(0, start);
 }
 
 function endingOf({ failure }: ClusterRun): Ending {

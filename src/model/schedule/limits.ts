@@ -16,6 +16,8 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `sharedMemory`: this line has created a `SharedArrayBuffer` in a program with workers.
  * - `unordered`: with `--all`, the program has used this, whose callbacks can't be run in every order.
  * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
+ * - `sharedBuffer`: with `--all`, the thread pool has got a buffer that the program has too, at or after this line.
+ * - `unreferenced`: with `--all`, a callback of this API was pending that does not keep the process running.
  * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
@@ -32,6 +34,8 @@ export type LimitKind =
   | 'sharedMemory'
   | 'unordered'
   | 'overlappingFiles'
+  | 'sharedBuffer'
+  | 'unreferenced'
   | 'chance'
   | 'clock'
   | UnheldKind;
@@ -125,6 +129,16 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   overlappingFiles: (names) =>
     translatableText(
       'The program uses files synchronously while another file operation is under way, which may take effect at any moment: {0}. It was tried only between two callbacks. Is an await missing?',
+      names,
+    ),
+  sharedBuffer: (names) =>
+    translatableText(
+      'The thread pool uses a buffer of the program, and may do so at any moment: {0}. That was tried only between two callbacks.',
+      names,
+    ),
+  unreferenced: (names) =>
+    translatableText(
+      'The program has an unreferenced timer or immediate, and it was not tried in every order with the end of the program: {0}.',
       names,
     ),
   chance: (names) =>

@@ -6,10 +6,12 @@
 // The scheduler lets an operation take place only between two callbacks, so it tries no such order. Whether an operation changes a file
 // shows when it takes place.
 
-import { isFileEffect } from '../../model/schedule/stepKinds.ts';
+import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation, Operations } from '../operations.ts';
 
 export class FileOverlaps {
+  /** Whether the running step is a file operation that takes place. In any other, a call of files is synchronous. */
+  isPoolActing = false;
   readonly #operations: Operations;
   readonly #onOverlap: (line: string) => void;
   /** By operation that has yet to take place: the line that has read files meanwhile. */
@@ -22,23 +24,27 @@ export class FileOverlaps {
     this.#onOverlap = onOverlap;
   }
 
-  noteSynchronousCall(line: string, isChange: boolean): void {
-    const underWay = this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
-    if (isChange && underWay.length > 0) this.#onOverlap(line);
-    for (const operation of underWay) this.#readMeanwhile.set(operation, line);
-  }
-
-  startStep(operation: Operation): void {
+  startStep(operation: Operation, kind: StepKind): void {
+    this.isPoolActing = isFileEffect(kind);
     this.#lineOfRunning = this.#readMeanwhile.get(operation);
     this.#readMeanwhile.delete(operation);
   }
 
-  noteChangeOfStep(): void {
+  noteCall(line: string): void {
+    if (!this.isPoolActing) for (const operation of this.#listUnderWay()) this.#readMeanwhile.set(operation, line);
+  }
+
+  noteChange(line: string): void {
     if (this.#lineOfRunning !== undefined) this.#onOverlap(this.#lineOfRunning);
+    else if (!this.isPoolActing && this.#listUnderWay().length > 0) this.#onOverlap(line);
   }
 
   /** It will never show what the remaining operations do. */
   noteExit(): void {
     for (const line of this.#readMeanwhile.values()) this.#onOverlap(line);
+  }
+
+  #listUnderWay(): readonly Operation[] {
+    return this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
   }
 }

@@ -28,6 +28,8 @@ export class ValueAccesses implements ValueListener {
   readonly #scopes = new Map<number, Scope>();
   /** The scopes of the top-level code of all files. */
   readonly #modules = new Map<Scope, string>();
+  /** Those behind the typed arrays that the program has had. */
+  readonly #buffers = new WeakSet<object>();
   /** The call whose callee or argument was the last value. */
   #lastCall: Call | undefined;
   #last: { readonly file: string; readonly line: number } | undefined;
@@ -42,6 +44,10 @@ export class ValueAccesses implements ValueListener {
   /** Of the last spot that has run; undefined before the program has started. */
   get line(): { readonly file: string; readonly line: number } | undefined {
     return this.#last;
+  }
+
+  hasSeenBytesOf(value: unknown): boolean {
+    return ArrayBuffer.isView(value) && this.#buffers.has(value.buffer);
   }
 
   step(within: ProbedFunction, index: number, id: number, scope: number): void {
@@ -121,6 +127,7 @@ export class ValueAccesses implements ValueListener {
   #meet(object: object, { role }: ConsumedSpot, frame: Frame): void {
     if (role === 'literal') this.#footprints.addOwner(object);
     else this.#footprints.numberOf(object);
+    if (ArrayBuffer.isView(object)) this.#buffers.add(object.buffer);
     if (typeof object === 'function') this.#heap.noteFunction(object, this.newPromise);
     if (role !== 'call') return;
     this.#heap.noteResult(object, frame.handed);

@@ -8,6 +8,7 @@ import { intercept } from '../../tracer/base/patch.ts';
 import type { Internals } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
 import type { Operations } from '../operations.ts';
+import type { Sites } from '../sites.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { Chance } from './chance.ts';
 import { FileOverlaps } from './fileOverlaps.ts';
@@ -19,13 +20,14 @@ import { ValueAccesses } from './valueAccesses.ts';
 export class Accesses {
   readonly footprints: Footprints;
   readonly fileOverlaps: FileOverlaps;
+  readonly #sites: Sites;
   readonly #log: ThreadLog;
   readonly #logLimit: LogLimit;
-  #synchronousFileFunctions: ReadonlySet<unknown> = new Set();
   #started: { readonly heap: Heap; readonly values: ValueAccesses; readonly chance: Chance } | undefined;
 
   /** Create it before file operations are held, so that it sees them when they take place. */
-  constructor({ binding }: Internals, operations: Operations, log: ThreadLog, logLimit: LogLimit) {
+  constructor({ binding }: Internals, operations: Operations, sites: Sites, log: ThreadLog, logLimit: LogLimit) {
+    this.#sites = sites;
     this.#log = log;
     this.#logLimit = logLimit;
     this.footprints = new Footprints(() => this.#log.write(['notUnderstood', this.line]));
@@ -34,6 +36,8 @@ export class Accesses {
     for (const name of Object.getOwnPropertyNames(files).filter((each) => /^[a-z]/.test(each)))
       intercept(files, name, (call, self, args) => {
         this.#noteFileCall(args[0]);
+        if (this.fileOverlaps.isPoolActing && args.flat().some((each) => this.#started?.values.hasSeenBytesOf(each)))
+          this.#noteSharedBuffer();
         return Reflect.apply(call, self, args);
       });
   }
@@ -50,11 +54,9 @@ export class Accesses {
     const heap = new Heap(this.footprints, platform);
     const chance = new Chance(() => this.#logLimit('chance', this.line));
     const values = new ValueAccesses(this.footprints, heap, chance, platform);
-    const fs = process.getBuiltinModule('fs');
-    this.#synchronousFileFunctions = new Set(Object.keys(fs).flatMap((name) => (name.endsWith('Sync') ? Reflect.get(fs, name) : [])));
     this.#started = { heap, values, chance };
     Object.defineProperty(globalThis, valueListenerGlobal, { configurable: true, value: values });
-    followCallbacks(this.footprints, heap, values);
+    followCallbacks(this.footprints, heap, values, () => this.#noteSharedBuffer());
   }
 
   noteDraw(): void {
@@ -63,8 +65,7 @@ export class Accesses {
 
   noteFileChange(): void {
     this.footprints.accessWorld('files', true);
-    if (this.#isInSynchronousCall) this.fileOverlaps.noteSynchronousCall(this.line, true);
-    else this.fileOverlaps.noteChangeOfStep();
+    this.fileOverlaps.noteChange(this.line);
   }
 
   /** Returns what the step has used. Without the tracer, or in a file without probes, nothing is known. */
@@ -76,9 +77,8 @@ export class Accesses {
     return this.footprints.current();
   }
 
-  /** The tracer and the loader of modules use files too. So a call counts only while the program runs a function such as `readFileSync`. */
-  get #isInSynchronousCall(): boolean {
-    return this.#started?.values.handed.some((each) => this.#synchronousFileFunctions.has(each)) === true;
+  #noteSharedBuffer(): void {
+    this.#logLimit('sharedBuffer', this.line);
   }
 
   /** A descriptor has a position, which even a read moves. */
@@ -86,7 +86,13 @@ export class Accesses {
     this.footprints.accessWorld('files', false);
     if (file === 1 || file === 2) return this.footprints.accessWorld('output', true);
     if (typeof file === 'number') this.footprints.accessWorld(`descriptor ${file}`, true);
-    if (this.#isInSynchronousCall) this.fileOverlaps.noteSynchronousCall(this.line, false);
+    if (this.#isCalledByProgram()) this.fileOverlaps.noteCall(this.line);
+  }
+
+  /** The tracer uses files too. The program does so within a function without probes, or by loading a module. */
+  #isCalledByProgram(): boolean {
+    if (this.#started === undefined) return false;
+    return this.#started.values.handed.length > 0 || this.#sites.isLoadingModule();
   }
 }
 
@@ -94,7 +100,7 @@ export class Accesses {
  * A callback may run code without probes, such as the `resolve` of `setTimeout(resolve)`, or the counting of `Promise.all`. So it gets
  * again what was handed over when it was set up.
  */
-function followCallbacks(footprints: Footprints, heap: Heap, values: ValueAccesses): void {
+function followCallbacks(footprints: Footprints, heap: Heap, values: ValueAccesses, onSharedBuffer: () => void): void {
   const setUpWith = new WeakMap<object, readonly unknown[]>();
   const parents = new WeakMap<object, object>();
   const timers = new WeakSet<object>();
@@ -128,9 +134,9 @@ function followCallbacks(footprints: Footprints, heap: Heap, values: ValueAccess
     init(_id: number, type: string, _trigger: number, resource: object): void {
       if (type === 'PROMISE' || values.line === undefined) return;
       setUpWith.set(resource, values.handed);
-      // The thread pool uses those bytes between two steps of the program.
-      if (values.handed.some(ArrayBuffer.isView) && type !== 'TickObject') footprints.giveUp();
-      if (type !== 'Timeout' && type !== 'Immediate') return;
+      const isTimer = type === 'Timeout' || type === 'Immediate';
+      if (!isTimer && type !== 'TickObject' && values.handed.some(ArrayBuffer.isView)) onSharedBuffer();
+      if (!isTimer) return;
       timers.add(resource);
       footprints.addOwner(resource);
       heap.hide(resource, []);

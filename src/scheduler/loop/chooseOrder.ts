@@ -9,6 +9,7 @@
 import { type ChoiceName, type ChoicePlan, maxChoices } from '../../model/schedule/choices.ts';
 import { canBeChosen, isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Accesses } from '../accesses/watchAccesses.ts';
+import type { LogLimit } from '../limitLog.ts';
 import { nextStepId, type Operation } from '../operations.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { type Decision, idle, type Order } from './decision.ts';
@@ -24,6 +25,7 @@ interface Candidate {
 export interface ChoosingParts extends LoopParts {
   readonly accesses: Accesses;
   readonly log: ThreadLog;
+  readonly logLimit: LogLimit;
   /** Decides once the program has used something whose order can't be chosen. */
   readonly afterwards: Order;
   readonly onUnordered: (name: string) => void;
@@ -58,6 +60,7 @@ export class ChosenOrder implements Order {
     const own = all.filter(({ operation }) => !operation.site.isBackground);
     const hasImmediates = own.some(({ kind }) => kind === 'immediate');
     this.#endStep(hasImmediates);
+    for (const { operation, keepsRunning } of own) if (!keepsRunning) this.#parts.logLimit('unreferenced', operation.site.api);
     if (!own.some(({ keepsRunning }) => keepsRunning)) return idle;
     if (this.#count === maxChoices) this.#parts.onEndless();
 
@@ -67,9 +70,8 @@ export class ChosenOrder implements Order {
     this.#running = chosen;
     const { footprints, fileOverlaps } = this.#parts.accesses;
     footprints.startStep();
-    fileOverlaps.startStep(chosen.operation);
-    // An unreferenced timer fires only while another callback keeps the process running, so it depends on each of them.
-    if (hasImmediates || !chosen.keepsRunning) footprints.accessAll();
+    fileOverlaps.startStep(chosen.operation, chosen.kind);
+    if (hasImmediates) footprints.accessAll();
     return this.#run(chosen);
   }
 
@@ -108,9 +110,7 @@ export class ChosenOrder implements Order {
     if (this.#running === undefined) return;
     const { kind } = this.#running;
     this.#running = undefined;
-    // A buffer of the program that takes part in a file operation is not understood.
-    const mayUseBuffer = (kind === 'read' || kind === 'write') && !accesses.footprints.isUnderstood;
-    log.write(['footprint', isFileEffect(kind) && !mayUseBuffer ? { ...footprint, extent: 'files' } : footprint]);
+    log.write(['footprint', isFileEffect(kind) ? { ...footprint, extent: 'files' } : footprint]);
   }
 
   #mayPrecedeImmediates({ kind, operation }: Candidate): boolean {
