@@ -50,9 +50,10 @@ export class HttpNames {
 
   /** To be called before a write is recorded. All records here use `timeNs`, because a later time would delay those that follow. */
   writing(stream: Stream, start: number, timeNs: number): void {
+    // After a change of the protocol, this write can be the first activity since the response was parsed.
+    this.read(stream, timeNs);
     const message = outgoingMessage(stream);
     if (message === undefined || message === stream.httpMessage || message._headerSent !== true) return;
-    this.read(stream, timeNs);
     stream.httpMessage = message;
     stream.isResponseNamed = false;
     if (message.statusCode !== undefined) {
