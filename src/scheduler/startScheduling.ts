@@ -98,7 +98,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
   const choices = isMainThread && parent === undefined && !isInTool ? contract.plan.choices : undefined;
-  const accesses = choices && new Accesses(internals, operations, sites, log, logLimit);
+  const accesses = choices && new Accesses(internals, { operations, sites, ownFolders: contract.folders?.own ?? [], log, logLimit });
   watchFilesAndChildren(thread, isInTool ? withoutCaches(logLimit) : logLimit, actsForUser, accesses);
   watchSharedMemory(resources, sites, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);

@@ -13,6 +13,7 @@ import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
+import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { runLimited } from './runLimited.ts';
@@ -117,7 +118,8 @@ export class ScheduledCommand {
     const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
     // A traced run after another run only repeats one that was watched.
     const isChosen = plan?.choices !== undefined;
-    const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own: [slot.logs] } };
+    const own = trace === undefined ? [slot.logs] : [slot.logs, runFolderOf(trace)];
+    const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own } };
     this.#hasRun = true;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     let output = '';

@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { valueListenerGlobal } from '../../model/facts/consumers.ts';
 import type { Footprint } from '../../model/schedule/choices.ts';
 import { intercept } from '../../tracer/base/patch.ts';
+import { isInside } from '../files/fileLookup.ts';
 import type { Internals } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
 import type { Operations } from '../operations.ts';
@@ -17,16 +18,27 @@ import { Heap } from './heap.ts';
 import { describePlatform } from './platform.ts';
 import { ValueAccesses } from './valueAccesses.ts';
 
+interface AccessParts {
+  readonly operations: Operations;
+  readonly sites: Sites;
+  /** Those of the scheduler and the tracer. */
+  readonly ownFolders: readonly string[];
+  readonly log: ThreadLog;
+  readonly logLimit: LogLimit;
+}
+
 export class Accesses {
   readonly footprints: Footprints;
   readonly fileOverlaps: FileOverlaps;
+  readonly #ownFolders: readonly string[];
   readonly #sites: Sites;
   readonly #log: ThreadLog;
   readonly #logLimit: LogLimit;
   #started: { readonly heap: Heap; readonly values: ValueAccesses; readonly chance: Chance } | undefined;
 
   /** Create it before file operations are held, so that it sees them when they take place. */
-  constructor({ binding }: Internals, operations: Operations, sites: Sites, log: ThreadLog, logLimit: LogLimit) {
+  constructor({ binding }: Internals, { operations, sites, ownFolders, log, logLimit }: AccessParts) {
+    this.#ownFolders = ownFolders;
     this.#sites = sites;
     this.#log = log;
     this.#logLimit = logLimit;
@@ -86,12 +98,12 @@ export class Accesses {
     this.footprints.accessWorld('files', false);
     if (file === 1 || file === 2) return this.footprints.accessWorld('output', true);
     if (typeof file === 'number') this.footprints.accessWorld(`descriptor ${file}`, true);
-    if (this.#isCalledByProgram()) this.fileOverlaps.noteCall(this.line);
+    if (this.#isCalledByProgram(file)) this.fileOverlaps.noteCall(this.line);
   }
 
-  /** The tracer uses files too. The program does so within a function without probes, or by loading a module. */
-  #isCalledByProgram(): boolean {
-    if (this.#started === undefined) return false;
+  /** The tracer uses files too, at any moment. The program does so within a function without probes, or by loading a module. */
+  #isCalledByProgram(file: unknown): boolean {
+    if (this.#started === undefined || (typeof file === 'string' && isInside(file, this.#ownFolders))) return false;
     return this.#started.values.handed.length > 0 || this.#sites.isLoadingModule();
   }
 }
