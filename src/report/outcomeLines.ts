@@ -30,8 +30,7 @@ export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: Exp
   const listed = outcomes.slice(0, isComplete === undefined ? maxOutcomes.ofSample : maxOutcomes.ofAllOrders);
   const items = listed.map((outcome, at) => describeOutcome(outcome, outputs[at]!, at));
   const left = outcomes.length - items.length;
-  const text = t('{0} more are in the result of --json.', formatCount(left));
-  const rest = left === 0 ? [] : [{ text, editorText: t('{0} more are not listed.', formatCount(left)) }];
+  const rest = left === 0 ? [] : [{ text: t('{0} more are not listed.', formatCount(left)) }];
   return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
 }
 

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { defaultRowOptions, newViewOptions } from '../../src/layout/rows.ts';
+import { newViewOptions } from '../../src/layout/rows.ts';
 import { openWindow } from '../support/standIn/openWindow.ts';
 
 const program = `const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -27,7 +27,7 @@ it('offers all orders after a search, and a click on an outcome opens its steps'
   await w.result('exploration').click('2. prints');
   const source = await (await w.timeline()).read();
   await source.whenComplete();
-  const { swimLanes } = await source.rows({ ...defaultRowOptions, ...newViewOptions });
+  const { swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical' });
   expect(swimLanes.picture.steps.flatMap(({ effects }) => effects).filter((each) => each.startsWith('“'))).toEqual([
     '“late”',
     '“--variables”',

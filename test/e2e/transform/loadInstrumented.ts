@@ -36,6 +36,8 @@ const runtime = {
   j: same,
   I: (site: number) => site,
   J: same,
+  Z: (): number => 0,
+  L: second,
   k: same,
   N: (): number => 1,
   W: same,

@@ -26,6 +26,8 @@ const runtime = {
   j: last,
   I: last,
   J: last,
+  Z: () => 0,
+  L: last,
   k: last,
   p: last,
   a: (promise: unknown) => promise,
