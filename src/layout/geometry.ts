@@ -51,8 +51,8 @@ export interface Row {
   readonly item?: RowItem;
   /** In the swim-lanes: the `itemKey` of each call on the row. */
   readonly callKeys?: readonly number[];
-  /** On the lane of a request or test: its status, such as `404`. */
-  readonly result?: { readonly text: string; readonly isFailure: boolean };
+  /** On the lane of a request or test: its status, such as `500`. A refusal, such as `404`, is no failure of the server. */
+  readonly result?: { readonly text: string; readonly isFailure: boolean; readonly isRefusal: boolean };
   readonly caption?: RowCaption;
 }
 

@@ -59,8 +59,11 @@ function drawLaneLegend(ctx: CanvasRenderingContext2D, rows: readonly Row[], sca
 }
 
 /** The color of the first functions from a row on. They are those of another thread if the main one has none, as under a test runner. */
-export function legendHue(rows: readonly Pick<Row, 'kind' | 'hue'>[], from: number): number {
-  for (let at = from; at < rows.length; at++) if (rows[at].kind === 'tasks' && rows[at].hue !== grayHue) return rows[at].hue;
+export function legendHue(rows: readonly Pick<Row, 'kind' | 'hue' | 'result'>[], from: number): number {
+  for (let at = from; at < rows.length; at++) {
+    const hasCalls = rows[at].kind === 'tasks' || rows[at].result !== undefined;
+    if (hasCalls && rows[at].hue !== grayHue) return rows[at].hue;
+  }
   return 0;
 }
 

@@ -19,6 +19,8 @@ export function gatherFailures(index: TraceIndex, layout: RowLayout, window: Til
     const settledNs = index.trace.tasks.settledNs.at(task);
     const isInTile = row >= window.firstRow && row < window.endRow && settledNs >= window.fromNs && settledNs <= window.toNs;
     if (!isInTile || index.trace.tasks.outcome[task] !== outcomeCode.rejected) continue;
+    // A request or test that has not failed has handled the error. The lane of the call itself still has the flag.
+    if (layout.rows[row].result?.isFailure === false) continue;
     at.push(offsetIn(window, settledNs));
     rows.push(row);
     tasks.push(task);

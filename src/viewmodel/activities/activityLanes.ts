@@ -88,7 +88,8 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
     facts: durationText(index, span),
     result: {
       text: spans.status[span] > 0 ? statusOf(trace, span) : t(activityOutcomes[spans.outcome[span]]),
-      isFailure: isFailedActivity(trace, span) || spans.status[span] >= firstErrorStatus,
+      isFailure: isFailedActivity(trace, span),
+      isRefusal: !isFailedActivity(trace, span) && spans.status[span] >= firstErrorStatus,
     },
     caption: captionOf(index, span, tasks),
     calls: { tasks, fromNs: 0 },

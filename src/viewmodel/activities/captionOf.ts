@@ -2,16 +2,18 @@
 
 import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
-import { textsOfWait } from '../../layout/calls/labelWaits.ts';
+import { awaitedCall, textsOfWait } from '../../layout/calls/labelWaits.ts';
 import type { RowCaption } from '../../layout/geometry.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import { spanOf, type TimeWindow } from '../../layout/timeWindow.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { describeThrow } from './describeThrow.ts';
 
 interface Part extends TimeWindow {
   readonly text: string;
@@ -24,11 +26,12 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const bar = { fromNs: spans.startNs.at(span), toNs: endOfSpan(index, span) };
   const stall = stallBeforeRequest(trace, span);
   // The status of a request is in its label.
-  const error = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
+  const detail = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
+  const error = detail || (calls.length === 0 ? '' : describeThrow(trace, span));
   if (stall >= 0) {
     const unreadFromNs = spans.startNs.at(stall);
     const blocked = formatDuration(spans.endNs.at(stall) - unreadFromNs);
-    return { bar, unreadFromNs, text: t('may have waited up to {0} for the blocked event loop', blocked) };
+    return { bar, unreadFromNs, text: error || t('may have waited up to {0} for the blocked event loop', blocked) };
   }
   if (error !== '') return { bar, text: error };
 
@@ -46,15 +49,38 @@ function longestFirst(one: TimeWindow, other: TimeWindow): number {
 
 /** What a call does after the response is not what the request has waited for. */
 function longestWait({ trace }: TraceIndex, call: TaskIndex, bar: TimeWindow): Part[] {
-  const { startNs, endNs } = trace.waits;
-  let longest: Part[] = [];
+  let longest: (Part & { readonly wait: WaitIndex }) | undefined;
   for (const wait of waitsOf(trace, call)) {
-    const within = { fromNs: startNs.at(wait), toNs: Math.min(endNs.at(wait) || bar.toNs, bar.toNs) };
-    if (spanOf(within) <= (longest.length === 0 ? 0 : spanOf(longest[0]))) continue;
+    const within = partOfWait(trace, wait, bar);
+    if (spanOf(within) <= (longest === undefined ? 0 : spanOf(longest))) continue;
     const [text] = textsOfWait(trace, wait, 0);
-    if (text !== undefined) longest = [{ ...within, text }];
+    if (text !== undefined) longest = { ...within, text, wait };
   }
-  return longest;
+  return longest === undefined ? [] : [innermostWait(trace, longest.wait, longest)];
+}
+
+/** Follows the awaited calls for as long as one wait for a further call is most of `outer`: from `route()` to `fetchCover()`. */
+function innermostWait(trace: Trace, first: WaitIndex, outer: Part): Part {
+  const isLong = (wait: WaitIndex): boolean => 2 * spanOf(partOfWait(trace, wait, outer)) > spanOf(outer);
+  // Calls in a deadlock wait for each other. The loop also visits what it adds.
+  const chain = new Set([first]);
+  let innermost = outer;
+  for (const wait of chain) {
+    const awaited = trace.waits.awaited[wait];
+    const inner = awaited < 0 ? undefined : [...waitsOf(trace, awaited)].find(isLong);
+    const call = inner === undefined ? null : awaitedCall(trace, inner);
+    if (inner === undefined || call === null) break;
+    chain.add(inner);
+    // A function that returns the promise of a call waits without an `await`.
+    const duration = formatDuration(spanOf(partOfWait(trace, inner, outer)));
+    const [text = `await ${call}  ${duration}`] = textsOfWait(trace, inner, 0);
+    innermost = { ...partOfWait(trace, inner, outer), text };
+  }
+  return innermost;
+}
+
+function partOfWait({ waits }: Trace, wait: WaitIndex, { fromNs, toNs }: TimeWindow): TimeWindow {
+  return { fromNs: Math.max(fromNs, waits.startNs.at(wait)), toNs: Math.min(toNs, waits.endNs.at(wait) || toNs) };
 }
 
 function stallsWithin({ trace }: TraceIndex, span: SpanIndex, bar: TimeWindow): Part[] {

@@ -19,6 +19,7 @@ import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
+import { describeThrow } from '../activities/describeThrow.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
@@ -61,8 +62,9 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 /** The first lines about a request or test. */
 export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
   const traceId = index.trace.strings[index.trace.spans.traceId[span]];
+  const thrown = describeThrow(index.trace, span);
   const lines = [
-    outcomePhrases(index, span),
+    [...outcomePhrases(index, span), ...(thrown === '' ? [] : [{ text: ` · ${thrown}` }])],
     ...retryLead(index, span),
     arrivalPhrases(index, span),
     traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }],

@@ -57,6 +57,7 @@ export function showFacts(item: HTMLElement, { kind, label, subtitle, location, 
   item.querySelector('.facts')!.textContent = facts;
   item.querySelector('.result')?.replaceChildren(result?.text ?? '');
   if (result !== undefined) item.classList.toggle('failed', result.isFailure);
+  if (result !== undefined) item.classList.toggle('refused', result.isRefusal);
   item.querySelector('.subtitle')?.replaceChildren(subtitle ?? '');
   item.querySelector('.second-line > .unit')?.replaceChildren(unit);
 }
