@@ -28,6 +28,8 @@ export interface Tally {
   readonly failedRequests: number;
   /** False if the trace has gaps, in which others may have ended. */
   readonly isExact: boolean;
+  /** Set if a live trace has newer requests or tests, which have not been read yet. */
+  readonly isBehind?: true;
 }
 
 export interface RunStory extends RangeStory {

@@ -18,9 +18,12 @@ export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 
   if (story === null) return null;
   const { isAboutDuration: _, ...rest } = story;
   if (isStoryOutdated) return { ...rest, tally, headline: t('Analyzing the trace'), noFindings: '', isAllClear: false };
-  if (story.isFinal || tally === undefined || totalOf(tally) <= totalOf(story.tally)) return story;
+  if (story.isFinal || tally === undefined) return story;
+  const isOld = tally.isBehind === true || totalOf(tally) > totalOf(story.tally);
+  if (!isOld) return story;
   const checked = story.tally === undefined ? t('Analyzing the trace') : t('Problems were looked for in only {0}', countOf(story.tally));
-  const progress = tally.isExact ? t('{0} so far', countOf(tally)) : t('At least {0} so far', countOf(tally));
+  const isComplete = tally.isExact && !tally.isBehind;
+  const progress = isComplete ? t('{0} so far', countOf(tally)) : t('At least {0} so far', countOf(tally));
   // The headline of a finding, such as a hang, is no count.
   const headline = story.findings.some(({ severity }) => severity === 'error') ? story.headline : progress;
   return { ...rest, tally, headline, noFindings: checked, isAllClear: false };

@@ -14,7 +14,8 @@ export function tallyOf(trace: Trace): Tally | undefined {
   const requests = recorded.requests + omitted.count;
   if (requests + recorded.tests === 0) return undefined;
   const failedRequests = recorded.failedRequests + omitted.failed;
-  return { tests: recorded.tests, requests, failedRequests, isExact: traceHas(trace, 'no gaps') };
+  const isBehind = trace.spansUntilNs !== undefined;
+  return { tests: recorded.tests, requests, failedRequests, isExact: traceHas(trace, 'no gaps'), ...(isBehind && { isBehind }) };
 }
 
 const countEnded: (spans: SpanTable) => Omit<Tally, 'isExact'> = oncePerTrace(({ count, kind, outcome }: SpanTable) => {

@@ -19,7 +19,8 @@ export function drawFolds(ctx: CanvasRenderingContext2D, scale: Scale, theme: Th
       ctx.fillRect(left, 0, right - left, bottom);
       continue;
     }
-    ctx.globalAlpha = 0.55;
+    // A fold between lanes has no bars to veil, but can have the note below them.
+    ctx.globalAlpha = fold.hides === undefined ? 0.55 : 0;
     ctx.fillStyle = theme.background;
     ctx.fillRect(left, 0, right - left, bottom);
     ctx.globalAlpha = 1;

@@ -20,3 +20,10 @@ it.each([
   const tally = tallyOf(requests);
   expect(currentStory({ story, isStoryOutdated, tally })).toMatchObject({ headline, noFindings, tally });
 });
+
+it('gives no all-clear while the lanes themselves are behind the program', () => {
+  expect(currentStory({ story, isStoryOutdated: false, tally: { ...tallyOf(414), isBehind: true } })).toMatchObject({
+    headline: 'At least 414 requests so far',
+    noFindings: 'Problems were looked for in only 414 requests',
+  });
+});
