@@ -101,9 +101,10 @@ function createDebugBar(links: LinkActions, addBreakpoint: () => void): DebugBar
   return {
     element: element('section', { class: 'debug-bar', 'aria-label': t('Debugger'), hidden: true }, stack, add),
     showText: (text) => show([[{ text }]]),
-    showStack({ task, title, callers }, notice) {
+    showStack({ task, title, location, callers }, notice) {
+      const line = location === null ? [] : [{ text: ` ${shortLocation(location)}`, source: location }];
       show([
-        [{ text: `${task.kind === 'task' ? t('Paused in') : t('Paused after')} ` }, { text: title, select: task }],
+        [{ text: `${task.kind === 'task' ? t('Paused in') : t('Paused after')} ` }, { text: title, select: task }, ...line],
         ...callers.flatMap(describeCaller),
       ]);
       if (notice !== null) stack.firstElementChild!.after(element('li', { class: 'switched', title: notice }, notice));

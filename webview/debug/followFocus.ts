@@ -1,5 +1,6 @@
 // Follows the debugger on the timeline: selects the task of its stack frame, and moves the time of the stop into view.
 
+import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import { traceTime } from '../../src/model/trace/standstills.ts';
 import type { ActivityLink } from '../../src/protocol/activityTable.ts';
 import type { DebugFocus, DebugState } from '../../src/protocol/debugMessages.ts';
@@ -15,6 +16,7 @@ const rowsBelow = 2;
 export function followFocus(parts: ViewParts, onFound: (found: FocusedTask, stop: PlacedStop) => void): (state: DebugState | null) => void {
   const { source, store, onError } = parts.context;
   let current: DebugFocus | null = null;
+  let location: SourceLocation | null = null;
   let isShown = false;
   let followsStep = false;
   let stop: PlacedStop | null = null;
@@ -22,12 +24,13 @@ export function followFocus(parts: ViewParts, onFound: (found: FocusedTask, stop
   const lookUp = async (): Promise<void> => {
     const focus = current;
     if (focus === null || isShown) return;
-    const found = await findFocus(source, focus);
+    const found = await findFocus(source, focus, location);
     if (found === null || focus !== current || isShown) return;
     isShown = true;
     stop = placeStop(stop, { timeNs: focus.position.timeNs, followsStep, title: found.title, activity: found.activity });
-    onFound(found, stop);
     await reveal(parts, found, stop);
+    // Until now, the details were those of the stop before.
+    if (focus === current) onFound(found, stop);
   };
   store.subscribe((now, before) => {
     if (now.generation !== before.generation) lookUp().catch(onError);
@@ -37,15 +40,23 @@ export function followFocus(parts: ViewParts, onFound: (found: FocusedTask, stop
     followsStep = state?.isStepping === true;
     if (JSON.stringify(focus) === JSON.stringify(current)) return;
     current = focus;
+    location = state && locationOfFocus(state);
     isShown = false;
     lookUp().catch(onError);
   };
 }
 
+/** Null for a caller on the same stack, whose line the view is not told. */
+function locationOfFocus({ stops, focus }: DebugState): SourceLocation | null {
+  return stops.find(({ position }) => JSON.stringify(position) === JSON.stringify(focus?.position))?.location ?? null;
+}
+
 /** Gives the task its own lanes, and shows its life so far, and as much time before it. */
-async function reveal({ context }: ViewParts, { task, selection }: FocusedTask, { timeNs: clockNs, sinceNs }: PlacedStop): Promise<void> {
+async function reveal({ context }: ViewParts, found: FocusedTask, { timeNs: clockNs, sinceNs }: PlacedStop): Promise<void> {
+  const { task, selection, location, isCallerSelected } = found;
   const { source, store, navigation, selecting, ownLanes } = context;
   await ownLanes.showStop(task.kind === 'task' ? task : null, sinceNs);
+  store.update({ stop: location === null || isCallerSelected ? null : { selection, location } });
   const [{ fromNs, row }, overview] = await Promise.all([
     source.locate(task),
     source.overview(),
@@ -67,23 +78,27 @@ export interface FocusedTask {
   /** A slice if the thread has stopped after its task. */
   readonly task: Selection;
   readonly title: string;
+  /** Where the debugger holds the task. */
+  readonly location: SourceLocation | null;
   readonly callers: readonly AsyncFrame[];
   readonly activity: ActivityLink | null;
   /** The current slice or wait of the frame's task, whose details show its causes. */
   readonly selection: Selection;
+  readonly isCallerSelected: boolean;
 }
 
 /**
  * Finds the stack frame that the debugger shows in the trace: its task, and the call stack around it.
  * Returns null if the stop is not in the trace yet.
  */
-async function findFocus(source: TimelineSource, { position, asyncFrame }: DebugFocus): Promise<FocusedTask | null> {
+async function findFocus(source: TimelineSource, { position, asyncFrame }: DebugFocus, location: SourceLocation | null): Promise<FocusedTask | null> {
   // Without an id, a task is found by the record of the stop, which is the thread's last one.
   const [stopped, task] = await Promise.all([source.findTask({ ...position, taskId: 0 }), source.findTask(position)]);
   if (stopped === null || task === null) return null;
   const [{ title }, callers, activity] = await Promise.all([source.detail(task), source.asyncStack(task), source.activityOf(task)]);
-  const selection = await source.latestStep((asyncFrame && findCaller(callers, asyncFrame)?.select) ?? task);
-  return { task, title, callers, activity, selection };
+  const caller = asyncFrame === null ? undefined : findCaller(callers, asyncFrame);
+  const selection = await source.latestStep(caller?.select ?? task);
+  return { task, title, location, callers, activity, selection, isCallerSelected: caller !== undefined };
 }
 
 /** V8 reports the line of the call and the trace that of the `await`. If they differ, the function's name decides. */

@@ -6,7 +6,7 @@ import { t, translateText } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { currentFinding, withoutShownFinding } from '../state/currentFinding.ts';
 import { currentStepOf } from '../state/currentStep.ts';
-import { pictureOf, shownAnswer, type ViewState } from '../state/viewState.ts';
+import { pictureOf, selectedStopOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
 import { hasVerdictLine } from './run/findingLines.ts';
 import { stepText } from './selection/stepSection.ts';
@@ -22,11 +22,11 @@ export function detailsSummary(state: ViewState, links: LinkActions, showOutput:
   if (advice !== null) return [element('span', {}, advice), question];
   const picture = pictureOf(state);
   const step = detail === null ? -1 : currentStepOf(state);
-  if (picture !== undefined && step >= 0) return line(picture.steps[step].location, stepText(picture, step));
+  if (picture !== undefined && step >= 0) return line(selectedStopOf(state) ?? picture.steps[step].location, stepText(picture, step));
   if (detail !== null) {
     const [sentence] = withoutShownFinding(detail, state).lead;
     const lead = sentence === undefined ? [] : [' · ', ...phraseNodes(sentence, links)];
-    return line(detail.source, detail.title, ...lead);
+    return line(selectedStopOf(state) ?? detail.source, detail.title, ...lead);
   }
   if (state.range !== null) return line(null, t('Selected area'));
   const asked = shownAnswer(state);

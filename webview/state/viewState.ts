@@ -6,6 +6,7 @@ import type { SwimLanes } from '../../src/layout/rows/rowLayout.ts';
 import type { RowOptions } from '../../src/layout/rows.ts';
 import type { StepPicture } from '../../src/layout/steps/stepPicture.ts';
 import { fractionAt, type TimeWindow } from '../../src/layout/timeWindow.ts';
+import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../../src/model/units.ts';
 import type { Causes, PairOrder } from '../../src/protocol/causes.ts';
 import type { LeftList } from '../../src/protocol/leftList.ts';
@@ -38,6 +39,8 @@ export interface ViewState {
   /** Of the selection. Live updates don't reload them until the program has ended. */
   readonly causes: Causes | null;
   readonly trail: Trail;
+  /** What a debugger has selected at its latest stop, and the line of that stop, which the trace does not record. */
+  readonly stop: { readonly selection: Selection; readonly location: SourceLocation } | null;
   /** The item A, whose order with each further selection is shown. */
   readonly reference: Selection | null;
   readonly pair: PairOrder | null;
@@ -114,6 +117,11 @@ export function snapshotOf({ window, scrollTop, selection, reference, range }: V
 
 /** Replaces the parts of a snapshot that contain indexes, which are valid only in one numbering of a trace. */
 export const noIndexes: Omit<ViewSnapshot, 'window' | 'scrollTop'> = { selection: null, reference: null, range: null };
+
+/** Null unless the selection is that of the debugger's stop. */
+export function selectedStopOf({ stop, selection }: ViewState): SourceLocation | null {
+  return stop !== null && stop.selection === selection ? stop.location : null;
+}
 
 /** −1 if nothing is selected, or if its row is hidden. */
 export function selectedRowOf({ position }: ViewState): number {

@@ -104,6 +104,7 @@ export function initialState({ overview, minimap, list, savedView, rowOptions }:
     answers: [],
     answerRows: new Map(),
     visitedFinding: null,
+    stop: null,
     highlightedAction: null,
     range: savedView?.range ?? null,
     cursorNs: null,
