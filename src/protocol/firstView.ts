@@ -2,8 +2,8 @@
 
 import type { NumberedFinding } from './runStory.ts';
 
-/** `activities`: a lane for each request or test. `steps`: the swim-lanes of all calls. */
-export type FirstView = 'finding' | 'activities' | 'messages' | 'steps' | 'overview';
+/** `activities`: a lane for each request or test. `steps`: the swim-lanes of all calls. `time`: the same on the time axis. */
+export type FirstView = 'finding' | 'activities' | 'messages' | 'steps' | 'time' | 'overview';
 
 /** A caller leaves out what it can't know yet, or can't show. The rows, for example, are chosen before the findings are known. */
 export interface RunTraits {
@@ -17,6 +17,8 @@ export interface RunTraits {
   /** Whether its nodes exchange messages. */
   readonly opensInMessages?: boolean | undefined;
   readonly isSmall?: boolean | undefined;
+  /** See {@link areAboutTime}. */
+  readonly isAboutTime?: boolean | undefined;
 }
 
 export function firstViewOf(run: RunTraits): FirstView {
@@ -25,7 +27,13 @@ export function firstViewOf(run: RunTraits): FirstView {
   if (run.hasFinding && !expectsActivities) return run.isFindingInMessages ? 'messages' : 'finding';
   if (run.hasActivities) return 'activities';
   if (run.opensInMessages) return 'messages';
-  return run.isSmall ? 'steps' : 'overview';
+  if (!run.isSmall) return 'overview';
+  return run.isAboutTime ? 'time' : 'steps';
+}
+
+/** Whether there are findings, and all of them say where time was lost. */
+export function areAboutTime(findings: readonly Pick<NumberedFinding, 'isAboutTime'>[]): boolean {
+  return findings.length > 0 && findings.every(({ isAboutTime }) => isAboutTime);
 }
 
 type Candidate = Pick<NumberedFinding, 'severity' | 'involved' | 'isIntended'>;

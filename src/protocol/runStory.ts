@@ -96,6 +96,8 @@ export interface NumberedFinding extends Finding {
   /** The calls in the picture of a race, a deadlock or a failure, and the subject that shows this picture. */
   readonly involved?: readonly number[];
   readonly subject?: RowSubject;
+  /** As its rule says. */
+  readonly isAboutTime?: true;
   /** Where its first evidence is. `rowKeys`: the rows that can show it, the most specific first. */
   readonly flag: TimeRange & { readonly rowKeys: readonly number[] };
   /** Where the rest of its evidence is, if that has flags too. */

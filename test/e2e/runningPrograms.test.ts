@@ -5,8 +5,12 @@ import { join } from 'node:path';
 import { expect, it, vi } from 'vitest';
 import type { Finding } from '../../src/analysis/findings/finding.ts';
 import { followTrace } from '../../src/extension/editor/followTrace.ts';
+import { readRunUntilNow } from '../../src/host/runFolder/present.ts';
+import { replayRun } from '../../src/host/traces/loadTrace.ts';
+import { textsOfWait } from '../../src/layout/calls/labelWaits.ts';
 import type { LiveSource } from '../../src/protocol/liveSource.ts';
 import { causesOf } from '../../src/viewmodel/causes/causesOf.ts';
+import { OpenTrace } from '../../src/viewmodel/openTrace.ts';
 import { corpus, corpusFolder } from '../support/ruleCorpus.ts';
 import { byEffort } from '../support/thorough.ts';
 import { runCliHere } from './support/runCliHere.ts';
@@ -53,6 +57,16 @@ it('a wait whose reason is known is listed with it @variant', async () => {
     /^listen has waited .* emitted before the listener was added/,
   ];
   await vi.waitFor(() => expect(waits(report(), false)).toEqual(expected.map((text) => expect.stringMatching(text))), patiently);
+});
+
+it('the timeline of a hang names the longest wait instead of an all-clear, and a lane names its event', async () => {
+  const { report, folder } = startRunning('reasons.mjs');
+  await vi.waitFor(() => expect(waits(report(), false)).toHaveLength(2), patiently);
+  const trace = replayRun(folder, readRunUntilNow(folder));
+  const { story } = new OpenTrace(trace, { numbering: '', isPartial: false, damage: null }).analysis;
+  expect(story.ofRun.noFindings).toMatch(/^(?:copy|listen) has waited /);
+  const labels = Array.from({ length: trace.waits.count }, (_, wait) => textsOfWait(trace, wait, 0)[0]);
+  expect(labels).toContainEqual(expect.stringMatching(/^still waiting for the event "\w+" at reasons.mjs:\d+, since /));
 });
 
 it.runIf(existsSync(join(root, 'dist/native')))('an endless loop is reported at its line', async () => {

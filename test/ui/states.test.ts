@@ -38,7 +38,8 @@ describe('messages of the timeline page', () => {
     const program = join(fixture.folder, 'fails.mjs');
     await writeFile(program, 'await null; throw new TypeError("no user\\nin this table");');
     const { page } = await fixture.openTrace((await record([program], { node: process.execPath })).trace);
-    expect(await page.locator('.status .failed').textContent()).toBe('exit code 1: TypeError: no user');
+    const outcome = page.locator('.status .failed', { hasText: 'errors found' });
+    expect(await outcome.textContent()).toBe('errors found · exit code 1: TypeError: no user');
   });
 
   it('a truncated trace shows what is missing', async () => {

@@ -123,3 +123,37 @@ it('further findings are one click away, and similar names keep their ends', asy
     ['Invoices', false],
   ]);
 });
+
+it('the name and the outcome are whole beside the commands of the editor, and an exit code does not hide a deadlock', async () => {
+  const stuck = await openProgram(
+    'library-server.mjs',
+    'const a = (async () => { await null; await b; })();\nconst b = (async () => { await null; await a; })();\nawait a;',
+  );
+  await stuck.locator('.first-findings').waitFor();
+  await stuck.locator('.host-tools').evaluate((tools: HTMLElement) => {
+    tools.hidden = false;
+    for (const each of tools.querySelectorAll('button')) each.hidden = each.ariaLabel === 'Stop' || each.ariaLabel === 'Restart';
+  });
+  const cut = await stuck
+    .locator('.run-title, .status, .outcome, .toolbar .segments button')
+    .evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent));
+  expect(cut).toEqual([]);
+  expect(await stuck.locator('.status').innerText()).toMatch(/^errors found · [\d.]+\sm?s$/);
+});
+
+it('a slow script opens on the time axis, and its verdict says where the time went', async () => {
+  const file = join(fixture.folder, 'report.mjs');
+  const source = `import { setTimeout as delay } from 'node:timers/promises';
+async function fetchSales(region) { await delay(150); return region; }
+async function main() {
+  const rows = [];
+  for (let region = 0; region < 12; region++) rows.push(await fetchSales(region));
+}
+await main();`;
+  writeFileSync(file, source);
+  const { trace } = await record([file], { node: process.execPath });
+  const slow = (await fixture.openTrace(trace, { viewport, opensOnFinding: true })).page;
+  await slow.locator('.first-findings', { hasText: 'one after another' }).waitFor();
+  expect(await slow.locator('.verdict-line strong').innerText()).toMatch(/^[\d.]+\ss, /);
+  await slow.getByRole('button', { name: 'Time', exact: true, pressed: true }).waitFor();
+});

@@ -91,7 +91,11 @@ export interface FocusedTask {
  * Finds the stack frame that the debugger shows in the trace: its task, and the call stack around it.
  * Returns null if the stop is not in the trace yet.
  */
-async function findFocus(source: TimelineSource, { position, asyncFrame }: DebugFocus, location: SourceLocation | null): Promise<FocusedTask | null> {
+async function findFocus(
+  source: TimelineSource,
+  { position, asyncFrame }: DebugFocus,
+  location: SourceLocation | null,
+): Promise<FocusedTask | null> {
   // Without an id, a task is found by the record of the stop, which is the thread's last one.
   const [stopped, task] = await Promise.all([source.findTask({ ...position, taskId: 0 }), source.findTask(position)]);
   if (stopped === null || task === null) return null;

@@ -8,7 +8,7 @@ import { currentFinding, withoutShownFinding } from '../state/currentFinding.ts'
 import { currentStepOf } from '../state/currentStep.ts';
 import { pictureOf, selectedStopOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
-import { hasVerdictLine } from './run/findingLines.ts';
+import { hasVerdictLine, isHeadlineVerdict } from './run/findingLines.ts';
 import { stepText } from './selection/stepSection.ts';
 
 export function detailsSummary(state: ViewState, links: LinkActions, showOutput: () => void): Child[] {
@@ -44,7 +44,7 @@ function adviceOf(state: ViewState): string | null {
 }
 
 function runSummary(story: RunStory): string {
-  const isHeadlineAbove = hasVerdictLine(story) && !story.isAboutDuration;
+  const isHeadlineAbove = hasVerdictLine(story) && isHeadlineVerdict(story);
   const output = story.lastOutput === null ? [] : [t('Last output: “{0}”', story.lastOutput.text)];
   return [...(isHeadlineAbove ? [] : [story.headline]), ...output].join(' · ');
 }

@@ -1,11 +1,11 @@
-// Moves a new view to its finding or to Messages when the rule of `firstViewOf` says so, until the user does something.
+// Moves a new view to its finding, to Messages or to the time axis when the rule of `firstViewOf` says so, until the user does something.
 
-import { firstViewOf, openingFinding } from '../../src/protocol/firstView.ts';
+import { areAboutTime, firstViewOf, openingFinding } from '../../src/protocol/firstView.ts';
 import type { SavedView } from '../host/savedView.ts';
 import type { ViewSwitch } from '../messages/switchViews.ts';
 import { createStoryActions } from '../panels/run/storyActions.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
-import { type ViewName, type ViewState, viewOfRows } from '../state/viewState.ts';
+import { pictureOf, type ViewName, type ViewState, viewOfRows } from '../state/viewState.ts';
 import type { ViewParts } from '../view/showTrace.ts';
 import { inheritedView } from './arrangement.ts';
 
@@ -35,21 +35,36 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
     return hasFirstRows && selection === null && !frame.element.classList.contains('debugged');
   };
   const apply = (): void => {
-    const finding = mayShowFinding && !hasInput() && isUntouched() ? openingFinding(store.get().story?.findings ?? []) : undefined;
+    const mayMove = mayShowFinding && !hasInput() && isUntouched();
+    const findings = mayMove ? (store.get().story?.findings ?? []) : [];
+    const finding = openingFinding(findings);
     const isFindingInMessages = finding?.rule === 'invariant-violated' || trace.overview.isSimulated;
     const view = firstViewOf({
       ...trace.overview,
       hasFinding: finding !== undefined,
       isFindingInMessages,
+      isSmall: store.get().swimLanes !== null,
+      isAboutTime: areAboutTime(findings),
       isRunning: live.updates?.state.live,
     });
     if (view === 'messages' && store.get().selection === null) views.showUnlessChosen();
+    if (view === 'time') showTimeAxis(context);
     if (view !== 'finding') return;
     mayShowFinding = false;
     createStoryActions(context).showFinding(finding!);
   };
   store.subscribe((now, before) => now.story !== before.story && now.story !== null && queueMicrotask(apply));
   apply();
+}
+
+function showTimeAxis({ store, rowControl, navigation, onError }: ViewContext): void {
+  const isChosen = store.get().rowOptions.axis !== 'auto';
+  if (isChosen || pictureOf(store.get()) === undefined) return;
+  // The zoom of the last run may have returned meanwhile.
+  const showWholeRun = (): void => {
+    if (!navigation.isChosen) navigation.goToSelection(navigation.bounds);
+  };
+  rowControl.setAxis({ axis: 'real' }).then(showWholeRun, onError);
 }
 
 /** Lanes are asked for only when the run has no longer got them by itself, because only then does it choose their axis. */

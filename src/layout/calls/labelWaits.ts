@@ -8,7 +8,7 @@ import { factsAt, shortLocation, sourceLocation } from '../../model/trace/source
 import { aggregateOfWait, keywordOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { aggregateModes, waitReasons } from '../../model/vocabulary.ts';
-import { formatDuration } from '../../text/format.ts';
+import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import type { Tile, WaitLabel } from '../geometry.ts';
 import type { RowLayout } from '../rows.ts';
@@ -53,11 +53,21 @@ export function textsOfWait(trace: Trace, wait: WaitIndex, minNs: number): reado
   if (source === null || ns < minNs || !['await', 'for await', 'Atomics.wait'].includes(reason)) return [];
   if (Number.isNaN(ns) && keywordOfWait(trace, wait) === 'yield')
     return [t('suspended at {0}', shortLocation(source)), shortLocation(source)];
-  if (Number.isNaN(ns)) return [t('still waiting at {0}', shortLocation(source)), shortLocation(source)];
+  if (Number.isNaN(ns)) return textsOfOpenWait(trace, wait, shortLocation(source));
   const target = awaitedText(trace, wait) ?? shortLocation(source);
   const duration = formatDuration(waitLength(trace, wait));
   const spelled = `${keywordOfWait(trace, wait)} ${target}`;
   return reason === 'await' ? [`${spelled}  ${duration}`, spelled, target, duration] : [`${reason}  ${duration}`, reason, duration];
+}
+
+/** Has the start instead of the length, which grows while the label is shown. */
+function textsOfOpenWait(trace: Trace, wait: WaitIndex, place: string): readonly string[] {
+  const { event } = factsAt(trace, trace.waits.source[wait]);
+  const target = event ? t('the event "{0}"', event) : awaitedText(trace, wait);
+  const short = t('still waiting at {0}', place);
+  const state = target === null ? short : t('still waiting for {0} at {1}', target, place);
+  const withStart = t('{0}, since {1} into the run', state, formatInstant(trace.waits.startNs.at(wait)));
+  return [...new Set([withStart, state, short, place])];
 }
 
 /** The words of the awaited call, or else as {@link awaitedCall}, or else the call that the source awaits. */

@@ -22,7 +22,7 @@ import { gotStuck, hasFailed, headlineOf, isAboutDuration } from '../../report/h
 import { describeNoFindings, isWhole } from '../../report/missing.ts';
 import { uncaughtError } from '../../report/outcome.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
-import { reword, t } from '../../text/translate.ts';
+import { reword, t, translateText } from '../../text/translate.ts';
 import { tallyOf } from '../activities/tallyOf.ts';
 import { allTime } from '../statistics/laneTimes.ts';
 import { ActionSteps } from './actionSteps.ts';
@@ -101,7 +101,7 @@ export function* createStory(
     tally: tallyOf(trace),
     ...(isAboutDuration(trace, findings, pathParts) && { isAboutDuration: true as const }),
     lastOutput: endsWithReport || isRepeated ? null : lastOutput,
-    noFindings: failure ?? describeNoFindings(trace),
+    noFindings: failure ?? describeLongestWait(trace) ?? describeNoFindings(trace),
     // An empty trace has a page of its own, which says why.
     missing: trace.threads.length === 0 ? [] : [...trace.header.gaps, ...describeCutSearches(trace)].slice(0, maxMissing).map(reword),
     isAllClear: failure === null && isWhole(trace),
@@ -124,6 +124,12 @@ function describeUnexplainedFailure(trace: Trace): string | null {
   if (hasFailed(trace)) return t('The cause of the failure was not found. See the output of the program.');
   const requests = describeFailedRequests(trace);
   return requests === null ? null : t('{0}. No other problems found.', requests);
+}
+
+/** Null unless the program is running, and a call or a request has waited unusually long. */
+function describeLongestWait(trace: Trace): string | null {
+  const longest = findLongWaits(trace).find(({ mayBeIdle }) => !mayBeIdle);
+  return longest === undefined ? null : translateText(longest.message);
 }
 
 function noteOnTime(trace: Trace, path: ActionSteps, headline: string): string | undefined {

@@ -35,7 +35,16 @@ export function numberFindings(
     const others = ruleOf(all[at]).flagsAllEvidence && { otherFlags: evidence.slice(1).map((row) => flagOf(row)) };
     const subject = hasPicture(trace, all[at]) && subjectOfFinding(trace, all[at]);
     const involved = subject && { subject, involved: subject.calls!.flatMap(({ tasks }) => tasks) };
-    return { ...all[at], ...involved, evidence, number: at + 1, flag: flagOf(evidence[0], flagged), ...others };
+    const { isAboutTime } = ruleOf(all[at]);
+    return {
+      ...all[at],
+      ...involved,
+      ...(isAboutTime && { isAboutTime }),
+      evidence,
+      number: at + 1,
+      flag: flagOf(evidence[0], flagged),
+      ...others,
+    };
   });
   return { findings, findingCount: inRange.length };
 }

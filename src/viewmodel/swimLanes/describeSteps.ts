@@ -31,7 +31,7 @@ const maxSteps = 3000;
 /** The label of a bar has no room for more words. */
 const maxAnchors = 8;
 /** Of a name in a cycle. Its end tells the calls apart. */
-const maxNameLength = 26;
+const maxNameLength = 36;
 
 /** `layout`: swim-lanes with a row for the task of each step. */
 export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonly Step[], finding?: FindingMarks): StepContent {

@@ -178,7 +178,7 @@ describe('collectFindings, for stalls', () => {
     const [delayed] = collectFindings(onBusyMachine);
     expect(delayed.severity).toBe('information');
     expect(translateText(delayed.message)).toBe(
-      'f blocked the event loop 2 times, for up to 300 ms (359 ms in total, 200 ms of it because the machine was busy).',
+      'f blocked the event loop 2 times, for up to 300 ms (359 ms in total). Its thread waited for a CPU for 200 ms of that time.',
     );
   });
 

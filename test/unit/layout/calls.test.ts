@@ -147,7 +147,7 @@ it('a wide wait says what it awaited, or that it has not ended', () => {
   const request = { fromNs: 0, toNs: trace.header.durationNs, nsPerPixel: 2e6, firstRow: 0, endRow: layout.rows.length };
   const labels = layoutTile(index, layout, request).waitLabels?.map(({ row, texts }) => `${layout.rows[row].label}: ${texts[0]}`);
   expect(labels).toContain('main: await crawl()  944 ms');
-  expect(labels).toContain('watchForChanges: still waiting at crawler.ts:84');
+  expect(labels).toContainEqual(expect.stringMatching(/^watchForChanges: still waiting at crawler.ts:84, since [\d.]+\sm?s into the run$/));
 });
 
 describe('a rejection', () => {

@@ -1,7 +1,7 @@
 // The rule for what a run opens on.
 
 import { expect, it } from 'vitest';
-import { firstViewOf, openingFinding } from '../../../src/protocol/firstView.ts';
+import { areAboutTime, firstViewOf, openingFinding } from '../../../src/protocol/firstView.ts';
 
 it('a run opens on its finding, else on its requests or tests, else on Messages, else on its steps if it is small', () => {
   const traits = ['hasFinding', 'hasActivities', 'opensInMessages', 'isSmall'];
@@ -27,4 +27,10 @@ it('a run opens on an error or a race, and not on another warning or on what the
 
 it('the failure of a cluster is shown in Messages, also if it has requests from outside', () => {
   expect(firstViewOf({ hasFinding: true, isFindingInMessages: true, hasActivities: true })).toBe('messages');
+});
+
+it('a small run opens on the time axis if all of its findings are about time', () => {
+  const [slow, other] = [{ isAboutTime: true }, {}] as const;
+  const views = [[slow, slow], [slow, other], []].map((found) => firstViewOf({ isSmall: true, isAboutTime: areAboutTime(found) }));
+  expect(views).toEqual(['time', 'steps', 'steps']);
 });

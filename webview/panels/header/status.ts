@@ -62,8 +62,8 @@ export function createRunStatus(project: string): RunStatus {
     showRecordingState(state) {
       recording.hidden = state === null;
       summary.hidden = state !== null;
-      recording.textContent =
-        state === null ? '' : recordingText(state, shown?.isSimulated, shown?.standstills ? shown.durationNs : undefined);
+      const durationNs = shown?.standstills ? shown.durationNs : undefined;
+      replaceChildren(recording, ...(state === null ? [] : recordingText(state, shown?.isSimulated, durationNs)));
     },
   };
 }
@@ -72,11 +72,20 @@ export function valuesText(): string {
   return t('This trace holds the values of variables, which can be private data.');
 }
 
-/** The overview knows only how the program has exited, and a deadlock can exit with the code 0. */
-function withVerdict(overview: Overview, story: RunStory | null): Overview {
-  const hasSucceeded = overview.ended !== null && !overview.failed && !overview.stopped;
-  if (!hasSucceeded || !story?.isFinal || !hasErrors(story.findings)) return overview;
-  return { ...overview, failed: true, ended: overview.isSimulated ? overview.ended : t('errors found') };
+/** `exit`: how the program has failed, if `ended` has its findings instead. */
+type Verdict = Overview & { readonly exit?: string };
+
+/** The overview knows only how the program has exited, and a deadlock can exit with the code 0, or with a code that says nothing. */
+function withVerdict(overview: Overview, story: RunStory | null): Verdict {
+  const { ended, failed, stopped, isSimulated } = overview;
+  if (ended === null || stopped || story === null || !hasErrors(story.findings)) return overview;
+  if (isSimulated) return { ...overview, failed: true };
+  return { ...overview, failed: true, ended: t('errors found'), ...(failed && { exit: ended }) };
+}
+
+/** A narrow header leaves this out. The dialog has it too. */
+function minor(text: string): HTMLElement {
+  return element('span', { class: 'minor' }, text);
 }
 
 /** `isChecked`: whether the findings are known. */
@@ -87,27 +96,30 @@ function iconOf({ ended, failed, stopped }: Overview, isChecked: boolean): IconN
   return isChecked ? 'check' : 'information';
 }
 
-function summaryOf(overview: Overview, isChecked: boolean): Child[] {
+function summaryOf(overview: Verdict, isChecked: boolean): Child[] {
   const unended = overview.trigger === null ? t('end not recorded') : t('saved while the program ran');
   const [firstLine] = (overview.ended ?? (overview.isImported ? t('imported') : unended)).split('\n', 1);
+  const exit = overview.exit === undefined ? null : minor(` · ${overview.exit.split('\n', 1)[0]}`);
   const lacksRecords = overview.gaps.length > (overview.unmatchedOptions ?? 0);
-  const facts = [
-    formatDuration(runDuration(overview)),
+  const limits = [
     ...(lacksRecords && !overview.isPartial && !overview.isImported ? [t('incomplete trace')] : []),
     ...(overview.level === 'watch' ? [t('recording level: watch')] : []),
     ...(overview.level === 'mixed' ? [t('only partly in full detail')] : []),
-    // The counts of a part would be mistaken for those of the run.
-    ...(overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview)),
   ];
+  const duration = formatDuration(runDuration(overview));
+  // The counts of a part would be mistaken for those of the run.
+  const counts = overview.isPartial || overview.excerpt !== null ? [] : mainCounts(overview);
+  const main = limits.length === 0 ? [duration] : [minor(`${duration} · `), element('span', { class: 'limits' }, limits.join(' · '))];
+  const facts = element('span', { class: 'counts' }, ...main, ...counts.map((count) => minor(` · ${count}`)));
   return [
     icon(iconOf(overview, isChecked)),
-    element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine),
+    element('span', { class: overview.failed ? 'outcome failed' : 'outcome' }, firstLine, exit),
     // That a run is simulated must be readable in a narrow header, too.
-    ...(overview.isSimulated && !lacksRecords ? [] : [' · ', element('span', { class: 'counts' }, facts.join(' · '))]),
+    ...(overview.isSimulated && !lacksRecords ? [] : [' · ', facts]),
   ];
 }
 
-function details(overview: Overview): Child[] {
+function details(overview: Verdict): Child[] {
   const fact = (name: string, value: string): Child[] => [element('dt', {}, name), element('dd', {}, value)];
   const missing = missingDataTexts(overview);
   const pausedNs = stoodStillNs(overview.standstills ?? [], 0, Infinity);
@@ -119,7 +131,7 @@ function details(overview: Overview): Child[] {
       ...fact(t('Started'), new Date(overview.startedAt).toLocaleString()),
       ...fact(t('Duration'), formatDuration(runDuration(overview))),
       ...(pausedNs > 0 ? fact(t('Paused in the debugger'), t('{0}, not counted in durations', formatDuration(pausedNs))) : []),
-      ...(overview.ended === null ? [] : fact(t('Result'), overview.ended)),
+      ...(overview.ended === null ? [] : fact(t('Result'), overview.exit ?? overview.ended)),
       ...(overview.trigger === null ? [] : fact(t('Trace'), describeTrigger(overview.trigger))),
       ...fact(t('Loaded'), [...mainCounts(overview), ...otherCounts(overview)].join(' · ')),
     ),
@@ -133,11 +145,12 @@ function details(overview: Overview): Child[] {
  * For example `recording 4.2 s · 81,204 events`. The numbers also change while live updates are paused.
  * @param durationNs - replaces that of the change, which includes the stops in a debugger
  */
-function recordingText({ live, paused, change }: LiveState, isSimulated = false, durationNs: number = change.durationNs): string {
-  const [duration, events] = [formatDuration(durationNs), translateCount(change.events, 'event', 'events')];
-  const progress = isSimulated ? t('simulated: {0}', duration) : t('recording {0} · {1}', duration, events);
-  const state = live || !paused ? progress : t('the program has ended');
-  return paused ? t('view frozen · {0}', state) : state;
+function recordingText({ live, paused, change }: LiveState, isSimulated = false, durationNs: number = change.durationNs): Child[] {
+  const duration = formatDuration(durationNs);
+  const events = translateCount(change.events, 'event', 'events');
+  const progress = isSimulated ? t('simulated: {0}', duration) : t('recording {0}', duration);
+  if (paused && !live) return [t('view frozen · {0}', t('the program has ended'))];
+  return [paused ? t('view frozen · {0}', progress) : progress, isSimulated ? null : minor(` · ${events}`)];
 }
 
 function mainCounts({ counts }: Overview): string[] {

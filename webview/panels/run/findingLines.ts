@@ -2,6 +2,7 @@
 
 import { withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
+import { areAboutTime } from '../../../src/protocol/firstView.ts';
 import type { NumberedFinding, RunStory } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount, translateText } from '../../../src/text/translate.ts';
@@ -18,9 +19,14 @@ export interface LineActions extends StoryActions {
   showFailedRequests(): void;
 }
 
-/** The headline, unless that only says where the time went. */
-export function verdictOf({ headline, isAboutDuration, findingCount, noFindings }: RunStory): string {
-  if (!isAboutDuration) return headline;
+/** A headline that only says where the time went is no verdict, unless the findings are about that too. */
+export function isHeadlineVerdict({ isAboutDuration, findings }: RunStory): boolean {
+  return !isAboutDuration || areAboutTime(findings);
+}
+
+export function verdictOf(story: RunStory): string {
+  const { headline, findingCount, noFindings } = story;
+  if (isHeadlineVerdict(story)) return headline;
   return findingCount === 0 ? noFindings : translateCount(findingCount, 'finding', 'findings');
 }
 

@@ -7,7 +7,7 @@ import { withDurations } from '../../dom/durations.ts';
 import { button, type Child, element } from '../../dom/element.ts';
 import { pageHeading, section } from '../../dom/sections.ts';
 import type { ViewState } from '../../state/viewState.ts';
-import { verdictOf } from './findingLines.ts';
+import { isHeadlineVerdict, verdictOf } from './findingLines.ts';
 import { findingList } from './findingList.ts';
 import { leftSection } from './leftSection.ts';
 import { routeSection } from './routeSection.ts';
@@ -60,8 +60,8 @@ export function timePage(
   ];
 }
 
-function durationLine({ headline, isAboutDuration }: RunStory): Child {
-  return isAboutDuration ? element('span', { class: 'duration-line' }, ...withDurations(headline)) : null;
+function durationLine(story: RunStory): Child {
+  return isHeadlineVerdict(story) ? null : element('span', { class: 'duration-line' }, ...withDurations(story.headline));
 }
 
 function isLeftUnusual({ left, waiting }: RunStory): boolean {

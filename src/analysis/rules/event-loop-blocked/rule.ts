@@ -33,6 +33,7 @@ export const eventLoopBlocked: Rule = {
     `Stalls under ${thresholds.minStallNs.text} do not count, nor does time in which the thread was stopped or waited for a CPU, or in which Node.js loaded a part of itself, as it does for the first \`fetch\`. At level \`full\`, a stall is missing if its process is killed right after it: within 14 ms, plus a fiftieth of its length. The line is known for main threads on Node 22, 24 and 26 with the native addon, and without a debugger. Otherwise, the finding shows the async function or timer. Without the addon, an endless loop of the first process is reported without a line.`,
   ].join('\n\n'),
   severity: 'warning',
+  isAboutTime: true,
   thresholds,
   suggestion: translatableText('Split the work into smaller parts, or move it to a worker thread.'),
   // Code takes no virtual time, so a stall of a simulated node is only a wait for its turn.
@@ -70,22 +71,13 @@ function messageOf({ name, frames, packageName, isShared, count, longestNs, tota
   const subject = packageName === '' ? code : subjectOfPackage(packageName, name, frames);
   const longest = { ns: longestNs };
   const total = { ns: totalNs };
-  const waited = { ns: waitedNs };
-  if (waitedNs < totalNs * thresholds.notableShare.value) {
-    return count === 1
+  const blocked =
+    count === 1
       ? translatableText('{0} blocked the event loop for {1}.', subject, longest)
       : translatableText('{0} blocked the event loop {1} times, for up to {2} ({3} in total).', subject, { count }, longest, total);
-  }
-  return count === 1
-    ? translatableText('{0} blocked the event loop for {1}, {2} of it because the machine was busy.', subject, longest, waited)
-    : translatableText(
-        '{0} blocked the event loop {1} times, for up to {2} ({3} in total, {4} of it because the machine was busy).',
-        subject,
-        { count },
-        longest,
-        total,
-        waited,
-      );
+  if (waitedNs < totalNs * thresholds.notableShare.value) return blocked;
+  // That need not have made it longer: the code may run until a deadline.
+  return translatableText('{0} Its thread waited for a CPU for {1} of that time.', blocked, { ns: waitedNs });
 }
 
 function subjectOfPackage(packageName: string, name: string, frames: readonly StallFrame[]): TranslatableText {

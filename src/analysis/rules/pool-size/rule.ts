@@ -25,6 +25,7 @@ The rule also reports ${thresholds.minWorkersPerCpu.text} or more busy worker th
 
 It ignores queues of quick requests, and computations that only wait for each other while the pool has a thread for every CPU. It can't see when \`zlib\` or native addons use the pool, or requests that never finished. Workers are checked only where threads are sampled, which is on Linux.`,
   severity: 'information',
+  isAboutTime: true,
   thresholds,
   needs: 'level full',
   suggestion: translatableText('Run fewer of these requests at once, or increase UV_THREADPOOL_SIZE.'),
