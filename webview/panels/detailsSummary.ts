@@ -6,13 +6,15 @@ import { t, translateText } from '../../src/text/translate.ts';
 import { button, type Child, element } from '../dom/element.ts';
 import { currentFinding, withoutShownFinding } from '../state/currentFinding.ts';
 import { currentStepOf } from '../state/currentStep.ts';
+import { currentStory } from '../state/currentStory.ts';
 import { pictureOf, selectedStopOf, shownAnswer, type ViewState } from '../state/viewState.ts';
 import { type LinkActions, phraseNodes, sourceLink } from './phrases.ts';
 import { hasVerdictLine, isHeadlineVerdict } from './run/findingLines.ts';
 import { stepText } from './selection/stepSection.ts';
 
 export function detailsSummary(state: ViewState, links: LinkActions, showOutput: () => void): Child[] {
-  const { detail, story } = state;
+  const { detail } = state;
+  const story = currentStory(state);
   const line = (location: SourceLocation | null, ...text: readonly Child[]): Child[] => [
     element('span', {}, ...text),
     location && sourceLink(location, links.reveal, shortLocation(location)),

@@ -49,7 +49,18 @@ function hasAskedForDetails(now: ViewState, before: ViewState): boolean {
   return (now.range !== null && before.range === null) || (now.pair !== null && before.pair === null);
 }
 
-const summarized = ['story', 'detail', 'position', 'range', 'answers', 'swimLanes', 'visitedFinding', 'stop'] as const;
+const summarized = [
+  'story',
+  'isStoryOutdated',
+  'tally',
+  'detail',
+  'position',
+  'range',
+  'answers',
+  'swimLanes',
+  'visitedFinding',
+  'stop',
+] as const;
 
 export function createSidePanel({ store, selecting, asking, links }: ViewContext): SidePanel {
   const pages = { run: element('div'), time: element('div'), area: element('div'), selection: element('div'), answer: element('div') };
