@@ -4,7 +4,7 @@ import type { ShapeGroup } from '../layout/diagram/drawLegend.ts';
 import { cutToWidth, dashes, fontSize, type Ink, needsHalo, type Shape } from '../layout/diagram/shapes.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
 
-const colors = { background: '#ffffff', foreground: '#1f2328', dim: '#59636e', alarm: '#c4161c', accent: '#0062b8' };
+const colors = { background: '#ffffff', foreground: '#1f2328', dim: '#59636e', alarm: '#c4161c', warning: '#8a6100', accent: '#0062b8' };
 const hues = ['#2e6cdb', '#8f6a00', '#2a7020', '#691a9b', '#0f7cc0', '#3d400b', '#70757d'];
 const opacities = { waiting: 0.28, idle: 0.11 };
 

@@ -24,6 +24,7 @@ export interface Theme {
   readonly rowLine: string;
   readonly accent: string;
   readonly alarm: string;
+  readonly warning: string;
   readonly rangeTint: string;
   readonly card: string;
   /** In high contrast themes, weak strengths need an outline or a pattern. Running is always filled. */
@@ -67,6 +68,7 @@ export function readTheme(root: HTMLElement): Theme {
     rowLine: color('line'),
     accent: color('accent'),
     alarm: color('alarm'),
+    warning: color('warning'),
     rangeTint: color('range'),
     card: color('card'),
     outlined,

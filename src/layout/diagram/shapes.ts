@@ -8,6 +8,7 @@ export type Ink =
   | 'foreground'
   | 'dim'
   | 'alarm'
+  | 'warning'
   | 'accent'
   | { readonly hue: number; readonly strength: 'fill' | 'waiting' | 'idle' | 'text' };
 

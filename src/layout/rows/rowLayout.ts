@@ -83,6 +83,7 @@ export interface FindingMarks {
   readonly failed: readonly number[];
   /** Empty unless it is a deadlock. */
   readonly cycle: readonly { readonly task: number; readonly waitsFor: number }[];
+  readonly isError: boolean;
 }
 
 /** What a row shows of its lane. A grouping: one of the rows of a task group. */

@@ -55,7 +55,7 @@ export function drawSteps(picture: StepPicture, frame: StepFrame, focus: StepFoc
     ...texts.map((text) => clearBehind(text, frame)),
     ...picture.repetitions.filter(isInView).flatMap((repetition) => drawRepetition(repetition, frame)),
     ...arrows.flatMap((arrow) => drawArrow(arrow, frame, focus.messages.has(arrow.message))),
-    ...steps.flatMap((step) => drawStep(step, frame)),
+    ...steps.flatMap((step) => drawStep(step, picture.markInk, frame)),
     ...heads.flatMap((head, at) => labelHead(head, heads[at + 1], frame)),
     ...texts,
     ...drawCycle(picture.cycle, cycleLeft, (row) => middleOf(row, frame), frame.measure),
@@ -139,14 +139,14 @@ function isHollow({ isPlain, isMarked }: Part<'steps'>): boolean {
   return isPlain && !isMarked;
 }
 
-function drawStep(step: Part<'steps'>, frame: StepFrame): readonly Shape[] {
+function drawStep(step: Part<'steps'>, markInk: Ink, frame: StepFrame): readonly Shape[] {
   const { top, height, hue } = frame.bars[step.row];
   const column = columnOf(step, frame);
   const box = { x: column.x, y: top, width: Math.max(2, column.width), height };
   const bar = { kind: 'box', ...box, ink: { hue, strength: 'fill' }, style: 'filled' } as const;
   const hollow: Shape = { ...bar, x: box.x + 1.5, y: top + 1.5, width: box.width - 3, height: height - 3, ink: 'background' };
   if (!step.isMarked) return isHollow(step) && hollow.width > 0 ? [bar, hollow] : [bar];
-  return [{ kind: 'box', x: box.x - 2, y: top - 2, width: box.width + 4, height: height + 4, ink: 'alarm', style: 'filled' }, bar];
+  return [{ kind: 'box', x: box.x - 2, y: top - 2, width: box.width + 4, height: height + 4, ink: markInk, style: 'filled' }, bar];
 }
 
 /** In a squeezed picture, the words of a step stand behind its bar if there is more room. `next`: on the same row. */

@@ -27,7 +27,7 @@ export interface StepContent {
   readonly arrows: readonly ShownArrow[];
   readonly omitted: number;
   /** Set for the picture of a finding. That must fit a view, so the names of queues get no room of their own. */
-  readonly finding?: Pick<StepPicture, 'cycle'>;
+  readonly finding?: Pick<StepPicture, 'cycle' | 'markInk'>;
 }
 
 const widths = { minStep: 24, padding: 10, repetition: 84, arrow: 10, margin: 6, openWait: 190 };
@@ -59,6 +59,7 @@ export function placeSteps(content: StepContent, foldsRepetitions: boolean, hasT
     arrows: arrows.map(place),
     heads: heads.map(place),
     repetitions: repetitions.map(place),
+    markInk: content.finding?.markInk ?? 'alarm',
     cycle,
     cycleX: width - widths.margin - widthOfCycle(cycle),
     omitted: content.omitted,

@@ -17,6 +17,8 @@ export interface StepPicture {
   readonly arrows: readonly (ShownArrow & Extent)[];
   readonly heads: readonly QueueHead[];
   readonly repetitions: readonly (Repetition & Extent)[];
+  /** Of the outlines of marked steps. It follows the severity of a finding. */
+  readonly markInk: 'alarm' | 'warning';
   /** Of a deadlock, and from where it is drawn. */
   readonly cycle: readonly CycleLink[];
   readonly cycleX: number;

@@ -240,7 +240,9 @@ export class Commands {
   /** Stops at the callback of a socket, which serves any call. An `AsyncResource`, as Prisma makes one, belongs to its creator. */
   #callOf(creator: number, createdNs: number, created = 0): Call | null {
     const { tasks, root } = this.#thread;
-    let [task, atNs, promise] = [creator, createdNs, created];
+    let task = creator;
+    let atNs = createdNs;
+    let promise = created;
     for (let step = 0; step < maxAncestors && task >= 0; step++) {
       if (task === root || this.#thread.sourceOf(task) !== 0) return this.#callIn(task, atNs, promise);
       if (tasks.kind[task] === taskCode.io && this.#thread.groups.list[tasks.group[task]].resource !== 'scope') break;

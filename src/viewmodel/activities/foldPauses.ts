@@ -11,7 +11,8 @@ import { mergeLives } from '../../layout/threads/threadLives.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 /** Of the time of all requests: the width of one fold, and that of all folds together. */
-const [foldShare, allFoldsShare] = [1 / 9, 1];
+const foldShare = 1 / 9;
+const allFoldsShare = 1;
 /** Each end of a pause stays unfolded for this part of a fold's width, so that short bars stay apart from the fold. */
 const edgeShare = 1 / 4;
 /** A pause is folded if it is this many times as long as its fold. */

@@ -42,7 +42,13 @@ export function subjectOfFinding(trace: Trace, finding: Finding): RowSubject {
   const callers = failedCalls.length > 0 ? callersOf(trace, failedCalls[0]) : [];
   const tasks = [...new Set([...own, ...callers])].slice(0, maxListed);
   const failed = isFailure(finding) ? own.slice(0, maxListed) : [];
-  return { kind: 'task', index: tasks[0], calls: [{ name: '', tasks }], notes, finding: { failed, cycle } };
+  return {
+    kind: 'task',
+    index: tasks[0],
+    calls: [{ name: '', tasks }],
+    notes,
+    finding: { failed, cycle, isError: finding.severity === 'error' },
+  };
 }
 
 /** −1 if it has none. */

@@ -84,7 +84,7 @@ export function describeSteps(index: TraceIndex, layout: RowLayout, all: readonl
     waits: describeWaits(index, layout, steps),
     arrows: [...wakeUps, ...arrows].filter(isInRange),
     omitted: all.length - steps.length,
-    ...(finding && { finding: { cycle: describeCycle(index, rowOfTask, finding) } }),
+    ...(finding && { finding: { cycle: describeCycle(index, rowOfTask, finding), markInk: finding.isError ? 'alarm' : 'warning' } }),
   };
 }
 

@@ -51,7 +51,8 @@ function write(
   const slack = widthOf(room) - textWidth(ctx, shown);
   const isBeside = room === before || room === after;
   const indent = room === before ? slack : isBeside ? 0 : slack / 2;
-  const [x, y] = [Math.round(room.left + padding + indent), middleOf(scale, row)];
+  const x = Math.round(room.left + padding + indent);
+  const y = middleOf(scale, row);
   // The whole bar has parts in which code ran, on whose color the text could not be read.
   ctx.fillStyle = theme.background;
   if (room === whole) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);

@@ -68,8 +68,8 @@ it('the caption of a wait does not cover two lines of a step within that wait', 
   expect(shapes.flatMap(({ text }) => text ?? [])).toEqual(['readFile', 'reads a file']);
 });
 
-async function drawExample(subjectOf = () => undefined) {
-  const source = sourceOfTrace(loadTrace(storedPathOf('deadlock/example.ts')).trace);
+async function drawExample(subjectOf = () => undefined, rule = 'deadlock') {
+  const source = sourceOfTrace(loadTrace(storedPathOf(`${rule}/example.ts`)).trace);
   const subject = subjectOf((await source.runStory()).findings[0]);
   const { rows, swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical', subject });
   const { picture } = swimLanes;
@@ -93,4 +93,13 @@ it('the cycle of a deadlock is drawn behind its lanes, with an arrow for each', 
   const { picture, shapes } = await drawExample(({ subject }) => subject);
   const behind = shapes.filter(({ ink, x, points }) => ink === 'alarm' && (x ?? points[0]) >= picture.cycleX);
   expect(behind.map(({ kind, text }) => text?.split(' ')[0] ?? kind)).toEqual(['for', 'line', 'polygon', 'for', 'line', 'polygon']);
+});
+
+it.each([
+  ['deadlock', 'alarm'],
+  ['read-await-write', 'warning'],
+])('the outlines of the steps of %s have the color of its severity', async (rule, expected) => {
+  const { shapes } = await drawExample(({ subject }) => subject, rule);
+  const outlines = shapes.filter(({ kind, ink }) => kind === 'box' && ['alarm', 'warning'].includes(ink));
+  expect(new Set(outlines.map(({ ink }) => ink))).toEqual(new Set([expected]));
 });
