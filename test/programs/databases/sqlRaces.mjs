@@ -298,7 +298,8 @@ export async function runRaces(query) {
     async keptByConstraint(_, both) {
       if ((await query('SELECT coins FROM wallets WHERE id = 1'))[0].coins < 150) return;
       await both();
-      await query('UPDATE wallets SET coins = coins - 150 WHERE id = 1').catch(() => {}); // overlap
+      // A write without an effect closes a cycle only if a duplicate key has refused it. SQLite has one code for all constraints.
+      await query('UPDATE wallets SET coins = coins - 150 WHERE id = 1').catch(() => {}); // sqlite overlap
     },
     async besideConstraint(_, both) {
       if ((await query('SELECT gems FROM wallets WHERE id = 1'))[0].gems < 80) return;
