@@ -26,6 +26,8 @@ export interface Tally {
   readonly tests: number;
   readonly requests: number;
   readonly failedRequests: number;
+  /** Of the last failed request that has a record: `GET /cart · HTTP 500`. */
+  readonly lastFailure?: string;
   /** False if the trace has gaps, in which others may have ended. */
   readonly isExact: boolean;
   /** Set if a live trace has newer requests or tests, which have not been read yet. */

@@ -103,6 +103,7 @@ it.each([
   const lines = server.locator('.finding-lines');
   await lines.getByRole('button', { name: '1 of 10 requests failed' }).click();
   expect((await lines.textContent()).match(/requests failed/g)).toHaveLength(1);
+  expect(await lines.textContent()).toMatch(/GET \/\S+ · HTTP 503/);
   await server.locator('.table-note', { hasText: /^1 of / }).waitFor();
 });
 

@@ -30,7 +30,8 @@ export function describeChanges(before: readonly NamedFinding[], { findings, ext
   const added = withoutMatches(findings, before);
 
   const goneTexts: Readonly<Record<Extent, string>> = {
-    running: t('not seen so far: {0}', listOf(gone)),
+    // Some findings, such as a call that never settles, are made only at the end.
+    running: t('unknown until it ends: {0}', listOf(gone)),
     part: t('not seen again: {0}', listOf(gone)),
     whole: t('gone: {0}', listOf(gone)),
   };

@@ -3,7 +3,7 @@
 import { withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import { areAboutTime } from '../../../src/protocol/firstView.ts';
-import type { NumberedFinding, RunStory } from '../../../src/protocol/runStory.ts';
+import type { NumberedFinding, RunStory, Tally } from '../../../src/protocol/runStory.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount, translateText } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
@@ -43,7 +43,8 @@ export function findingLines(story: RunStory | null, current: NumberedFinding | 
   const restCount = story.findingCount - shown.length;
   const more = button({ class: 'link more-findings', 'data-key': 'more' }, actions.showAllFindings, t('{0} more', formatCount(restCount)));
   const lines = shown.map((finding) => findingLine(finding, finding.id === current?.id, actions));
-  const links = [restCount > 0 ? more : null, hasVerdictLine(story) ? null : failed];
+  const latest = story.tally?.lastFailure === undefined ? null : element('span', { class: 'dim last-failure' }, story.tally.lastFailure);
+  const links = [restCount > 0 ? more : null, ...(hasVerdictLine(story) ? [] : [failed, latest])];
   const list = element('div', { class: 'first-findings' }, element('ol', {}, ...lines), ...links);
   return [hasVerdictLine(story) ? verdictLine(story, failed) : null, lines.length > 0 ? list : null];
 }
@@ -52,6 +53,10 @@ function failedRequestsLink({ tally }: RunStory, actions: LineActions): HTMLElem
   if (tally === undefined || tally.failedRequests === 0) return null;
   const text = t('{0} of {1} failed', formatCount(tally.failedRequests), translateCount(tally.requests, 'request', 'requests'));
   return button({ class: 'link failed-requests', 'data-key': 'failed' }, actions.showFailedRequests, text);
+}
+
+function lastFailureOf(tally: Tally | undefined): string {
+  return tally?.lastFailure === undefined ? '' : t('Latest: {0}.', tally.lastFailure);
 }
 
 /** The link takes the place of the same words in the verdict or its note, and else stands between the two. */
@@ -63,10 +68,9 @@ function verdictLine(story: RunStory, failed: HTMLElement | null): HTMLElement {
     element('p', { class: 'verdict-line', title }, element('strong', {}, ...strong), ' ', element('span', { class: 'dim' }, ...dim));
   if (failed === null) return line([verdict], [note]);
   const words = failed.textContent;
-  const rest = note.startsWith(words) ? note.slice(words.length) : note && `. ${note}`;
-  return verdict.startsWith(words)
-    ? line([failed, verdict.slice(words.length)], [rest.replace(/^\. /, '')])
-    : line([verdict], [failed, rest]);
+  const otherNote = note.startsWith(words) ? note.slice(words.length).replace(/^\. /, '') : note;
+  const rest = [lastFailureOf(story.tally), otherNote].filter(Boolean).join(' ');
+  return verdict.startsWith(words) ? line([failed, verdict.slice(words.length)], [rest]) : line([verdict], [failed, rest && `. ${rest}`]);
 }
 
 /** The suggestion of the current finding is below the lanes, where it has more room. */
