@@ -6,8 +6,8 @@ import { openMessages, openTimeline, pressKeys, takeScreenshot } from './timelin
 /** VS Code shrinks a picture to the room beside the steps, where the text of a wider one can't be read. */
 export const walkthroughSize = { width: 560, height: 540 };
 
-/** The three steps of the race need this width. */
-const raceSize = { ...walkthroughSize, width: 780 };
+/** The three steps of the race need this width. In a lower view, the details would be closed. */
+const raceSize = { width: 780, height: 600 };
 
 /** As if the user had dragged the border of the details up. */
 function enlargeDetails(page) {

@@ -37,10 +37,8 @@ it('a run with code that was not instrumented has no tick, and says which code a
   const lines = opened.page.getByRole('region', { name: 'Findings' }).locator('p');
   await expect
     .poll(() => lines.allTextContents())
-    .toEqual([
-      'No problems found in what was recorded',
-      expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/),
-    ]);
+    .toEqual([expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/)]);
+  expect(await opened.page.getByRole('heading', { name: /^No problems/ }).textContent()).toBe('No problems found in what was recorded');
 });
 
 it('does not call an imported thread busy, because that is not known', async () => {
