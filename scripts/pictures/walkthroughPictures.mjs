@@ -16,7 +16,6 @@ function enlargeDetails(page) {
 
 async function showSteps(browser) {
   const page = await openTimeline(browser, recordSmallSample(), { width: 860, height: 330 });
-  await pressKeys(page, 'v');
   return takeScreenshot(page);
 }
 

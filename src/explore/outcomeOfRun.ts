@@ -2,12 +2,18 @@
 
 import type { Ending } from '../model/schedule/report.ts';
 import { printedLines, type RunOutcome } from './outcomes.ts';
-import { describeEnd, type Run } from './run.ts';
+import { describeEnd, hasReportOfTests, type Run } from './run.ts';
 
 export function outcomeOfRun(run: Run): RunOutcome {
   const { failure } = run;
   const output = printedTexts(run).flatMap(printedLines);
-  return { output, ending: endingOf(run), error: failure?.error ?? null, signature: failure?.signature ?? null };
+  return {
+    output,
+    ending: endingOf(run),
+    error: failure?.error ?? null,
+    signature: failure?.signature ?? null,
+    hasTestReport: hasReportOfTests(run.output),
+  };
 }
 
 function endingOf({ ended, deadlock, failure, isLeftWaiting }: Run): Ending {

@@ -10,6 +10,8 @@ export interface RunOutcome {
   readonly error: string | null;
   /** Tells one failure from another, whose errors may differ in details. */
   readonly signature: string | null;
+  /** Whether the output has the report of a test runner, with its durations. */
+  readonly hasTestReport: boolean;
 }
 
 export interface SeenOutcome<AnyRun> extends RunOutcome {
@@ -31,10 +33,15 @@ export class Outcomes<AnyRun> {
   readonly #byOrder = new Map<string, number>();
   #runs = 0;
   #hasOrderWithTwoOutputs = false;
+  #hasTestReport = false;
 
   constructor(outcomeOf: (run: AnyRun) => RunOutcome, maxKeptRuns: number = Number.POSITIVE_INFINITY) {
     this.#outcomeOf = outcomeOf;
     this.#maxKeptRuns = maxKeptRuns;
+  }
+
+  get hasTestReport(): boolean {
+    return this.#hasTestReport;
   }
 
   get size(): number {
@@ -43,7 +50,8 @@ export class Outcomes<AnyRun> {
 
   /** Whether the output differs from run to run, as it does with times or ids. */
   get isVarying(): boolean {
-    return this.#hasOrderWithTwoOutputs || (this.#runs >= varying.runs && this.#seen.size >= varying.share * this.#runs);
+    if (this.#hasTestReport || this.#hasOrderWithTwoOutputs) return true;
+    return this.#runs >= varying.runs && this.#seen.size >= varying.share * this.#runs;
   }
 
   add(run: AnyRun): void {
@@ -52,6 +60,7 @@ export class Outcomes<AnyRun> {
     const known = this.#seen.get(key) ?? { ...outcome, runs: 0, run: this.size < this.#maxKeptRuns ? run : null };
     this.#seen.set(key, { ...known, runs: known.runs + 1 });
     this.#runs++;
+    this.#hasTestReport ||= outcome.hasTestReport;
   }
 
   /** Two runs with one order show whether the order alone decides what is printed. */

@@ -45,7 +45,7 @@ const maxErrorLength = 200;
 const maxDiffLines = 20;
 
 /** Whether a test runner has printed its report, with the durations of the tests. */
-export function hasReportOfTests({ output }: Run): boolean {
+export function hasReportOfTests(output: string): boolean {
   return linesOf(output).some((line) => summaryLine.test(line));
 }
 

@@ -2,7 +2,7 @@
 
 import { AllOrders, type ChoosingRunner } from '../../explore/orders/allOrders.ts';
 import { explainOrder } from '../../explore/orders/explainOrder.ts';
-import { hasReportOfTests, orderOf } from '../../explore/run.ts';
+import { orderOf } from '../../explore/run.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
@@ -22,7 +22,7 @@ export async function exploreAllOrders(request: ExploreRequest, installation: In
   try {
     await unlessCanceled(search.explore(), request.signal);
     const doubts = [...search.doubts, ...command.limits.doubts];
-    const isOutputVarying = search.runs.some(hasReportOfTests);
+    const isOutputVarying = search.outcomes.hasTestReport;
     const seen = isOutputVarying ? search.outcomes.listEndings() : search.outcomes.list();
     const outcomes = reportOutcomes(seen, outcomeFilesOf(search.usualErrors, session));
     const durationMs = performance.now() - startMs;

@@ -2,6 +2,7 @@
 
 import type { Ending } from '../../model/schedule/report.ts';
 import { printedLines, type RunOutcome } from '../outcomes.ts';
+import { hasReportOfTests } from '../run.ts';
 import { signatureOf } from './compareRuns.ts';
 import type { ClusterRun } from './simulation.ts';
 import { distinctNames, headlineOf } from './tellFailure.ts';
@@ -13,7 +14,13 @@ export function outcomeOfCluster(run: ClusterRun): RunOutcome {
   const output = [...outputs]
     .toSorted(([a], [b]) => a.id.localeCompare(b.id, 'en'))
     .flatMap(([node, text]) => printedLines(node === thrower ? withoutCrashReport(text) : text).map((line) => `${nameOf(node)} | ${line}`));
-  return { output, ending: endingOf(run), error: failure && headlineOf(failure), signature: failure && signatureOf(run) };
+  return {
+    output,
+    ending: endingOf(run),
+    error: failure && headlineOf(failure),
+    signature: failure && signatureOf(run),
+    hasTestReport: [...outputs.values()].some(hasReportOfTests),
+  };
 }
 
 /** The report has paths that differ from run to run. It starts with a place, the text of that line, and a caret below it. */

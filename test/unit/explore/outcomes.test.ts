@@ -40,6 +40,10 @@ it('takes the output for varying if nearly every run has its own', () => {
   expect(outcomeLines({ isOutputVarying: true, outcomes: [] })).toEqual([{ text: expect.stringContaining('differs in nearly every run') }]);
 });
 
+it('takes the report of a test runner for varying, also in a short search', () => {
+  expect(outcomesOf([runOf('✔ adds (2.1ms)\nℹ pass 1\n')]).isVarying).toBe(true);
+});
+
 it('takes the output for varying if one order prints two things', () => {
   const outcomes = new Outcomes(outcomeOfRun);
   outcomes.compareWithSameOrder(runOf('1 ms'), 'one');
