@@ -529,6 +529,10 @@ const rows = {
   childOfOtherRun: { pid: 'number' },
   /** The `return` at the site has a promise or a thenable. `first` to `last` were created while it was computed; `first` is 0 if none was. */
   thenableReturned: { first: 'promise', last: 'promise' },
+  /** The thread has loaded an addon that imports a function to create sockets. `name`: its package, or else its file. */
+  addonWithSockets: { name: 'text' },
+  /** The response of HTTP or gRPC that this thread has sent at `sentNs` has no content. */
+  emptyAnswer: { sentNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
