@@ -1,8 +1,10 @@
-// The scheduler's preload: takes over the event loop of a thread when its user code starts.
+// The scheduler's preload: takes over the event loop of a thread when its user code starts, or prepares it for `explore --duplicate`.
 
-import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
+import { attempt } from '../model/attempt.ts';
 import {
   contractFileName,
   type SchedulerContract,
@@ -12,10 +14,14 @@ import {
   unsupportedFileName,
 } from '../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
+import { type DuplicationContract, refusalsFileName } from '../model/schedule/trials.ts';
 import { isInPackage } from '../model/userCode.ts';
-import { watchTool } from './children/watchTool.ts';
+import { watchTool, withoutCaches } from './children/watchTool.ts';
 import { Clocks } from './clocks.ts';
+import { startDuplicating } from './duplicates/startDuplicating.ts';
+import { guardNetwork } from './guard/guardNetwork.ts';
 import { type Internals, loadInternals } from './internals.ts';
+import { openLimitLog } from './limitLog.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { addEvaluatedFile } from './lockstep/loadedCode.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
@@ -24,14 +30,43 @@ import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';
-import { startScheduling, type Thread } from './startScheduling.ts';
+import { startScheduling, type Thread, watchFilesAndChildren } from './startScheduling.ts';
 import { openThreadLog, threadName } from './threadLog.ts';
+
+type Run = Pick<Thread, 'folder' | 'contract' | 'inheritance' | 'internals' | 'project'>;
 
 const folder = process.env[schedulerVariable];
 const membership = isInternalThread ? undefined : findMembership();
 if (membership !== undefined) joinCluster(membership);
 // A process can outlive its run.
-else if (folder !== undefined && !isInternalThread && !onlyStartsTests() && existsSync(join(folder, contractFileName))) prepare(folder);
+else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) joinRun(folder);
+
+function joinRun(folder: string): void {
+  const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
+  if (contract.duplication !== undefined) confine(folder, contract.duplication);
+  if (onlyStartsTests()) return;
+  const internals = loadInternalsOrExit(folder);
+  const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
+  const run = { folder, contract, inheritance, internals, project: new Project(contract.root) };
+  if (contract.duplication === undefined) prepareScheduling(run);
+  else prepareDuplicating(run);
+}
+
+function confine(folder: string, { allowedHosts }: DuplicationContract): void {
+  const file = join(folder, refusalsFileName);
+  // The process can outlive its run.
+  guardNetwork(allowedHosts, (host, port) => attempt(() => appendFileSync(file, `${JSON.stringify({ host, port })}\n`)));
+}
+
+function prepareDuplicating(run: Run): void {
+  const { internals, folder } = run;
+  const isOfUser = !isTool(run.project, false) || process.env[startedByUserVariable] !== undefined;
+  // A test runner loads the user's code into its own processes, so their servers count too.
+  watchServers(internals, folder, () => true);
+  watchFilesAndChildren(run, withoutCaches(openLimitLog(internals, folder)), () => isOfUser, undefined);
+  startDuplicating(internals);
+  syncBuiltinESMExports();
+}
 
 /** A tracer loads this file first, and starts it when its own hooks are in place. */
 function joinCluster(own: Membership): void {
@@ -59,10 +94,8 @@ function joinCluster(own: Membership): void {
   else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => start(link) });
 }
 
-function prepare(folder: string): void {
-  const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
-  const internals = loadInternalsOrExit(folder);
-  const project = new Project(contract.root);
+function prepareScheduling(run: Run): void {
+  const { folder, contract, inheritance, internals, project } = run;
   const parent = takeParent();
   const isInTool = isTool(project, parent !== undefined);
   let isStarted = false;
@@ -79,12 +112,11 @@ function prepare(folder: string): void {
     if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
-  const { scheduler, folders } = contract;
-  const inheritance = { scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
+  const { folders } = contract;
   const isStartedByUser = process.env[startedByUserVariable] !== undefined;
   watchServers(internals, folder, () => isStarted || isStartedByUser);
   if (isInTool && folders) watchTool(internals, { ...inheritance, folder, folders }, () => isStarted);
-  const thread: Thread = { folder, contract, inheritance, internals, project, parent, clocks: new Clocks(internals), scripts };
+  const thread: Thread = { ...run, parent, clocks: new Clocks(internals), scripts };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
 }

@@ -30,6 +30,7 @@ import { createDateReader, createMonotonicLogger } from './readings.ts';
 import type { Scripts } from './scripts.ts';
 import { CommandOrder } from './servers/commandOrder.ts';
 import { HeldWrites } from './servers/heldWrites.ts';
+import { type ConnectionParts, limitWait, scheduleCommands } from './servers/scheduledCommands.ts';
 import { Turns } from './servers/turns.ts';
 import { Sites } from './sites.ts';
 import { Callbacks } from './sources/callbacks.ts';
@@ -82,8 +83,9 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
 
   const resources = new Resources(parts, sites);
   const sockets = new Sockets(internals, operations, resources);
-  const writes = createHeldWrites(thread, { ...parts, sites, log }, replay, recorded);
-  if (recorded === undefined || recorded.turns !== undefined) writes.install(resources);
+  const writes = new HeldWrites(internals);
+  const connectionParts = withCommandOrder(thread, { ...parts, sites, log }, replay, recorded);
+  if (recorded === undefined || recorded.turns !== undefined) scheduleCommands(writes, resources, connectionParts);
   if (replay === undefined) watchSocketUses(resources, steps);
   if (replay === undefined && contract.usesSourceMaps) logAwaitingLines(resources, sites, log);
   holdUserBuffers(internals, resources, () => {
@@ -133,7 +135,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
       const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
       if (wait !== undefined) return wait;
       sockets.findExternal();
-      return poolWait.decide() ?? writes.limitWait((replay ?? chosenOrder ?? phases).decide(hasWaited));
+      return poolWait.decide() ?? limitWait(writes, (replay ?? chosenOrder ?? phases).decide(hasWaited));
     },
     resumeImmediates: timers.runImmediates,
     afterStep() {
@@ -142,20 +144,20 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   });
 }
 
-function createHeldWrites(
+function withCommandOrder(
   { internals, folder, contract }: Thread,
   parts: LoopParts & { readonly sites: Sites; readonly log: ThreadLog },
   replay: Replay | undefined,
   recorded: ThreadSchedule | undefined,
-): HeldWrites {
+): ConnectionParts {
   const turns = new Turns(internals, folder);
   const isDebugged = contract.debuggedThread !== null;
   const order = new CommandOrder({ turns, plan: contract.plan, log: parts.log, isDebugged, replay, recorded: recorded?.turns });
-  return new HeldWrites(internals, { ...parts, turns, order });
+  return { ...parts, turns, order };
 }
 
-function watchFilesAndChildren(
-  { internals, contract, inheritance }: Thread,
+export function watchFilesAndChildren(
+  { internals, contract, inheritance }: Pick<Thread, 'internals' | 'contract' | 'inheritance'>,
   logLimit: LogLimit,
   actsForUser: () => boolean,
   accesses: Accesses | undefined,

@@ -3,6 +3,7 @@
 export const exploreHelp = `Usage: trace-concurrency explore [options] program [args…]
        trace-concurrency explore [options] -- command [args…]
        trace-concurrency explore --all program [args…]
+       trace-concurrency explore --duplicate [--allow HOST]… -- command
        trace-concurrency explore --faults all [--start COMMAND]… [client]
 
 Runs a test or program many times, each time with its timers and I/O callbacks
@@ -47,6 +48,24 @@ Options (must come before the program)
   --markdown     Print Markdown, for CI or a coding agent
   --progress     Print the progress to stderr, even if that is not a terminal
   --node PATH    Use this Node.js, as for "run"
+
+With --duplicate, the command runs once, and its HTTP servers get each request
+that may write three times: twice at once, and then once more. A route has a
+race if the two at once end worse. This repeats real actions, such as payments.
+Use it with your tests, or use a server by hand and press Ctrl+C.
+
+  trace-concurrency explore --duplicate -- npm test
+
+  --allow HOST   Let the program reach this host. It can be given several
+                 times. By default, it reaches only this machine
+  --ask          Start only after "y" on the standard input
+  --out FILE     Write the trace to FILE
+  --timeout 5m   End the program after this time
+  --fail-on doubt
+                 Also exit with code 1 if a route that may write was not checked
+
+It also takes --reset, --in-place, --start, --json, --markdown and --node. It
+exits with code 1 if it has found a race, whatever the command's own code is.
 
 With --faults, all nodes of a cluster run in lockstep on a simulated network,
 and each run has other faults. The report has the faults that a failure needs.

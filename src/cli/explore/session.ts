@@ -6,7 +6,7 @@ import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { errorLine, failureToSave, linesOf, type Run } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
-import { prepareSchedulePath, saveFailure } from '../../host/explore/savedFailure.ts';
+import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { LimitListener } from '../../host/explore/seenLimits.ts';
 import type { ServerListener } from '../../host/explore/seenServers.ts';
@@ -55,7 +55,7 @@ export const keptOutput = 8000;
 
 /** Dispose of its command at the end. @throws HostError */
 export function openSession(request: ExploreRequest, { preload, scheduler }: Installation): Session {
-  const path = prepareSchedulePath(request.cwd, request.out, request.command[0]);
+  const path = prepareOutputPath('schedule', request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
   command.limitMs = request.limitMs ?? firstLimitMs;
   return { command, deadlocks: new Deadlocks(command), path, request };

@@ -13,6 +13,7 @@ import { exitAfterOutput } from '../arguments/invariantsOption.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
+import { exploreDuplicates } from '../explore/duplicates/exploreDuplicates.ts';
 import { createGrowingText, explorationMarkdown } from '../explore/explorationText.ts';
 import { exploreAllOrders } from '../explore/exploreAllOrders.ts';
 import { exploreCommand } from '../explore/exploreCommand.ts';
@@ -32,6 +33,8 @@ export const exploreSubcommand: Subcommand = {
   help: exploreHelp,
   options: {
     all: 'flag',
+    duplicate: 'flag',
+    allow: 'list',
     runs: 'value',
     for: 'value',
     seed: 'value',
@@ -58,6 +61,8 @@ const clearLine = '\r\u001b[K';
 async function explore(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { flags } = parsed;
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
+  if (flags.has('duplicate')) return exploreDuplicates(parsed, installation);
+  if (parsed.lists?.has('allow')) throw new UsageError('--allow needs --duplicate');
   let lastProgress: ExplorationProgress = { phase: 'exploring', runs: 0, maxRuns: null };
   const request = {
     ...readRequest(parsed),

@@ -28,15 +28,16 @@ import { valueOrNull } from '../valueOrNull.ts';
 type Unsaved<File> = Omit<File, 'version' | 'runId'>;
 
 const maxFileBytes = 200e6;
+const extensions = { schedule: scheduleExtension as string, trace: '.ctrace' as string };
 
 /** Creates the folder of the file, so that a wrong path does not cost a whole exploration. @throws HostError OUTPUT_UNWRITABLE */
-export function prepareSchedulePath(cwd: string, out: string | undefined, program: string): string {
+export function prepareOutputPath(kind: keyof typeof extensions, cwd: string, out: string | undefined, program: string): string {
   // The file is written much later, so its absence does not show that no other search has chosen the name.
-  const name = `${traceNameOf(program, new Date())}-${randomBytes(3).toString('hex')}${scheduleExtension}`;
+  const name = `${traceNameOf(program, new Date())}-${randomBytes(3).toString('hex')}${extensions[kind]}`;
   const path = out === undefined ? join(cwd, tracesFolderName, name) : resolve(cwd, out);
   return reportAsUnwritable(path, () => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
-    checkSameKind(path, 'schedule');
+    checkSameKind(path, kind);
     if (out === undefined) makeTracesFolder(dirname(path));
     else createFolders(dirname(path));
     return path;

@@ -7,6 +7,7 @@ import { withPreload } from '../../model/contract/nodeOptions.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
+import { type DuplicationContract, type RefusedConnection, refusalsFileName } from '../../model/schedule/trials.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import type { OutputListener } from '../launch/captureOutput.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
@@ -17,13 +18,13 @@ import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { runLimited } from './runLimited.ts';
-import { prepareLogs, readLogs } from './runLogs.ts';
+import { prepareLogs, readLogs, readSharedLog } from './runLogs.ts';
 import { runReset } from './runReset.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { SeenServers, type ServerListener } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
-interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced'>> {
+interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'duplication'>> {
   readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
@@ -41,6 +42,8 @@ export class ScheduledCommand {
   /** Of all runs that have ended. */
   readonly limits: SeenLimits;
   readonly servers: SeenServers;
+  /** The connections that the guard of {@link duplicate} has refused. Each thread lists its own. */
+  readonly refused: RefusedConnection[] = [];
   readonly #request: CommandRequest;
   readonly #slots: Slots;
   /** The real paths of the folders to which the tracer writes. */
@@ -85,6 +88,11 @@ export class ScheduledCommand {
     const trace = this.newTracePath();
     await this.replay(schedule, { trace, marks, isPaced: false, usesSourceMaps: false });
     return trace;
+  }
+
+  /** Records one run in the file `trace`, in which servers get copies of their requests. That file is also written if the signal aborts. */
+  duplicate(duplication: DuplicationContract, trace: string, onOutput: (text: string) => void): Promise<ScheduledRun> {
+    return this.#start({ seed: 0, delays: {} }, [], { duplication, trace, onOutput });
   }
 
   /** A path for a trace that is deleted with the copies. */
@@ -142,6 +150,7 @@ export class ScheduledCommand {
           debuggedThread,
           debuggedRoot,
           marks,
+          duplication: options.duplication,
           ...watched,
         },
         recorded,
@@ -169,6 +178,7 @@ export class ScheduledCommand {
     } finally {
       this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));
       this.servers.addRun(slot.logs);
+      this.refused.push(...readSharedLog<RefusedConnection>(join(slot.logs, refusalsFileName)));
       // A debugger has helper processes among them.
       if (debuggedThread === null) killLeftovers(slot.logs);
     }

@@ -15,6 +15,7 @@ import { commandRoles, commandSteps, services } from '../kinds/serviceKinds.ts';
 import { fileModes, holderKinds, snapshotOutcomes, thingKinds, thingSteps } from '../kinds/thingKinds.ts';
 import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
+import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
 import { annotationSteps, deliveryWays } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
@@ -533,6 +534,14 @@ const rows = {
   addonWithSockets: { name: 'text' },
   /** The response of HTTP or gRPC that this thread has sent at `sentNs` has no content. */
   emptyAnswer: { sentNs: 'time' },
+  /** See `TrialMessage`. `requestNs`: the arrival of its request, or 0. `route`: only if that request has no activity. */
+  trialStep: {
+    step: trialSteps as typeof trialSteps,
+    trial: 'text',
+    copy: copyNames as typeof copyNames,
+    requestNs: 'time',
+    route: 'text',
+  },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

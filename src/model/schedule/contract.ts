@@ -3,6 +3,7 @@
 import type { Choice, ChoicePlan, Footprint } from './choices.ts';
 import type { WritableFolders } from './lockstep.ts';
 import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
+import type { DuplicationContract } from './trials.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -51,6 +52,8 @@ export interface SchedulerContract {
   /** If it is set, the threads log their writes to real files. */
   readonly folders?: WritableFolders;
   readonly plan: Plan;
+  /** If it is set, nothing is scheduled, and servers get copies of their requests. Only `explore --duplicate` sets it. */
+  readonly duplication?: DuplicationContract | undefined;
   /** Whether the logs have the lines of the original sources, which slows down `await`. */
   readonly usesSourceMaps: boolean;
   /** Whether waiting takes real time, so that a timeline shows it. */

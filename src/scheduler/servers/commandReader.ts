@@ -2,6 +2,7 @@
 
 import type { CommandRole } from '../../model/kinds/serviceKinds.ts';
 import type { Effect, SentCommand } from '../../model/schedule/servers.ts';
+import { safeMethods } from '../../model/schedule/trials.ts';
 import { type Decoder, type Statement, textOf, unnamed } from '../../tracer/features/services/decoder.ts';
 import { isPostgresNegotiation } from '../../tracer/features/services/postgres.ts';
 import { type Protocol, protocolOf } from '../../tracer/features/services/protocols.ts';
@@ -20,8 +21,6 @@ const effects: Readonly<Record<CommandRole, Effect>> = {
   other: 'unknown',
 };
 
-/** RFC 9110, section 9.2.1. */
-const safeMethods: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE'];
 const requestLine = /^([A-Z-]{3,12}) \S+ HTTP\/1\.[01]\r\n/;
 /** Node's own limit for the head of a request. */
 const maxLineBytes = 16_384;

@@ -2,13 +2,10 @@
 
 import { intercept } from '../../tracer/base/patch.ts';
 import { isPostgresNegotiation } from '../../tracer/features/services/postgres.ts';
-import { protocolOf } from '../../tracer/features/services/protocols.ts';
+import { type Protocol, protocolOf } from '../../tracer/features/services/protocols.ts';
 import { findOwner } from '../findOwner.ts';
 import type { Internals, Method, Methods } from '../internals.ts';
-import type { Decision } from '../loop/decision.ts';
-import type { Operation } from '../operations.ts';
-import type { Resources } from '../sources/resources.ts';
-import { type ConnectionParts, HeldConnection } from './heldConnection.ts';
+import { HeldConnection, type Holder } from './heldConnection.ts';
 
 interface StreamBinding {
   readonly WriteWrap: new () => object;
@@ -31,11 +28,15 @@ const writes: Readonly<Record<string, (data: unknown, areBuffers: unknown) => Bu
   },
 };
 
-/** Nothing wakes a thread when the turn of another one ends. */
-const pollMs = 1;
+/** Says which connections are held, and by whom. */
+export interface Holders {
+  /** Is asked until the first bytes show the protocol. */
+  mayHold(handle: object): boolean;
+  /** It must pass all bytes that the connection reads to `onRead`. */
+  open(handle: object, protocol: Protocol, onRead: (bytes: Buffer) => void): Holder;
+}
 
 export class HeldWrites {
-  readonly #parts: ConnectionParts;
   readonly #streams: StreamBinding;
   readonly #stream: Methods;
   readonly #writeBuffer: Method;
@@ -44,18 +45,21 @@ export class HeldWrites {
   readonly #examined = new WeakSet<object>();
   #awaitsExit = false;
 
-  constructor({ binding }: Internals, parts: ConnectionParts) {
-    this.#parts = parts;
+  constructor({ binding }: Internals) {
     this.#streams = binding('stream_wrap') as unknown as StreamBinding;
     this.#stream = (binding('tcp_wrap').TCP as Methods).prototype as Methods;
     this.#writeBuffer = this.#stream.writeBuffer as Method;
   }
 
-  install(resources: Resources): void {
+  get isHolding(): boolean {
+    return [...this.#connections.values()].some(({ holder }) => holder.isHolding);
+  }
+
+  install(holders: Holders): void {
     for (const [name, copy] of Object.entries(writes))
       intercept(findOwner(this.#stream, name)!, name, (write, handle, args) => {
-        const socket = resources.get(handle)?.operation;
-        const isKept = socket !== undefined && this.#mayHold(handle, socket) && this.#write(handle, socket, copy(args[1], args[2]));
+        const mayHold = this.#examined.has(handle) ? this.#connections.has(handle) : holders.mayHold(handle);
+        const isKept = mayHold && this.#write(handle, holders, copy(args[1], args[2]));
         return isKept ? 0 : Reflect.apply(write, handle, args);
       });
     for (const name of ['shutdown', 'close', 'reset'])
@@ -65,20 +69,8 @@ export class HeldWrites {
       });
   }
 
-  /** Shortens a wait while a command is held. */
-  limitWait(decision: Decision): Decision {
-    if (decision.kind === 'run' || ![...this.#connections.values()].some(({ isHolding }) => isHolding)) return decision;
-    return { kind: 'wait', ms: Math.min(decision.ms, pollMs), keepsRunning: true };
-  }
-
-  #mayHold(handle: object, { server, client, isExternal, site }: Operation): boolean {
-    if (this.#examined.has(handle)) return this.#connections.has(handle);
-    const hasDialed = server !== undefined && client === undefined;
-    return hasDialed && isExternal === true && !site.isBackground;
-  }
-
-  #write(handle: object, socket: Operation, chunks: Buffer[]): boolean {
-    if (!this.#examined.has(handle)) this.#examine(handle, socket, Buffer.concat(chunks));
+  #write(handle: object, holders: Holders, chunks: Buffer[]): boolean {
+    if (!this.#examined.has(handle)) this.#examine(handle, holders, Buffer.concat(chunks));
     if (!this.#connections.get(handle)?.write(chunks)) return false;
     const { streamBaseState, kBytesWritten, kLastWriteWasAsync } = this.#streams;
     streamBaseState[kBytesWritten] = chunks.reduce((sum, { length }) => sum + length, 0);
@@ -86,12 +78,14 @@ export class HeldWrites {
     return true;
   }
 
-  #examine(handle: object, socket: Operation, bytes: Buffer): void {
+  #examine(handle: object, holders: Holders, bytes: Buffer): void {
     if (bytes.length === 0 || isPostgresNegotiation(bytes, bytes.length)) return;
     this.#examined.add(handle);
     const protocol = protocolOf(bytes, bytes.length);
     if (protocol === undefined) return;
-    this.#connections.set(handle, new HeldConnection(this.#parts, socket, protocol, (held) => this.#send(handle, held)));
+    const holder = holders.open(handle, protocol, (read) => connection.read(read));
+    const connection: HeldConnection = new HeldConnection(protocol, holder, (held) => this.#send(handle, held));
+    this.#connections.set(handle, connection);
     if (this.#awaitsExit) return;
     this.#awaitsExit = true;
     process.prependListener('exit', () => {

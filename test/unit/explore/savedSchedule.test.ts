@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { prepareSchedulePath, readSchedule, saveFailure } from '../../../src/host/explore/savedFailure.ts';
+import { prepareOutputPath, readSchedule, saveFailure } from '../../../src/host/explore/savedFailure.ts';
 import { makeFolder } from '../cli/commandLine.ts';
 
 it.each([
@@ -26,5 +26,5 @@ it('two searches that start in the same second get different files', () => {
   vi.setSystemTime(0);
   onTestFinished(() => void vi.useRealTimers());
   const cwd = makeFolder();
-  expect(prepareSchedulePath(cwd, undefined, 'app.js')).not.toBe(prepareSchedulePath(cwd, undefined, 'app.js'));
+  expect(prepareOutputPath('schedule', cwd, undefined, 'app.js')).not.toBe(prepareOutputPath(cwd, undefined, 'app.js'));
 });

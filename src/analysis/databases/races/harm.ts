@@ -232,7 +232,7 @@ function isSameNumber({ read, write, other }: Contest, { column }: Use): boolean
 }
 
 /** Whether a write has another effect if it is made twice. Redis is left out, because a cache counts its misses there. */
-function addsUp(write: RowAccess): boolean {
+export function addsUp(write: RowAccess): boolean {
   return write.command.service !== 'Redis' && (write.statement.verb === 'insert' || hasIncrement(write));
 }
 

@@ -53,4 +53,6 @@ export interface RowRace {
   /** Whether the accesses are about the same rows. `presumed`: see `presumedRows.ts`. */
   readonly rows: 'same' | 'presumed' | 'perhaps';
   readonly presumedLevel: IsolationLevel | undefined;
+  /** Set if no cycle has shown its harm, but the outcomes of `explore --duplicate` have. */
+  readonly isFromTrial?: true;
 }

@@ -1,15 +1,13 @@
 // The rule `close-waits`: a server can't finish closing, because a request to it never ends.
 
-import { countBefore } from '../../../model/columns/binarySearch.ts';
 import type { Observation } from '../../../model/facts/observations.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
-import { runOf } from '../../../model/trace/runs.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOutcomes } from '../../../model/vocabulary.ts';
-import { activitiesOf } from '../../activities/taskActivities.ts';
+import { findArrivedRequest } from '../../activities/arrivedRequest.ts';
 import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
 import { findingId } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
@@ -42,9 +40,7 @@ export const closeWaits: Rule = {
 function requestHolding(trace: Trace, { task, timeNs, requestNs }: Observation<'serverClosing'>): SpanIndex {
   const { spans, tasks } = trace;
   const thread = tasks.thread[task];
-  const own = activitiesOf(trace)[thread];
-  // The tracer reads the clock again for the record of a request.
-  const request = own[countBefore(own.length, (at) => spans.startNs.at(own[at]) < requestNs - runOf(trace, thread).clockErrorNs)] ?? -1;
+  const request = findArrivedRequest(trace, thread, requestNs);
   const isOpen = activityOutcomes[spans.outcome[request]] === 'unfinished' && !(spans.endNs.at(request) < seenUntil(trace, thread));
   return isOpen && !trace.threads[thread].isFinished && isOverdue(trace, thread, timeNs) ? request : -1;
 }

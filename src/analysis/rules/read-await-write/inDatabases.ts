@@ -11,13 +11,15 @@ import { type ExpiredLock, findExpiredLocks } from '../../databases/locks/expire
 import { accessIn, mostSpecificCall } from '../../databases/races/accessIn.ts';
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
-import { findRowRaces, isWarning } from '../../databases/races/findRowRaces.ts';
+import { isWarning } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Access } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
+import { judgedRacesOf } from '../../trials/trialRaces.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
+import { messageOfTrial } from './trialTexts.ts';
 import { isOnlyNoted, noteUncheckedCommands, noteUnrecordedDrivers } from './uncheckedCommands.ts';
 
 const overlapLabels = {
@@ -30,7 +32,7 @@ export function racesInDatabases(trace: Trace): readonly Race[] {
   if (trace.commands === undefined) return [];
   noteUncheckedCommands(trace);
   const expired = findExpiredLocks(trace).map((each) => describeExpiredLock(trace, each));
-  const inRows = findRowRaces(trace).filter((race) => !isOnlyNoted(race));
+  const inRows = judgedRacesOf(trace).filter((race) => !isOnlyNoted(race));
   const races = [...expired, ...withLinesOfAlike(trace, inRows)];
   const omittedFromNs = observationsOf(trace, 'commandsOmitted').reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
   if (omittedFromNs < Infinity) noteCutSearch(trace, 'commands of databases');
@@ -81,7 +83,7 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
   return {
     severity: isWarning(race) ? 'warning' : 'information',
-    message: messageOf(trace, race, isCauseOfFailure),
+    message: messageOfTrial(trace, race) ?? messageOf(trace, race, isCauseOfFailure),
     suggestion: adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
     subject: read.statement.table,

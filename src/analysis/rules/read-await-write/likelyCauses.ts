@@ -4,11 +4,11 @@ import { translatableText } from '../../../model/texts/translatableText.ts';
 import { threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { hasStartedBoth, isOfTest, isWithinUnit } from '../../databases/races/failedUnits.ts';
-import { findRowRaces } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { isAssertion } from '../../failures/assertions.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { isSameLine } from '../../races/raceFindings.ts';
+import { judgedRacesOf } from '../../trials/trialRaces.ts';
 import { describeKind } from './databaseTexts.ts';
 import { describeRowRace } from './inDatabases.ts';
 
@@ -19,7 +19,7 @@ const maxRaces = 1000;
 export function withLikelyCauses(trace: Trace, findings: readonly Finding[]): readonly Finding[] {
   const reported = findings.filter(({ rule, location }) => rule === 'read-await-write' && location !== null);
   if (trace.commands === undefined || reported.length === 0) return findings;
-  const races = findRowRaces(trace).slice(0, maxRaces);
+  const races = judgedRacesOf(trace).slice(0, maxRaces);
   const causes = new Set<Finding>();
   const explained = findings.map((finding) => {
     for (const race of finding.severity === 'information' ? [] : races) {

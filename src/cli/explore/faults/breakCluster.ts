@@ -9,7 +9,7 @@ import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
-import { passingPathOf, prepareSchedulePath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
+import { passingPathOf, prepareOutputPath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
@@ -42,7 +42,7 @@ const keptOutput = 8000;
 /** If it is canceled, returns what is known by then. @throws HostError, UsageError, NotSimulatedError */
 export async function breakCluster(request: BreakRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
-  const path = prepareSchedulePath(request.cwd, request.out, 'cluster');
+  const path = prepareOutputPath('schedule', request.cwd, request.out, 'cluster');
   const { preload, scheduler } = installation;
   const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
   try {

@@ -8,7 +8,7 @@ import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import type { SimulatedNode } from '../../../explore/cluster/stage.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { isSavedAs } from '../../../explore/savedErrors.ts';
-import { findExploredCommand, prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
+import { findExploredCommand, prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import type { CommandRequest } from '../../../host/explore/slots.ts';
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
 import { UsageError } from '../../../host/options/usageError.ts';
@@ -42,7 +42,7 @@ export async function replayCluster(parsed: ParsedOptions, file: ClusterSchedule
     names: file.names,
     limitMs: readMs(parsed, 'timeout') ?? (isDebugged ? null : defaultLimitMs),
   });
-  const path = out === undefined ? undefined : prepareSchedulePath(process.cwd(), out, 'cluster');
+  const path = out === undefined ? undefined : prepareOutputPath('schedule', process.cwd(), out, 'cluster');
   const print = times === null && !isJson ? createPrinter(session) : undefined;
   const debugged = isDebugged ? { node: file.node, onOutput: (text: string) => void process.stderr.write(text) } : undefined;
   const options = { trace: trace && resolve(trace), isExplained: true, onOutput: print, debugged };

@@ -5,7 +5,7 @@ import { doubtsOf } from '../../../explore/cluster/doubts.ts';
 import { type ClusterRun, Simulation } from '../../../explore/cluster/simulation.ts';
 import { StepByStep } from '../../../explore/cluster/stepByStep.ts';
 import { distinctNames, tellFailure } from '../../../explore/cluster/tellFailure.ts';
-import { prepareSchedulePath } from '../../../host/explore/savedFailure.ts';
+import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import { quoteForShell } from '../../../host/system/quoteForShell.ts';
 import { runFolderOf } from '../../../host/traces/traceOnDisk.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
@@ -30,7 +30,7 @@ export async function stepCluster(
   { preload, scheduler }: Installation,
   isJson: boolean,
 ): Promise<{ readonly hasFailed: boolean; readonly hasDoubt: boolean }> {
-  const path = prepareSchedulePath(request.cwd, request.out, 'steps');
+  const path = prepareOutputPath('schedule', request.cwd, request.out, 'steps');
   const trace = `${path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path}.ctrace`;
   const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
   const print = (report: StepReport): void =>

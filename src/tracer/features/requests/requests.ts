@@ -13,6 +13,7 @@ import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';
 import { traceIdOf } from './traceContext.ts';
+import { recordTrials } from './trials.ts';
 
 /** A request over the budget is recorded after all if it takes longer than this, or fails. */
 const slowNs = 100e6;
@@ -26,6 +27,7 @@ export const serverRequests: Feature = {
   level: 'watch',
   start(tracer) {
     const requests = new Requests(tracer);
+    recordTrials(tracer.recorder);
     return {
       requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
       responseSent: (exchange) => requests.finish(exchange),

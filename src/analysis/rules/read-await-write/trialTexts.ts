@@ -1,0 +1,46 @@
+// The sentences for a race that two copies of one request have had, with their outcomes as the evidence.
+
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { statementName } from '../../databases/describeCommands.ts';
+import type { RowRace } from '../../databases/races/rowRace.ts';
+import type { Harm } from '../../trials/findHarm.ts';
+import { judgementsOf } from '../../trials/judgeTrial.ts';
+import { trialOf } from '../../trials/trialRaces.ts';
+import type { Trial } from '../../trials/trials.ts';
+import { describeKind } from './databaseTexts.ts';
+
+/** Undefined unless a trial has shown the harm of this race. */
+export function messageOfTrial(trace: Trace, race: RowRace): TranslatableText | undefined {
+  const trial = trialOf(trace, race);
+  const judgement = trial && judgementsOf(trace).get(trial);
+  if (judgement?.verdict !== 'race') return undefined;
+  const { harm } = judgement;
+  const route = trace.strings[trace.spans.name[trial!.first.requests[0]]];
+  const cause = race.isFromTrial && harm.kind !== 'lostUpdate' ? describeCause(trace, harm) : describeKind(trace, race);
+  return translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial!, harm), cause);
+}
+
+function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {
+  const atOnce = [first.status, second.status].sort((a, b) => a - b);
+  const statuses = [...atOnce, repetition.status].map(String);
+  if (kind === 'failed' || kind === 'acceptedTwice') return translatableText('At once: {0} and {1}. Afterwards: {2}.', ...statuses);
+  if (kind === 'lostUpdate')
+    return translatableText('At once: {0} and {1}, the same value twice. Afterwards: {2}, another value.', ...statuses);
+
+  const addsTwoRows = write.statement.verb === 'insert' && write.content.count + otherWrite.content.count === 2;
+  const isRefusedLater = repetition.status >= 400;
+  if (addsTwoRows && isRefusedLater) return translatableText('At once: {0} and {1}, two rows. Afterwards: {2}.', ...statuses);
+  if (addsTwoRows) return translatableText('At once: {0} and {1}, two rows. Afterwards: {2}, no new row.', ...statuses);
+  return translatableText('At once: {0} and {1}, two changes. Afterwards: {2}, no such change.', ...statuses);
+}
+
+function describeCause(trace: Trace, { read, write }: Harm): TranslatableText {
+  const last = statementName(trace, write.command);
+  if (read === undefined) return translatableText('The request that failed came as far as {0}.', last);
+  return translatableText(
+    'Both requests passed {0} before either had written, and went on to {1}.',
+    statementName(trace, read.command),
+    last,
+  );
+}

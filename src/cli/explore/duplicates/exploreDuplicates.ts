@@ -1,0 +1,82 @@
+// `explore --duplicate`: says what it will do, runs the experiment, and prints its report.
+
+import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
+import { quoteForShell } from '../../../host/system/quoteForShell.ts';
+import { hasUncheckedWrites } from '../../../model/schedule/duplicationReport.ts';
+import { duplicationDetails, duplicationHeadline } from '../../../report/duplicateSearch.ts';
+import type { Paragraph } from '../../../report/reportLines.ts';
+import { readProgramOrCluster } from '../../arguments/readProgram.ts';
+import { findingLines } from '../../check/findingLines.ts';
+import { exitCodes } from '../../exitCodes.ts';
+import type { Installation } from '../../installation.ts';
+import { joinBlocks } from '../../output/markdownText.ts';
+import { linesAsMarkdown, linesAsText } from '../../output/renderLines.ts';
+import { printableJson } from '../../terminal/printable.ts';
+import { showPath, styleFor } from '../../terminal/style.ts';
+import { printNotice } from '../../terminal/warnings.ts';
+import { watchCancelation } from '../cancelation.ts';
+import { readMs, readReset } from '../optionValues.ts';
+import { readsYes } from '../question.ts';
+import { readAllowedHosts, refuseOtherOptions } from './options.ts';
+import { type DuplicationResult, runDuplicated } from './runDuplicated.ts';
+
+export async function exploreDuplicates(parsed: ParsedOptions, installation: Installation): Promise<void> {
+  const { flags, values } = parsed;
+  refuseOtherOptions(parsed);
+  const limitMs = readMs(parsed, 'timeout');
+  const request = {
+    ...readProgramOrCluster(parsed),
+    allowedHosts: readAllowedHosts(parsed),
+    isInPlace: flags.has('in-place'),
+    reset: readReset(parsed),
+    out: values.get('out'),
+    onOutput: (text: string) => void process.stderr.write(text),
+  };
+
+  const canceled = await watchCancelation();
+  announce(request.allowedHosts);
+  if (flags.has('ask')) printNotice('Start the run? (y/n)');
+  const isAgreed = !flags.has('ask') || (await readsYes(canceled));
+  const signal = limitMs === null ? canceled : AbortSignal.any([canceled, AbortSignal.timeout(Math.ceil(limitMs))]);
+  const result = isAgreed ? await runDuplicated({ ...request, signal }, installation) : null;
+  if (result === null) {
+    process.exitCode = exitCodes.canceled;
+    return;
+  }
+
+  const format = flags.has('json') ? printableJson : flags.has('markdown') ? asMarkdown : asText;
+  process.stdout.write(`${format(result)}\n`);
+  process.exitCode = exitCodeOf(result, values.has('fail-on'));
+}
+
+function announce(allowedHosts: readonly string[]): void {
+  const reach = ['this machine', ...allowedHosts].join(', ');
+  printNotice('Each request that may write is sent three times, which repeats real actions such as payments and mails.');
+  printNotice(`Node.js can reach only ${reach}. That does not stop addons, other programs, or a tunnel to another machine.`);
+}
+
+function exitCodeOf(result: DuplicationResult, failsOnDoubt: boolean): number {
+  if (result.findings.length > 0) return exitCodes.commandFailed;
+  if (result.isCanceled) return exitCodes.canceled;
+  const hasCheckedRoute = result.routes.some(({ verdict }) => verdict !== 'not checked');
+  const hasDoubt = !hasCheckedRoute || hasUncheckedWrites(result) || result.refused.length > 0;
+  return failsOnDoubt && hasDoubt ? exitCodes.commandFailed : 0;
+}
+
+function asText(result: DuplicationResult): string {
+  const style = styleFor(process.stdout);
+  const headline = linesAsText([[duplicationHeadline(result, result.findings.length)]], style);
+  const findings = findingLines(result.findings, style).map((lines) => lines.join('\n'));
+  return `\n${joinBlocks(headline, ...findings, linesAsText([...duplicationDetails(result), nextSteps(result)], style))}`;
+}
+
+function asMarkdown(result: DuplicationResult): string {
+  const findings: Paragraph = result.findings.map(({ message, place }) => ({ text: message, place, kind: 'item' }));
+  return linesAsMarkdown([[duplicationHeadline(result, findings.length)], findings, ...duplicationDetails(result), nextSteps(result)]);
+}
+
+function nextSteps({ trace, firstFinding }: DuplicationResult): Paragraph {
+  const path = quoteForShell(showPath(trace));
+  if (firstFinding === null) return [{ text: 'Trace:', code: path }];
+  return [{ text: 'See the order of the statements:', code: `trace-concurrency steps ${path} --finding ${firstFinding}` }];
+}

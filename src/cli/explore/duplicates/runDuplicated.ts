@@ -1,0 +1,66 @@
+// Runs a command once with copies of its requests, and judges the trace.
+
+import { judgeRoutes } from '../../../analysis/trials/routeVerdicts.ts';
+import { HostError } from '../../../host/errors.ts';
+import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
+import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
+import type { CommandRequest } from '../../../host/explore/slots.ts';
+import { replayRun } from '../../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
+import { fileVersion } from '../../../host/traces/tracePath.ts';
+import type { DuplicationReport } from '../../../model/schedule/duplicationReport.ts';
+import type { DuplicationContract } from '../../../model/schedule/trials.ts';
+import { endOfRun, maxLoadedRecords } from '../../../model/trace/excerpt.ts';
+import { createCheckReport, type ReportedFinding } from '../../check/checkReport.ts';
+import type { Installation } from '../../installation.ts';
+import { unlessCanceled } from '../cancelation.ts';
+
+export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, DuplicationContract {
+  readonly out: string | undefined;
+  readonly onOutput: (text: string) => void;
+}
+
+export interface DuplicationResult extends DuplicationReport {
+  /** The warnings of the rule `read-await-write`. The copies provoke failures, so the other rules would mislead. */
+  readonly findings: readonly ReportedFinding[];
+  /** The number of the first one among all findings of the trace, for `steps --finding`; null if there is none. */
+  readonly firstFinding: number | null;
+}
+
+/** Null if the signal has aborted before the program started. @throws HostError, also if the program has ended without a request */
+export async function runDuplicated(request: DuplicationRequest, { preload, scheduler }: Installation): Promise<DuplicationResult | null> {
+  const { cwd, signal, allowedHosts, onOutput } = request;
+  const path = prepareOutputPath('trace', cwd, request.out, request.command[0]);
+  const versionBefore = fileVersion(path);
+  const command = new ScheduledCommand({ ...request, preload, scheduler });
+  const run = await unlessCanceled(command.duplicate({ allowedHosts }, path, onOutput), signal).finally(() => command.dispose());
+  if (fileVersion(path) === versionBefore) {
+    if (run === null) return null;
+    throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected the trace of the run, but it could not be written`);
+  }
+
+  const recorded = readRecordedRun(path);
+  const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
+  const routes = judgeRoutes(trace);
+  const refused = [...new Map(command.refused.map((each) => [`${each.host} ${each.port}`, each])).values()];
+  if (routes.length === 0 && run !== null && refused.length === 0) {
+    const problem = `expected the command to start an HTTP server in Node.js that gets a request, but it ended (${run.ended}) without one`;
+    throw new HostError('INPUT_MISSING', `${problem}; a server that runs already is not reached, so start it with --start`);
+  }
+
+  const { findings, missing } = createCheckReport(trace, recorded.damage, { isBrief: true });
+  const races = findings.filter(({ rule, severity }) => rule === 'read-await-write' && severity !== 'information');
+  return {
+    version: 1,
+    findings: races,
+    firstFinding: races.length === 0 ? null : findings.indexOf(races[0]!) + 1,
+    routes,
+    refused,
+    servers: command.servers.all,
+    hasReset: request.reset !== undefined,
+    doubts: command.limits.doubts,
+    missing,
+    isCanceled: run === null,
+    trace: path,
+  };
+}

@@ -1,0 +1,93 @@
+// The result of `explore --duplicate`, apart from its findings. It is also the format of `--json`, so fields may only be added.
+
+import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
+import type { OutsideServer } from './servers.ts';
+import type { RefusedConnection } from './trials.ts';
+
+interface Reason {
+  readonly text: string;
+  /** Whether it is a sign of a race, so that the route is not "the same" even if another request to it was. */
+  readonly outweighsSame: boolean;
+  /** False if the route has nothing that the experiment could test. */
+  readonly isDoubt: boolean;
+}
+
+export type UncheckedReason =
+  | 'unexplained'
+  | 'calledTwice'
+  | 'disturbed'
+  | 'unknownStatement'
+  | 'lateWork'
+  | 'noOverlap'
+  | 'stream'
+  | 'unanswered'
+  | 'upload'
+  | 'tls'
+  | 'http2'
+  | 'busy'
+  | 'cut'
+  | 'noChange'
+  | 'writingGet'
+  | 'onlyCalled'
+  | 'onlyReads';
+
+const sign = ({ english }: TranslatableText): Reason => ({ text: english, outweighsSame: true, isDoubt: true });
+const obstacle = ({ english }: TranslatableText): Reason => ({ text: english, outweighsSame: false, isDoubt: true });
+const needless = ({ english }: TranslatableText): Reason => ({ text: english, outweighsSame: false, isDoubt: false });
+
+/** The most telling first. */
+export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
+  unexplained: sign(
+    translatableText('Two at once ended worse, but no read of a database explains it. The cause can be a race in memory, or a rate limit.'),
+  ),
+  calledTwice: sign(translatableText('Two at once both called another server, and the repetition did not. Check whether that does harm.')),
+  disturbed: sign(translatableText('Two at once ended worse, but other work changed the same rows meanwhile.')),
+  unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request has sent it.')),
+  lateWork: obstacle(translatableText('The request goes on writing long after its answer.')),
+  noOverlap: obstacle(
+    translatableText(
+      'The two requests did not overlap. A lock can be the reason, but the statements of SQLite and those within TLS can’t be held to test that.',
+    ),
+  ),
+  stream: obstacle(translatableText('The answer is a stream, or larger than 4 MB.')),
+  unanswered: obstacle(translatableText('A request had no answer after 10 seconds.')),
+  upload: obstacle(translatableText('The upload is a stream, or larger than 16 MB. It was sent once.')),
+  tls: obstacle(translatableText('Requests with TLS are sent once. Serve plain HTTP for this run.')),
+  http2: obstacle(translatableText('Requests with HTTP/2 are sent once.')),
+  busy: obstacle(translatableText('It came during the trial of another request, and was sent once.')),
+  cut: obstacle(translatableText('The trace does not have all three requests, for example because the program ended.')),
+  noChange: obstacle(
+    translatableText('It changed nothing in a recorded database. State in memory, files and other services is not compared.'),
+  ),
+  writingGet: obstacle(translatableText('It writes to a database, but requests with this method are sent once.')),
+  onlyCalled: needless(translatableText('Only the copies of other requests called it.')),
+  onlyReads: needless(translatableText('Requests with this method only read, and are sent once.')),
+};
+
+export interface RouteVerdict {
+  /** `POST /articles/:slug/favorite` */
+  readonly name: string;
+  readonly verdict: 'race' | 'same' | 'not checked';
+  /** Both are set if it was not checked. */
+  readonly reason?: string;
+  readonly reasonCode?: UncheckedReason;
+}
+
+export interface DuplicationReport {
+  readonly version: 1;
+  readonly routes: readonly RouteVerdict[];
+  readonly refused: readonly RefusedConnection[];
+  readonly servers: readonly OutsideServer[];
+  readonly hasReset: boolean;
+  /** What the run has done beyond the reach of its copy and its guard. */
+  readonly doubts: readonly TranslatableText[];
+  /** What is missing from the trace, as in `check --json`. */
+  readonly missing: readonly string[];
+  /** Whether a signal or the time limit has ended the program. */
+  readonly isCanceled: boolean;
+  readonly trace: string;
+}
+
+export function hasUncheckedWrites({ routes }: Pick<DuplicationReport, 'routes'>): boolean {
+  return routes.some(({ reasonCode }) => reasonCode !== undefined && uncheckedReasons[reasonCode].isDoubt);
+}

@@ -1,0 +1,64 @@
+// The contract of `explore --duplicate` between the launcher, the scheduler and the tracer.
+//
+// A trial is what happens to one request that may write. The server gets three copies in its place: `first` and `second` at once, and
+// the `repetition` when both have ended. The scheduler publishes each step of a trial, and the tracer records it.
+
+export interface DuplicationContract {
+  /** The hosts that the program may reach, apart from this machine. */
+  readonly allowedHosts: readonly string[];
+}
+
+/** The position is the code in files, so only append. The same holds for the steps. */
+export const copyNames = ['first', 'second', 'repetition'] as const;
+export type CopyName = (typeof copyNames)[number];
+
+/**
+ * - `relayed`: the client's own request, which the server never sees.
+ * - `copy`: a copy has arrived.
+ * - `nested`: a request has arrived that a copy has sent.
+ * - `called`: a copy has sent a request that may write.
+ * - `waited`: while a write was held, the other copy has not gone on.
+ * - `completed`: all copies are answered.
+ * - The others say why a request was not copied, or why its trial was given up.
+ */
+export const trialSteps = [
+  'relayed',
+  'copy',
+  'nested',
+  'called',
+  'waited',
+  'completed',
+  'tls',
+  'http2',
+  'upload',
+  'busy',
+  'stream',
+  'unanswered',
+] as const;
+export type TrialStep = (typeof trialSteps)[number];
+
+/** The name of the diagnostics channel for a {@link TrialMessage}. */
+export const trialChannel = 'trace-concurrency:trial';
+
+export interface TrialMessage {
+  readonly step: TrialStep;
+  /** Unique within the run; empty if the request has no trial. */
+  readonly trial: string;
+  readonly copy?: CopyName;
+  /** The `ServerResponse` of a request that has just arrived. */
+  readonly response?: object;
+  /** Of a request with HTTP/2, which has no activity in the trace. */
+  readonly target?: { readonly method: string; readonly url: string };
+}
+
+/** RFC 9110, section 9.2.1. */
+export const safeMethods: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE'];
+
+/** All threads append to this file in the folder of the logs. Each line is a {@link RefusedConnection} as JSON. */
+export const refusalsFileName = 'refused.jsonl';
+
+export interface RefusedConnection {
+  readonly host: string;
+  /** Null if the name was not even looked up. */
+  readonly port: number | null;
+}

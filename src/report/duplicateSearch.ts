@@ -1,0 +1,50 @@
+// The report of `explore --duplicate`, as lines.
+
+import { type DuplicationReport, type RouteVerdict, uncheckedReasons } from '../model/schedule/duplicationReport.ts';
+import type { RefusedConnection } from '../model/schedule/trials.ts';
+import { formatCount } from '../text/format.ts';
+import { reword, t } from '../text/translate.ts';
+import { serverLines } from './outsideServers.ts';
+import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
+
+/** Comes before the findings. `raceCount`: how many of them there are. */
+export function duplicationHeadline({ routes }: DuplicationReport, raceCount: number): Line {
+  const countOf = (verdict: RouteVerdict['verdict']): number => routes.filter((route) => route.verdict === verdict).length;
+  const uncheckedCount = routes.filter(({ reasonCode }) => reasonCode !== undefined && uncheckedReasons[reasonCode].isDoubt).length;
+  const counts = [countOf('race'), countOf('same'), uncheckedCount].map(formatCount);
+  const summary = t('Routes that may write: {0} with a race, {1} the same, {2} not checked.', ...counts);
+  if (raceCount > 0) return { text: `${t('Found a race.')} ${summary}`, emphasis: 'bad' };
+  if (countOf('same') === 0) return { text: `${t('No route was checked.')} ${summary}`, emphasis: 'bad' };
+  if (uncheckedCount > 0) return { text: `${t('No race in the checked routes.')} ${summary}`, emphasis: 'heading' };
+  return { text: `${t('No race between equal requests.')} ${summary}`, emphasis: 'good' };
+}
+
+/** Come after the findings. */
+export function duplicationDetails(report: DuplicationReport): readonly Paragraph[] {
+  const groups = Map.groupBy(report.routes, ({ verdict, reasonCode }) => reasonCode ?? verdict);
+  const list = (key: string, text: string): Paragraph => {
+    const routes = groups.get(key as RouteVerdict['verdict']) ?? [];
+    return routes.length === 0 ? [] : [{ text }, ...routes.map(({ name }): Line => ({ text: name, kind: 'item' }))];
+  };
+  return [
+    list('race', t('With a race:')),
+    list('same', t('The same at once as one after the other. That says nothing about two different requests:')),
+    ...Object.entries(uncheckedReasons).map(([code, { text }]) => list(code, t('Not checked. {0}', t(text)))),
+    refusalLines(report.refused),
+    [...serverLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text: reword(text) }))],
+    [{ text: t('Requests were repeated, so the results of tests mean nothing in this run.') }],
+  ];
+}
+
+function refusalLines(refused: readonly RefusedConnection[]): Paragraph {
+  if (refused.length === 0) return [];
+  const text = t('Connections to other machines were refused, so their requests may have ended early.');
+  const nameOf = ({ host, port }: RefusedConnection): string => {
+    if (port === null) return host;
+    return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+  };
+  return [
+    { text: `${text} To let the program reach a host, add --allow HOST:`, editorText: text, emphasis: 'bad' },
+    ...refused.map((each): Line => ({ text: nameOf(each), kind: 'item' })),
+  ];
+}

@@ -1,0 +1,88 @@
+// One copy of a request, as its sender sees it. Its answer is kept, and can be passed on to the real client.
+
+import http, { type ClientRequest, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { pipeline } from 'node:stream';
+import { after } from './realTimers.ts';
+
+/** `stream`: the answer has started, but is too large or too slow to be kept. `unanswered`: it has not started in time. */
+export type Ending = 'completed' | 'stream' | 'unanswered';
+
+// Captured at startup, because a library for mocks replaces it.
+const { request: sendRequest } = http;
+
+const maxKeptBytes = 4 << 20;
+const maxBodyMs = 1000;
+const maxAnswerMs = 10_000;
+/** These are about one connection. RFC 9110, section 7.6.1. */
+const connectionHeaders: readonly string[] = ['connection', 'keep-alive', 'transfer-encoding', 'expect'];
+
+export class SentCopy {
+  /** Write the body to it. */
+  readonly request: ClientRequest;
+  readonly ending: Promise<Ending>;
+  /** Resolves when the answer has started, or the server has closed the connection without one. */
+  readonly started: Promise<void>;
+  #answer: IncomingMessage | undefined;
+  readonly #chunks: Buffer[] = [];
+
+  constructor({ method, url, rawHeaders, headers }: IncomingMessage, socket: Socket) {
+    const isChunked = headers['transfer-encoding'] !== undefined;
+    const framing = isChunked ? ['Transfer-Encoding', 'chunked'] : [];
+    this.request = sendRequest({
+      method,
+      path: url,
+      headers: [...withoutConnectionHeaders(rawHeaders), ...framing, 'Connection', 'close'],
+      createConnection: () => socket,
+      maxHeaderSize: maxKeptBytes,
+    });
+    this.started = new Promise((resolve) => this.request.once('response', () => resolve()).on('error', () => resolve()));
+    this.ending = new Promise((resolve) => this.#keepAnswer(resolve));
+  }
+
+  /** Infinite without an answer. */
+  get status(): number {
+    return this.#answer?.statusCode ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Call this once it has `started`. A connection that the server has cut is cut for the client too. */
+  relayTo(response: ServerResponse): void {
+    const answer = this.#answer;
+    if (answer === undefined) return void response.destroy();
+    answer.removeAllListeners('data');
+    response.writeHead(answer.statusCode!, answer.statusMessage, withoutConnectionHeaders(answer.rawHeaders));
+    const kept = Buffer.concat(this.#chunks);
+    if (answer.readableEnded) return void response.end(kept);
+    response.flushHeaders();
+    response.write(kept);
+    pipeline(answer, response, () => {});
+  }
+
+  #keepAnswer(onEnding: (ending: Ending) => void): void {
+    let cancelTimer = after(maxAnswerMs, () => onEnding('unanswered'));
+    this.request.once('close', () => {
+      cancelTimer();
+      onEnding('completed');
+    });
+    this.request.once('response', (answer) => {
+      this.#answer = answer;
+      cancelTimer();
+      cancelTimer = after(maxBodyMs, () => onEnding('stream'));
+      let bytes = 0;
+      answer.on('error', () => {});
+      answer.on('data', (chunk: Buffer) => {
+        this.#chunks.push(chunk);
+        bytes += chunk.length;
+        if (bytes <= maxKeptBytes) return;
+        answer.pause();
+        onEnding('stream');
+      });
+    });
+  }
+}
+
+/** Both lists have a name and its value in turn. */
+function withoutConnectionHeaders(rawHeaders: readonly string[]): string[] {
+  const isKept = (_text: string, at: number): boolean => !connectionHeaders.includes(rawHeaders[at - (at % 2)]!.toLowerCase());
+  return rawHeaders.filter(isKept);
+}

@@ -1,0 +1,133 @@
+// Runs the trial of one request, and gives its client one answer.
+//
+//     client ── POST /members ──┬─ first        201
+//                               ├─ second       201     at once
+//                               └─ repetition   409     when both have ended
+//            ←───── 201 ────────┘
+//
+// The client gets the most successful answer. Of equal ones it gets the last, because a token in an earlier one may be revoked by now.
+
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import type { CopyName } from '../../model/schedule/trials.ts';
+import { publish } from './copyContext.ts';
+import type { Entrance } from './entrance.ts';
+import type { Meeting } from './meeting.ts';
+import { after } from './realTimers.ts';
+import { type Ending, SentCopy } from './sentCopy.ts';
+
+export interface Exchange {
+  readonly server: Server;
+  readonly request: IncomingMessage;
+  readonly response: ServerResponse;
+}
+
+export const maxUploadBytes: number = 16 << 20;
+/** A client can wait for the answer before it ends its body. */
+const maxUploadMs = 2000;
+
+export class Trial {
+  readonly #id: string;
+  readonly #exchange: Exchange;
+  readonly #entrance: Entrance;
+  readonly #meeting: Meeting;
+  /** The last one has the latest answer. */
+  readonly #copies = new Set<SentCopy>();
+  readonly #body: Buffer[] = [];
+
+  constructor(id: string, exchange: Exchange, entrance: Entrance, meeting: Meeting) {
+    this.#id = id;
+    this.#exchange = exchange;
+    this.#entrance = entrance;
+    this.#meeting = meeting;
+  }
+
+  /** Resolves when the next trial can start. The answer to the client can take longer. It never rejects. */
+  async run(): Promise<void> {
+    const { response } = this.#exchange;
+    publish({ step: 'relayed', trial: this.#id, response });
+    try {
+      const ending = (await this.#readBody()) ? await this.#sendThreeTimes() : await this.#passUploadOn();
+      publish({ step: ending, trial: this.#id });
+      this.#answerClient().catch(() => response.destroy());
+    } catch {
+      this.#meeting.close();
+      response.destroy();
+    }
+  }
+
+  /** Resolves to whether the body is whole. */
+  #readBody(): Promise<boolean> {
+    const { request } = this.#exchange;
+    return new Promise((resolve) => {
+      let bytes = 0;
+      const stop = (): void => {
+        cancelTimer();
+        request.off('data', keep).pause();
+        resolve(request.readableEnded);
+      };
+      const keep = (chunk: Buffer): void => {
+        this.#body.push(chunk);
+        bytes += chunk.length;
+        if (bytes > maxUploadBytes) stop();
+      };
+      const cancelTimer = after(maxUploadMs, stop);
+      request.on('data', keep).once('end', stop);
+    });
+  }
+
+  async #passUploadOn(): Promise<'upload'> {
+    const [{ request }] = (await this.#open(['first'])) as [SentCopy];
+    request.write(Buffer.concat(this.#body));
+    this.#exchange.request.pipe(request);
+    return 'upload';
+  }
+
+  async #sendThreeTimes(): Promise<Ending> {
+    const atOnce = await this.#open(['first', 'second']);
+    this.#meeting.open(this.#id);
+    const ending = await this.#send(atOnce);
+    this.#meeting.close();
+    return ending === 'completed' ? this.#send(await this.#open(['repetition'])) : ending;
+  }
+
+  async #open(names: readonly CopyName[]): Promise<readonly SentCopy[]> {
+    const { server, request } = this.#exchange;
+    const sockets = await Promise.all(names.map((copy) => this.#entrance.connect(server, request.socket, { trial: this.#id, copy })));
+    const copies = sockets.map((socket) => new SentCopy(request, socket));
+    for (const copy of copies) this.#copies.add(copy);
+    return copies;
+  }
+
+  async #send(copies: readonly SentCopy[]): Promise<Ending> {
+    const body = Buffer.concat(this.#body);
+    for (const { request } of copies) request.end(body);
+
+    const ending = await new Promise<Ending>((resolve) => {
+      const open = new Set(copies);
+      for (const copy of copies)
+        void copy.ending.then((own) => {
+          open.delete(copy);
+          this.#copies.delete(copy);
+          this.#copies.add(copy);
+          if (own !== 'completed' || open.size === 0) resolve(own);
+        });
+    });
+    if (ending === 'completed') await this.#meeting.whenQuiet();
+    return ending;
+  }
+
+  async #answerClient(): Promise<void> {
+    const { response } = this.#exchange;
+    const copies = [...this.#copies];
+    const hangUp = (): void => {
+      for (const { request } of copies) request.destroy();
+    };
+    if (response.destroyed) return hangUp();
+    response.once('close', hangUp);
+
+    await Promise.race(copies.map(({ started }) => started));
+    const chosen = copies.reduce((best, copy) => (copy.status <= best.status ? copy : best));
+    for (const copy of copies) if (copy !== chosen) copy.request.destroy();
+    chosen.relayTo(response);
+  }
+}
