@@ -260,6 +260,8 @@ export interface Overview {
   /** These two are traits of the run for `firstViewOf`. */
   readonly hasActivities?: true;
   readonly opensInMessages?: true;
+  /** Set if requests have written to a database, and no two of these have overlapped. The run then could not show their races. */
+  readonly hasSerialWrites?: true;
   /** Set if the program has declared `title`. `range`: the first call of the function on which it wants the timeline to open. */
   readonly declared?: { readonly command: string; readonly range: { readonly fromNs: Nanoseconds; readonly toNs: Nanoseconds } | null };
   /** Set if `title` names the tests of this command. */

@@ -17,7 +17,7 @@ import { codeOwners, tracerWorks } from '../kinds/timeKinds.ts';
 import { tracerLimits } from '../kinds/tracerLimits.ts';
 import { copyNames, trialSteps } from '../schedule/trials.ts';
 import type { SourceIndex, TaskIndex } from '../trace/indexes.ts';
-import { annotationSteps, deliveryWays } from '../trace/nodes.ts';
+import { annotationSteps, deliveryWays, spelledSteps } from '../trace/nodes.ts';
 import type { Nanoseconds } from '../units.ts';
 import { Fields, type Values } from './fields.ts';
 import { spotFields, valueShapes } from './spots.ts';
@@ -542,6 +542,12 @@ const rows = {
     requestNs: 'time',
     route: 'text',
   },
+  /** A state that the source spells. `owner`: its class, object or scope. `holder` counts the objects that have it. `text` is empty for null. */
+  spelledState: { step: spelledSteps as typeof spelledSteps, field: 'text', owner: 'text', holder: 'number', text: 'text' },
+  /** The names of the flags that a loaded file changes, and of the numbers that it counts up, with commas. */
+  changingData: { flags: 'text', counters: 'text' },
+  /** A message has had a flag or a small whole number in this field. The value is not recorded. */
+  messageData: { name: 'text', isFlag: 'flag' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -38,6 +38,13 @@ export const annotationSteps = [
 ] as const;
 export type AnnotationStep = (typeof annotationSteps)[number];
 
+/**
+ * What has happened to a state that the source spells. The position of a name is its code in files, so only append.
+ * `data`: it has had a value that the source does not spell, or too many holders. After that and after `tooFast`, it is not followed.
+ */
+export const spelledSteps = ['value', 'data', 'tooFast'] as const;
+export type SpelledStep = (typeof spelledSteps)[number];
+
 /** What a program has published on the channel `trace-concurrency`. */
 export interface Annotation {
   readonly step: Exclude<AnnotationStep, 'name' | 'malformed' | 'opening' | 'intended'>;
