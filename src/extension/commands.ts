@@ -6,6 +6,7 @@ import { pickCluster } from './clusters/pickCluster.ts';
 import type { CommandHandler } from './commandHandler.ts';
 import { compareCommands } from './compare/compareCommands.ts';
 import type { DebugRuns } from './debug/debugRuns.ts';
+import { duplicateCommands } from './duplicates/duplicateCommands.ts';
 import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
 import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
@@ -45,11 +46,13 @@ export function commandHandlers(
   const startChosen = async (program: Program | undefined): Promise<void> => program && startRun(program, dependencies);
   const { exploreProgram, ...ofSchedules } = exploreCommands(dependencies, timelines, debugRuns);
   const ofFaults = faultCommands(dependencies, timelines, debugRuns);
+  const { duplicateRequests, ...ofDuplicates } = duplicateCommands(dependencies, timelines);
   const searches: Searches = {
     schedulesOfTest: ofSchedules.makeTestFail,
     schedulesOfFile: ofSchedules.makeFileFail,
     schedulesOfProgram: exploreProgram,
     faults: ofFaults['breakCluster']!,
+    duplicateRequests,
   };
 
   return {
@@ -58,6 +61,7 @@ export function commandHandlers(
     pullFromStore: () => pullFromStore(context, dist),
     ...compareCommands(context, timelines, view),
     ...ofSchedules,
+    ...ofDuplicates,
     findFailure: (target, detail) => findFailure(searches, dependencies, target, detail),
     ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),

@@ -9,7 +9,10 @@ import { nameOfProject } from './project.ts';
 import type { ListedRun } from './readRun.ts';
 
 /** Keeps the files of two searches apart. */
-const randomPart = /-[\da-f]{6}(?=-(?:failing|passing)$)/;
+const randomPart = /-[\da-f]{6}(?=-(?:failing|passing|duplicated)$)/;
+
+/** Of the trace of a run whose requests were duplicated. */
+export const duplicatedEnding = '-duplicated.ctrace';
 
 export function nameOfProgram(program: Program): string {
   return withProject(nameOfProject(program), program.name);
@@ -21,12 +24,12 @@ export function nameOfRun(run: ListedRun, title?: string): string {
   const program = programOfRun(run);
   if (program === undefined || !/^\d{4}-\d\d-\d\dT/.test(name)) return name;
   const project = nameOfProject(program);
-  // The two runs of an exploration have the same command.
+  // The runs of a search have the same command.
   if (isOfSearch(run)) return withProject(project, name.replace(timePrefix, '').replace(randomPart, ''));
   const merged = run.manifest?.merged?.runs.map(({ manifest }) => manifest.command);
   return withProject(project, title ?? titleOfSeveral(program.args, merged) ?? program.name);
 }
 
 export function isOfSearch({ file }: ListedRun): boolean {
-  return /-(failing|passing)\.ctrace$/.test(file);
+  return /-(failing|passing)\.ctrace$/.test(file) || file.endsWith(duplicatedEnding);
 }

@@ -1,5 +1,6 @@
-// Finds the traits of a run from which its first view follows.
+// Finds the traits of a run from which its first view follows, and the searches that fit it.
 
+import { hasSerialWrites } from '../analysis/databases/races/serialWrites.ts';
 import { openingOf } from '../analysis/declared.ts';
 import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
@@ -7,10 +8,17 @@ import type { Trace } from '../model/trace/trace.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
 import { countActivities } from './table/tableSpans.ts';
 
-/** O(spans + messages). A program that has declared its view gets that one. */
-export const traitsOf: (trace: Trace) => Pick<Overview, 'hasActivities' | 'opensInMessages'> = oncePerTrace((trace) => {
+type Traits = Pick<Overview, 'hasActivities' | 'opensInMessages' | 'hasSerialWrites'>;
+
+/** O(spans + messages + commands). A program that has declared its view gets that one. */
+export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
   const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || hasRequestsFromOutside(trace));
-  return { ...(hasActivities && { hasActivities }), ...(opensInMessages(trace) && { opensInMessages: true }) };
+  const hasRequests = countActivities(trace.spans).request > 0;
+  return {
+    ...(hasActivities && { hasActivities }),
+    ...(opensInMessages(trace) && { opensInMessages: true }),
+    ...(hasRequests && hasSerialWrites(trace) && { hasSerialWrites: true }),
+  };
 });
 
 /** Whether a client that is not traced has sent one. A trace of another tool does not tell. */

@@ -127,7 +127,7 @@ export function columnOf({ aliases, isJoined }: Statement, name: string): string
   return aliases.get(name.toLowerCase()) ?? (isJoined ? '' : name.toLowerCase());
 }
 
-export function isWrite({ statement }: RowAccess): boolean {
+export function isWrite({ statement }: Pick<RowAccess, 'statement'>): boolean {
   return statement.verb !== 'read' && statement.verb !== 'lock';
 }
 

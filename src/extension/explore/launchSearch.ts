@@ -77,19 +77,32 @@ interface SearchRequest {
 /** One search runs at a time, because each uses all processors. */
 let isSearching = false;
 
-/** Resolves to null if nothing has run. @throws Error with the message of the command line */
-export async function launchSearch(
-  launcher: Launcher,
-  { runs, seed, args, firstMessage, onInterim, mayUseServers }: SearchRequest,
-): Promise<ExplorationReport | null> {
+/** Resolves to null, after a message, while another search runs. */
+export async function searchAlone<Report>(search: () => Thenable<Report | null>): Promise<Report | null> {
   if (isSearching) {
     void vscode.window.showInformationMessage(vscode.l10n.t('A search for a failure is already running.'));
     return null;
   }
+  isSearching = true;
+  try {
+    return await search();
+  } finally {
+    isSearching = false;
+  }
+}
+
+/** Resolves to null if nothing has run. @throws Error with the message of the command line */
+export function launchSearch(launcher: Launcher, request: SearchRequest): Promise<ExplorationReport | null> {
+  return searchAlone(() => searchWithProgress(launcher, request));
+}
+
+function searchWithProgress(
+  launcher: Launcher,
+  { runs, seed, args, firstMessage, onInterim, mayUseServers }: SearchRequest,
+): Thenable<ExplorationReport | null> {
   const limit = runs === null ? [] : ['--runs', String(runs)];
   const options = ['--progress', '--out', newPaths(launcher).schedule, ...limit, '--seed', String(seed)];
-  isSearching = true;
-  const search = withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
+  return withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
       const done = progress.phase === 'exploring' ? progress.runs : shownRuns;
@@ -103,7 +116,6 @@ export async function launchSearch(
     const answer = (isYes: boolean): boolean => command.child.stdin!.write(isYes ? 'y\n' : 'n\n');
     return readReport<ExplorationReport>(command, signal);
   });
-  return Promise.resolve(search).finally(() => (isSearching = false));
 }
 
 function progressText({ phase, runs, outcomes = 0 }: ExplorationProgress, maxRuns: number | null): string {

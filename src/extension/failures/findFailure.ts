@@ -1,4 +1,4 @@
-// The command Find a Failure: decides whether to search the schedules of a program, or the faults of a cluster.
+// The command Find a Failure: decides whether to search the schedules of a program or the faults of a cluster, or to duplicate requests.
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
@@ -28,7 +28,11 @@ export interface Searches {
   schedulesOfProgram(program: Program): Promise<void>;
   /** Without a run, the user picks the cluster. */
   faults(trace?: vscode.Uri): Promise<void>;
+  duplicateRequests(program: Program): Promise<void>;
 }
+
+/** `none`: the program is a server that does not end. */
+type UsualSearch = 'schedules' | 'faults' | 'none';
 
 /**
  * @param target - a run, a source file, a test, or `cluster`. Without one, the active editor or else the run in the panel
@@ -70,13 +74,39 @@ async function searchRun(searches: Searches, dependencies: RunDependencies, trac
   if (isSimulated(run.manifest!) || isWholeSystem(program)) return searches.faults(trace);
 
   const overview = await readOverview(dependencies.traces, trace);
-  const hasTests = (overview?.activities?.test ?? 0) > 0;
-  if (!hasTests && (hasNodes(overview) || hasInstances(program, dependencies))) return searches.faults(trace);
-  if (!hasTests && (await waitsForRequests(program, overview)))
-    return hasSavedCluster(program) ? searches.faults(trace) : explainServer(program);
+  const usual = await usualSearchOf(program, overview, dependencies);
+  const search = overview?.hasSerialWrites ? await offerDuplicates(usual) : usual;
+  if (search === undefined) return;
+  if (search === 'faults') return searches.faults(trace);
+  if (search === 'none') return explainServer(program);
 
   const confirmed = await programToRepeat(run);
-  if (confirmed !== null) await searches.schedulesOfProgram(confirmed);
+  if (confirmed === null) return;
+  await (search === 'duplicates' ? searches.duplicateRequests(confirmed) : searches.schedulesOfProgram(confirmed));
+}
+
+async function usualSearchOf(program: Program, overview: Overview | null, dependencies: RunDependencies): Promise<UsualSearch> {
+  const hasTests = (overview?.activities?.test ?? 0) > 0;
+  if (hasTests) return 'schedules';
+  if (hasNodes(overview) || hasInstances(program, dependencies)) return 'faults';
+  if (!(await waitsForRequests(program, overview))) return 'schedules';
+  return hasSavedCluster(program) ? 'faults' : 'none';
+}
+
+/** Resolves to undefined if the user cancels. Duplicating asks for itself before it starts. */
+async function offerDuplicates(usual: UsualSearch): Promise<UsualSearch | 'duplicates' | undefined> {
+  if (usual === 'none') return 'duplicates';
+  const duplicates = {
+    search: 'duplicates' as const,
+    label: vscode.l10n.t('Duplicate Requests…'),
+    detail: vscode.l10n.t('Sends each writing request twice at once, as a double click does'),
+  };
+  const other = {
+    search: usual,
+    label: usual === 'faults' ? vscode.l10n.t('Try Faults') : vscode.l10n.t('Try Other Orders of Timers and I/O'),
+  };
+  const placeHolder = vscode.l10n.t('Requests wrote to a database one after another, so this run could not show their races');
+  return (await vscode.window.showQuickPick([duplicates, other], { placeHolder }))?.search;
 }
 
 function hasNodes(overview: Overview | null): boolean {

@@ -38,7 +38,7 @@ function withEarlierRun(trace: vscode.Uri): { readonly earlier: ListedRun; reado
   return earlier === undefined ? null : { earlier, later };
 }
 
-/** Null for a run whose order or faults a search has chosen, because its findings say nothing about an edit. */
+/** Null for a run whose order, faults or requests a search has chosen, because its findings say nothing about an edit. */
 function identityOfPlainRun(run: ListedRun): string | null {
   const program = programOfRun(run);
   return program === undefined || isOfSearch(run) || isSimulated(run.manifest!) ? null : identityOf(program);

@@ -64,7 +64,7 @@ export async function startRun(program: Program, dependencies: RunDependencies, 
   if (node === null) return;
   if (replaced !== undefined) await endRuns([replaced]);
   // Another start can have waited for the same end. Nothing is awaited between the last check and the start of this copy.
-  do await endRuns(copiesOf(program, dependencies.activeRuns));
+  do await endCopies(program, dependencies.activeRuns);
   while (copiesOf(program, dependencies.activeRuns).length > 0);
 
   const file = tracePathInWorkspace(program, context);
@@ -85,6 +85,11 @@ export async function startRun(program: Program, dependencies: RunDependencies, 
   if (settings.openTimeline !== 'whileRunning') return;
   // Opened immediately, so that the view loads while the program starts. It waits for the first records.
   await openRunTimeline(activeRun, panel, !readsInput(program));
+}
+
+/** Stops the runs of a program, whose ports and files another copy may need. */
+export function endCopies(program: Program, activeRuns: ActiveRuns): Promise<void> {
+  return endRuns(copiesOf(program, activeRuns));
 }
 
 /** A process that was only attached to is never stopped. */

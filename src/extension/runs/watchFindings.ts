@@ -14,6 +14,8 @@ import { nameOfProgram } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { RunFindings } from './runFindings.ts';
 
+type WatchedRun = Pick<ActiveRun, 'program' | 'file' | 'isOver'> & Readonly<Record<'visible' | 'ended', Promise<unknown>>>;
+
 interface FindingsDependencies {
   readonly traces: OpenedTraces;
   readonly problems: Problems;
@@ -22,7 +24,7 @@ interface FindingsDependencies {
 
 /** Resolves to all findings when they are shown, and to none if there is no trace. Rejects if the trace can't be read. */
 export async function watchFindings(
-  activeRun: ActiveRun,
+  activeRun: WatchedRun,
   when: Settings['findings'],
   { traces, problems, runFindings }: FindingsDependencies,
 ): Promise<readonly Finding[]> {

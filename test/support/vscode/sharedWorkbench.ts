@@ -32,6 +32,7 @@ const resetCommands = [
   'traceConcurrency.closeComparison',
   'traceConcurrency.closeExploration',
   'traceConcurrency.closeFaults',
+  'traceConcurrency.closeDuplicates',
   'traceConcurrency.refreshRuns',
   'notifications.clearAll',
   'workbench.files.action.focusFilesExplorer',

@@ -32,6 +32,12 @@ it.each([
   expect(() => parseToolInput('record', json)).toThrow(message);
 });
 
+it('offers no way to duplicate requests, which repeats real actions', () => {
+  expect(JSON.stringify(agentTools)).not.toMatch(/duplicat/i);
+  for (const key of ['duplicate', 'allow'])
+    expect(() => parseToolInput('explore', `{"command":["app.js"],"${key}":true}`)).toThrow(`unknown parameter "${key}"`);
+});
+
 it('lists only the events that are neither before nor after an event', () => {
   const trace = traceFromText(`
     A: spawn(B)                    recv(m) here send(n)

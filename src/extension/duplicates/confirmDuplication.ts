@@ -1,0 +1,58 @@
+// Says what duplicating requests does, and asks. Neither the answer nor the allowed hosts are stored.
+
+import * as vscode from 'vscode';
+import { resetOptions } from '../explore/realServers.ts';
+import type { Program } from '../program.ts';
+import { nameOfProgram } from '../runName.ts';
+
+/** Resolves to the hosts that the program may reach, or to null if the user declines. */
+export async function confirmDuplication(program: Program, proposedHosts: readonly string[]): Promise<readonly string[] | null> {
+  const question = vscode.l10n.t('Run {0} and send each writing request three times?', nameOfProgram(program));
+  const start = vscode.l10n.t('Duplicate Requests');
+  const allow = vscode.l10n.t('Allow Hosts…');
+  for (let hosts = proposedHosts; ; hosts = (await enterHosts(hosts)) ?? hosts) {
+    const choice = await vscode.window.showWarningMessage(question, { modal: true, detail: consequencesOf(program, hosts) }, start, allow);
+    if (choice !== allow) return choice === start ? hosts : null;
+  }
+}
+
+function consequencesOf(program: Program, hosts: readonly string[]): string {
+  const hasReset = resetOptions(program).length > 0;
+  return [
+    vscode.l10n.t(
+      'The server gets each request that may write twice at once, and then once more. Real actions are repeated, such as payments and mails.',
+    ),
+    hasReset
+      ? vscode.l10n.t('Your reset command runs first. Nothing undoes the writes afterwards.')
+      : vscode.l10n.t('Nothing undoes the writes to your database.'),
+    hosts.length === 0
+      ? vscode.l10n.t('Node.js can reach only this machine.')
+      : vscode.l10n.t('Node.js can reach only this machine and these hosts: {0}.', hosts.join(', ')),
+    vscode.l10n.t(
+      'That limit does not hold for native addons, other programs, or anything on this machine that forwards, such as a tunnel to production.',
+    ),
+  ].join('\n\n');
+}
+
+/** Resolves to undefined if the user cancels. */
+async function enterHosts(hosts: readonly string[]): Promise<readonly string[] | undefined> {
+  const entered = await vscode.window.showInputBox({
+    prompt: vscode.l10n.t('Names or addresses that the program may reach, separated by commas. They get the repeated actions too.'),
+    value: hosts.join(', '),
+    ignoreFocusOut: true,
+    validateInput(text) {
+      const invalid = splitHosts(text).find((host) => !isHost(host));
+      return invalid && vscode.l10n.t('Expected a name or an address without a port, but found {0}.', JSON.stringify(invalid));
+    },
+  });
+  return entered === undefined ? undefined : splitHosts(entered);
+}
+
+function splitHosts(text: string): readonly string[] {
+  return text.split(/[\s,]+/).filter((host) => host !== '');
+}
+
+function isHost(text: string): boolean {
+  const isIpv6 = /^[\da-f:.]+$/i.test(text) && URL.canParse(`http://[${text}]`);
+  return isIpv6 || /^\w[\w.-]*$/.test(text);
+}
