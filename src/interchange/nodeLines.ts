@@ -2,7 +2,7 @@
 
 import { graphOf } from '../analysis/nodes/graphOf.ts';
 import { fateCode, pointCode } from '../analysis/nodes/nodeGraph.ts';
-import { constantNamesOf } from '../analysis/nodes/parseState.ts';
+import { constantNamesOf, sourceOfSpelled } from '../analysis/nodes/parseState.ts';
 import { parseValues } from '../model/trace/messageLabels.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { NdjsonText } from './ndjsonText.ts';
@@ -19,7 +19,8 @@ export function* nodeLines(trace: Trace, text: NdjsonText): Generator<string, vo
     if (points.kind[point] !== pointCode.state || points.detail[point] < 0) continue;
     const constants = constantNamesOf(states[points.detail[point]]);
     const named = constants === undefined ? '' : `,"names":${JSON.stringify(constants)}`;
-    yield `{"type":"state","node":${nodeId(points.node[point])},"event":${eventOf(point)},"values":${JSON.stringify(states[points.detail[point]])}${named}}\n`;
+    const spelled = sourceOfSpelled(states[points.detail[point]]) === undefined ? '' : ',"isSpelled":true';
+    yield `{"type":"state","node":${nodeId(points.node[point])},"event":${eventOf(point)},"values":${JSON.stringify(states[points.detail[point]])}${named}${spelled}}\n`;
   }
   for (let message = 0; message < messages.count; message++) {
     if (messages.row[message] >= 0) continue;

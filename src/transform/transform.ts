@@ -33,6 +33,7 @@ import { addContextProbes } from './sharedState/contextProbes.ts';
 import { findFlows } from './sharedState/flows.ts';
 import { StatementProbes } from './sharedState/statementProbes.ts';
 import { planStateProbes } from './state/followedState.ts';
+import { planSpelledStateProbes } from './state/spelledState.ts';
 import { findStreamStages } from './streamStages.ts';
 import { existsAtRuntime } from './structure.ts';
 import { isErased, type Node, type NodeOf } from './syntax.ts';
@@ -55,7 +56,7 @@ export { findModuleFacts } from './moduleFacts.ts';
  */
 export function transform(request: TransformRequest): Instrumentation | null {
   const probesAllFunctions = request.instances || request.recordsVariables || request.probesHandlers;
-  if (!probesAllFunctions && !needsTransform(request.source, request.typescript, request.stateFields)) return null;
+  if (!probesAllFunctions && !needsTransform(request.source, request.typescript, request.stateFields, request.findsStates)) return null;
   return withOptionalAnalyses((optional, failures) => {
     const program = parse(request.source, request.fileName, request.format);
     const edits = findEdits(program, request, optional);
@@ -113,6 +114,7 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   optional('the stored promises', () => planKeptPromiseProbes(walk));
   optional('the senders of messages', () => planLateSendProbes(walk));
   optional('the variables of --node-state', () => planStateProbes(stateFields, walk));
+  if (request.findsStates) optional('the states of nodes', () => planSpelledStateProbes(walk));
   walk.visit(program, program, moduleScope());
   endFrames?.();
   for (const alias of walk.aliases) desugarAlias(alias, walk);

@@ -2,9 +2,11 @@
 
 import { attempt } from '../../model/attempt.ts';
 import { parseCleanJson } from '../../model/texts/cleanText.ts';
+import type { SourceIndex } from '../../model/trace/indexes.ts';
 import { constantNamesKey, maxValueFields, type NodeState } from '../../model/trace/nodes.ts';
 
 const constantNames = new WeakMap<NodeState, NodeState>();
+const spelledSources = new WeakMap<NodeState, SourceIndex>();
 
 /** A trace is untrusted. The result is frozen, because the user's predicates get it. */
 export function parseState(json: string): NodeState {
@@ -21,6 +23,17 @@ export function parseState(json: string): NodeState {
 /** By field: the constant that its number stands for. Undefined if no field has one. */
 export function constantNamesOf(state: NodeState): NodeState | undefined {
   return constantNames.get(state);
+}
+
+/** Marks a state as one that the source spells. `source`: its assignment, or 0. */
+export function spelledStateOf(state: NodeState, source: SourceIndex): NodeState {
+  spelledSources.set(state, source);
+  return state;
+}
+
+/** Undefined unless the source spells the state. Any other one has an event with its line. */
+export function sourceOfSpelled(state: NodeState | undefined): SourceIndex | undefined {
+  return state && spelledSources.get(state);
 }
 
 export function shownState(state: NodeState): NodeState {

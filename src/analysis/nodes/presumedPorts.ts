@@ -17,9 +17,11 @@ export interface PresumedPorts {
   /** By message: the port for which each end acts; 0 if that is unknown. Only for the threads of `ports`. */
   readonly from: Int32Array;
   readonly to: Int32Array;
+  /** The port of the server for which a task works; 0 if that is unknown. */
+  portOfTask(task: TaskIndex): number;
 }
 
-type Ends = Pick<PresumedPorts, 'from' | 'to'>;
+type Ends = Pick<PresumedPorts, 'from' | 'to' | 'portOfTask'>;
 
 /** A program with fewer servers that it calls itself is an ordinary one. */
 const minPeers = 3;
@@ -29,8 +31,8 @@ export const presumedPortsOf: (trace: Trace) => PresumedPorts = oncePerTrace((tr
   const all = findPortsOfFaults(trace);
   const hit = [...all.keys()];
   const threads = new Set([...findCandidates(trace), ...hit]);
-  if (threads.size === 0) return { ports: new Map(), from: new Int32Array(), to: new Int32Array() };
-  const { from, to } = findEnds(trace, threads);
+  if (threads.size === 0) return { ports: new Map(), from: new Int32Array(), to: new Int32Array(), portOfTask: () => 0 };
+  const { from, to, portOfTask } = findEnds(trace, threads);
   const { count, send, receive } = trace.messages;
   const talkers = new Map<ThreadIndex, Set<number>>();
   for (let row = 0; row < count; row++) {
@@ -42,7 +44,7 @@ export const presumedPortsOf: (trace: Trace) => PresumedPorts = oncePerTrace((tr
         .add(to[row]);
   }
   const split = [...hit, ...[...talkers].flatMap(([thread, { size }]) => (size >= minPeers ? thread : []))];
-  return { ports: new Map(split.map((thread) => [thread, [...all.get(thread)!].sort((a, b) => a - b)])), from, to };
+  return { ports: new Map(split.map((thread) => [thread, [...all.get(thread)!].sort((a, b) => a - b)])), from, to, portOfTask };
 });
 
 /** A simulation treats these as nodes, although its faults may have kept them from talking. */
@@ -103,7 +105,8 @@ function findEnds(trace: Trace, threads: ReadonlySet<ThreadIndex>): Ends {
     }
   const owners = new Map<string, number>();
   const keyOf = (event: number, socket: number): string => `${threadOfEvent(trace, event)} ${socket}`;
-  const portAt = (event: number): number => portOfServer.get(servers[trace.events.task[event]]) ?? 0;
+  const portOfTask = (task: TaskIndex): number => portOfServer.get(servers[task]) ?? 0;
+  const portAt = (event: number): number => portOfTask(trace.events.task[event]);
   for (const { event, socket } of uses.sort((a, b) => a.event - b.event))
     if (!owners.get(keyOf(event, socket))) owners.set(keyOf(event, socket), portAt(event));
   for (const { row, event, socket, ports } of uses) {
@@ -116,5 +119,5 @@ function findEnds(trace: Trace, threads: ReadonlySet<ThreadIndex>): Ends {
   for (let row = 0; row < count; row++)
     if (send[row] >= 0 && sendSocket[row] === 0 && transport[row] === transportCode.tcp && threads.has(threadOfEvent(trace, send[row])))
       from[row] = portAt(send[row]);
-  return { from, to };
+  return { from, to, portOfTask };
 }

@@ -70,6 +70,8 @@ export interface TransformRequest {
   readonly isDebugged?: boolean;
   /** See `ChosenFields.stateFields`. */
   readonly stateFields?: readonly string[] | undefined;
+  /** Whether the states that the source spells get probes. */
+  readonly findsStates?: boolean | undefined;
   /** See `ChosenFields.instances`. With any, every function gets probes. */
   readonly instances?: readonly string[] | undefined;
   /** Whether the file gets the probes of `--variables`. */

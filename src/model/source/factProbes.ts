@@ -26,6 +26,9 @@ const dutyProbes = ['callbackSkipped', 'callbackCalled', 'flagLeft', 'flagTested
 const continuationProbes = ['continuationPassed', 'continuationCalled', 'stepCompleted'] as const;
 export type DutyProbe = (typeof dutyProbes | typeof continuationProbes)[number];
 
+/** See transform/state/spelledState.ts. */
+const spelledProbes = ['spelledAssigned', 'spelledConstant', 'spelledFile'] as const;
+
 export type FactProbe =
   | (typeof lockProbes | typeof obstacleProbes)[number]
   | DutyProbe
@@ -33,7 +36,8 @@ export type FactProbe =
   | 'stateAssigned'
   | 'stateConstant'
   | 'senderCalled'
-  | 'senderResumed';
+  | 'senderResumed'
+  | (typeof spelledProbes)[number];
 export const factProbes: readonly FactProbe[] = [
   ...lockProbes,
   ...obstacleProbes,
@@ -44,6 +48,7 @@ export const factProbes: readonly FactProbe[] = [
   'senderCalled',
   'senderResumed',
   ...continuationProbes,
+  ...spelledProbes,
 ];
 
 /**

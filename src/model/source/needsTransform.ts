@@ -50,10 +50,29 @@ export function mayHaveDecorators(source: string): boolean {
  * Returns false only if the transformer would leave the source unchanged. May return true for such a source too.
  * @param typescript - whether Node.js will strip the types, so that non-erasable syntax must be compiled first
  * @param stateFields - see `ChosenFields`. A file can replace a state without spelling any of its fields.
+ * @param findsStates - see `TransformRequest`
  */
-export function needsTransform(source: string, typescript: boolean, stateFields?: readonly string[]): boolean {
-  if (tasks.test(source) || stateFields?.length) return true;
+export function needsTransform(
+  source: string,
+  typescript: boolean,
+  stateFields?: readonly string[],
+  findsStates: boolean = false,
+): boolean {
+  if (tasks.test(source) || stateFields?.length || (findsStates && assignsSeveralConstants(source))) return true;
   return typescript && (notErasable.test(source) || mayHaveParameterProperties(source));
+}
+
+/** `.role = 'leader'` or `role = Role.Leader`, but no declaration. It starts with the sign, which is fast to find. */
+const constantAssigned = /=(?<=(?:^|[.#;{)])[ \t]{0,40}([\w$]{1,40}) ?=) ?(?:['"][A-Za-z]|(?:[\w$]+\.){0,3}[A-Z][\w$]*(?:\.\w+)?[;\r\n])/gm;
+
+function assignsSeveralConstants(source: string): boolean {
+  const names = new Set<string>();
+  constantAssigned.lastIndex = 0;
+  for (let match = constantAssigned.exec(source); match !== null; match = constantAssigned.exec(source)) {
+    if (names.has(match[1]!)) return true;
+    names.add(match[1]!);
+  }
+  return false;
 }
 
 function mayHaveParameterProperties(source: string): boolean {

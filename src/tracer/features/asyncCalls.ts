@@ -15,6 +15,7 @@ import { withLateSenders } from './messages/names/naming.ts';
 import { followState } from './nodes/followState.ts';
 import { annotationsOf } from './nodes/installAnnotations.ts';
 import type { StateSink } from './nodes/instanceStates.ts';
+import { spelledStatesOf } from './nodes/spelledStates.ts';
 import { createFullProbes } from './probes/fullProbes.ts';
 import { createLevelProbes } from './probes/levelProbes.ts';
 import { installProbes } from './probes/probes.ts';
@@ -41,6 +42,7 @@ export const asyncCalls: Feature = {
     installProbes({ ...(debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer)), G, H }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
+      checkpoint: () => spelledStatesOf(tracer)?.repeat(),
       statesRead: () => foreignTimers.record(),
       // A closer look that is due starts before the other features see the request.
       requestReceived: levels?.startRequest,
@@ -61,7 +63,9 @@ export const asyncCalls: Feature = {
 function createFactProbe(tracer: Tracer, ofLocks: LockProbe): LockProbe {
   const { contract, recorder, resources, link } = tracer;
   const facts = listenersOf(tracer).extendProbe(withLateSenders(withObstacles(ofLocks, tracer), tracer));
-  if (!contract.stateFields) return facts;
+  const spelled = spelledStatesOf(tracer);
+  resources.betweenCallbacks = spelled?.readAgain;
+  if (!contract.stateFields) return spelled?.extendProbe(facts) ?? facts;
   const sink: StateSink = {
     change(change, node) {
       annotationsOf(tracer)?.follow(change, node);

@@ -48,6 +48,7 @@ export interface InstrumentDependencies {
   readonly files: LoadedSources;
   readonly isDebugged?: boolean;
   readonly stateFields?: readonly string[] | undefined;
+  readonly findsStates?: boolean | undefined;
   readonly instances?: readonly string[] | undefined;
   readonly variables?: VariableFiles | undefined;
   defineSourceFile(path: string, sites: readonly Site[]): number;
@@ -99,7 +100,7 @@ type LazyMap = () => SourceMapLookup | undefined;
 /** Returns undefined if the file needs no edits. */
 function findEdits(
   request: InstrumentRequest,
-  { transform, stateFields, instances, variables, isDebugged }: InstrumentDependencies,
+  { transform, stateFields, instances, variables, isDebugged, findsStates: inOwnCode }: InstrumentDependencies,
   map: LazyMap,
 ): Instrumentation | undefined {
   const { source, path, format, typescript, removesUnusedImports } = request;
@@ -107,7 +108,8 @@ function findEdits(
   if (edits !== undefined) return { sites: [], edits };
   const recordsVariables = variables?.isChosen(path, map);
   const probesHandlers = getsHandlerProbes(path, isDebugged);
-  if (!instances && !recordsVariables && !probesHandlers && !needsTransform(source, typescript, stateFields)) return undefined;
+  const findsStates = inOwnCode && !isInPackage(path);
+  if (!instances && !recordsVariables && !probesHandlers && !needsTransform(source, typescript, stateFields, findsStates)) return undefined;
   const isLibraryAt = (line: number, column: number): boolean =>
     map() !== undefined && isLibrarySource(map()?.find(line, column)?.file ?? path);
   // The extension selects the syntax, and a compiler has removed the types.
@@ -121,6 +123,7 @@ function findEdits(
       format,
       typescript: typescript && request.keepsSyntax !== true,
       removesUnusedImports,
+      findsStates,
       isLibraryAt: isInPackage(path) ? undefined : isLibraryAt,
       recordsVariables,
       probesHandlers,

@@ -40,6 +40,8 @@ export interface SourceDependencies {
   readonly isDebugged?: boolean;
   /** See `ChosenFields.stateFields`. */
   readonly stateFields?: readonly string[] | undefined;
+  /** See `TransformRequest.findsStates`. */
+  readonly findsStates?: boolean | undefined;
   readonly instances?: readonly string[] | undefined;
   readonly holdsMessages?: boolean;
   /** See `LaunchContract.tracksAccesses`. */

@@ -31,7 +31,7 @@ export function cacheTransform(transform: Transform, folder: string, version: st
   return (request) => {
     const { source, fileName, format, typescript, removesUnusedImports = false, recordsVariables = false, isOfPackage = false } = request;
     const options = [format, typescript, removesUnusedImports, recordsVariables, isOfPackage, request.probesHandlers === true];
-    const entry = cache.entryOf([version, ...options, extname(fileName), source]);
+    const entry = cache.entryOf([version, ...options, request.findsStates === true, extname(fileName), source]);
     const texts = entry.read();
     if (texts !== undefined) return texts.length === 0 ? null : decode(texts[0]!, texts[1]!, texts[2]!);
     const result = transform(request);

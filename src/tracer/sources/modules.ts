@@ -25,6 +25,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     cache: contract.cache,
     isDebugged: contract.isDebugged === true,
     stateFields: contract.stateFields,
+    findsStates: contract.recordsNames && !contract.stateFields && !contract.instances && !contract.isSurvey && !contract.isDebugged,
     instances: contract.isSurvey ? [autoInstances] : contract.instances,
     // A debugger would stop in these probes.
     variables: contract.variablesIn && !contract.isDebugged && !isAttached ? new VariableFiles(contract.variablesIn, recorder) : undefined,

@@ -8,10 +8,8 @@ import { canWrap } from '../probePlaces.ts';
 import { is } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
+import { inlinedMember } from './spelledValues.ts';
 import { keyOf, readRoot, targetOf, type Write } from './writes.ts';
-
-/** The comment that compilers leave after the number of a `const enum`. */
-const inlinedMember = /^ \/\* (?:[\w$]+\.)*([A-Z][\w$]*) \*\//;
 
 /** `writes`: those of the field. A field that is counted up has no names, although it may start at a constant. */
 export function planConstantProbes(field: string, position: number, writes: readonly Write[], walk: Walk): void {
@@ -30,7 +28,7 @@ export function planConstantProbes(field: string, position: number, writes: read
 }
 
 /** For `become(role) { this.role = role }`, what the calls of `become` in this file pass. */
-function argumentsFor({ path, value }: Write, { tree, source }: Walk): readonly IndexedPath[] {
+export function argumentsFor({ path, value }: Write, { tree, source }: Walk): readonly IndexedPath[] {
   const { owner } = path;
   const at = owner?.node.params.findIndex((each) => is(each, 'Identifier') && is(value, 'Identifier') && each.name === value.name) ?? -1;
   if (at < 0) return [];

@@ -90,7 +90,7 @@ function makesObject(node: Node): boolean {
 }
 
 /** Also false if no probe may stand around the value. */
-function mayBeObject({ node, value }: Write): boolean {
+export function mayBeObject({ node, value }: Write): boolean {
   return value !== undefined && !takesName(value) && !replacesExports(node) && !/Literal|Binary|Unary|Array/.test(unwrap(value).type);
 }
 
@@ -118,7 +118,7 @@ function originOf({ path, root, keys, scope }: Write, walk: Walk): string {
   return `"${/^[\p{L}\d_$]+$/u.test(maker) ? maker : ''}",${(keys.length > 0 && readRoot(root, path, walk)) || 'null'},${root === 'this' ? '"this"' : frame}`;
 }
 
-function planWrite({ path, root, keys, value, isDeclaration }: Write, walk: Walk, plan: (operands: string) => void): void {
+export function planWrite({ path, root, keys, value, isDeclaration }: Write, walk: Walk, plan: (operands: string) => void): void {
   if (isDeclaration && takesName(value!)) return;
   const start = readRoot(root, path, walk) ?? `globalThis,["${root}"]`;
   const holder = `[${[start, ...keys.slice(0, -1).map((key) => `["${key}"]`)].join()}]`;
@@ -127,7 +127,7 @@ function planWrite({ path, root, keys, value, isDeclaration }: Write, walk: Walk
   else plan(`${holder},${keys[0]!.startsWith('#') ? `[this.${keys[0]}]` : '"field"'}`);
 }
 
-function isState(write: Write, writes: readonly Write[], program: Node): boolean {
+export function isState(write: Write, writes: readonly Write[], program: Node): boolean {
   if (write.root !== 'this') return outlivesCall(write, writes, program);
   // A field that only a constructor sets is that of a record.
   return writes.some((other) => isSameTarget(other, write) && !isInConstructor(other));
@@ -141,13 +141,13 @@ function outlivesCall(write: Write, writes: readonly Write[], program: Node): bo
   return !isParameter && ofRoot.some(({ path }) => closest(path, isFunction)?.node !== write.scope);
 }
 
-function isInConstructor({ path, isDeclaration }: Write): boolean {
+export function isInConstructor({ path, isDeclaration }: Write): boolean {
   const { node } = closest(path, isFunction) ?? path;
   return isDeclaration || (isFunction(node) && (node.kind === 'constructor' || /^[A-Z]/.test(node.id?.name ?? '')));
 }
 
 /** The class or the object that has the field. */
-function ownerName({ root, keys, scope }: Write): string {
+export function ownerName({ root, keys, scope }: Write): string {
   if (root === 'this' && keys.length === 1) return is(scope, 'ClassDeclaration', 'ClassExpression') ? (scope.id?.name ?? '') : '';
   return keys.length === 0 ? '' : lastName({ root, keys: keys.slice(0, -1) });
 }

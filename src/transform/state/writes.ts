@@ -24,11 +24,15 @@ export interface Write extends Target {
   readonly scope: Node | undefined;
 }
 
-export function findWrites({ tree, mayProbe }: Pick<Walk, 'tree' | 'mayProbe'>): readonly Write[] {
+export function findWrites(
+  { tree, mayProbe }: Pick<Walk, 'tree' | 'mayProbe'>,
+  isWanted: (target: Target) => boolean = () => true,
+): readonly Write[] {
   return tree
     .all('VariableDeclarator', 'AssignmentExpression', 'UpdateExpression', 'ClassProperty', 'ClassPrivateProperty')
     .filter(mayProbe)
     .flatMap(writesAt)
+    .filter(isWanted)
     .map((write) => ({ ...write, scope: scopeOfRoot(write.root, write.path)?.node }));
 }
 

@@ -1,0 +1,212 @@
+// Records the states that the source spells, in a run without `--node-state`: see transform/state/spelledPlaces.ts.
+//
+// A place is a variable, or a field of one class or object, such as `Node.role`. A holder is one object or variable that has it.
+// The reader decides which places are bands, and which node each holder belongs to. A place ends at its first value that the source does
+// not spell, at too many holders, or if it changes too fast. Its probes then only look it up.
+
+import { attempt } from '../../../model/attempt.ts';
+import { factProbes } from '../../../model/source/factProbes.ts';
+import { maxSeenFields, type SpelledStep } from '../../../model/trace/nodes.ts';
+import { Budget } from '../../base/budget.ts';
+import { guarded } from '../../base/guard.ts';
+import { createObject, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
+import { isObject } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
+import type { Spelling } from '../messages/names/nameTexts.ts';
+import { namesOf } from '../messages/names/naming.ts';
+import { evaluate, type Operand } from '../sharedState/operands.ts';
+import type { LockProbe } from '../synchronization/lockProbe.ts';
+import { hasField, readField } from './followedField.ts';
+import { SpelledValues } from './spelledValues.ts';
+
+/** As `StateOperands`. `keeper`: the variable or object that has the holder, if the assignment replaces the holder or is to a variable. */
+type AssignedOperands = readonly [
+  result: unknown,
+  field: string,
+  holder: Operand | 'result' | 'variable',
+  value: Operand | 'result' | 'field',
+  owner: string,
+  keeper: unknown,
+  isLiteral: boolean,
+];
+type ConstantOperands = readonly [value: unknown, field: string, name: string, group: Operand];
+/** An object in a variable of the file, which may not be initialized yet. */
+type FileObject = readonly [field: string, owner: string, read: () => Operand];
+type FileOperands = readonly [result: null, objects: readonly FileObject[], flags: string, counters: string];
+
+interface Field {
+  readonly name: string;
+  readonly values: SpelledValues;
+  /** By owner. */
+  readonly places: Record<string, Place>;
+  readonly holders: WeakMap<object, Holder>;
+}
+
+interface Place {
+  readonly field: Field;
+  readonly owner: string;
+  readonly holders: Holder[];
+  readonly changes: Budget;
+  end?: SpelledStep;
+}
+
+interface Holder {
+  readonly place: Place;
+  readonly id: number;
+  /** Undefined for a variable. */
+  object: WeakRef<object> | undefined;
+  keeper: WeakRef<object> | 'variable' | undefined;
+  value: unknown;
+  text: string | undefined;
+}
+
+/** More objects with a field are records, and no nodes. */
+const maxHolders = 16;
+/** Of a thread. */
+const maxAllHolders = 256;
+const [assignedCode, fileCode] = [factProbes.indexOf('spelledAssigned'), factProbes.indexOf('spelledFile')];
+
+export const spelledStatesOf: (tracer: Tracer) => SpelledStates | undefined = shared((tracer) => {
+  const { recorder, contract } = tracer;
+  const names = contract.stateFields || contract.instances ? undefined : namesOf(tracer);
+  return names && new SpelledStates(recorder, names.spelling, contract.scheduler !== undefined);
+});
+
+class SpelledStates {
+  readonly #recorder: Recorder;
+  readonly #spelling: Spelling;
+  /** Each reading of the clock advances that of a simulation. */
+  readonly #isSimulated: boolean;
+  readonly #fields: Record<string, Field> = createObject(null);
+  readonly #holders: Holder[] = [];
+  /** Reading one holder again takes about 0.1 µs. */
+  readonly #readings = new Budget(20_000, 1e5);
+  #fileObjects: FileObject[] = [];
+  #offers = 0;
+
+  constructor(recorder: Recorder, spelling: Spelling, isSimulated: boolean) {
+    this.#recorder = recorder;
+    this.#spelling = spelling;
+    this.#isSimulated = isSimulated;
+  }
+
+  /** Extends the probe `l` by `spelledAssigned`, `spelledConstant` and `spelledFile`. */
+  extendProbe(other: LockProbe): LockProbe {
+    const take = (site: number, code: number, operands: readonly unknown[]): void => {
+      if (code === assignedCode) this.#assign(site, operands as AssignedOperands);
+      else if (code === fileCode) this.#noteFile(operands as FileOperands);
+      else this.#noteConstant(operands as ConstantOperands);
+    };
+    return (site, code, operands) => {
+      if (code < assignedCode || code > fileCode) return other(site, code, operands);
+      guarded('nodes', take, site, code, operands);
+      return operands;
+    };
+  }
+
+  /** To be called after each callback. Finds the changes without a probe, such as those of `Object.assign` or of another file. */
+  readonly readAgain = (): void => {
+    if (this.#holders.length + this.#fileObjects.length > 0 && this.#readings.hasRoom(this.#recorder.clock.time))
+      guarded('nodes', this.#readAll);
+  };
+
+  repeat(): void {
+    for (let at = 0; at < this.#holders.length; at++) {
+      const holder = this.#holders[at]!;
+      this.#record(holder, holder.place.end ?? 'value', 0);
+    }
+  }
+
+  readonly #readAll = (): void => {
+    const objects = this.#fileObjects;
+    if (objects.length > 0) this.#fileObjects = [];
+    for (let at = 0; at < objects.length; at++) {
+      const { 0: field, 1: owner, 2: read } = objects[at]!;
+      const holder = attempt(read) ?? [];
+      if (hasField(evaluate(holder), field)) this.#assign(0, [null, field, holder, 'field', owner, null, false]);
+    }
+    for (let at = 0; at < this.#holders.length; at++) {
+      const holder = this.#holders[at]!;
+      const { end, field } = holder.place;
+      this.#readings.take(this.#recorder.clock.time);
+      const object = end === undefined ? holder.object?.deref() : undefined;
+      if (hasField(object, field.name)) this.#set(holder, readField(object, field.name), false, 0);
+    }
+  };
+
+  #noteFile({ 1: objects, 2: flags, 3: counters }: FileOperands): void {
+    for (let at = 0; at < objects.length; at++) this.#fileObjects[this.#fileObjects.length] = objects[at]!;
+    if (flags + counters !== '' && this.#offers++ < maxSeenFields) this.#recorder.observe('changingData', 0, { flags, counters }, true);
+  }
+
+  #noteConstant({ 0: value, 1: field, 2: name, 3: group }: ConstantOperands): void {
+    const { values } = this.#fieldOf(field);
+    if (!values.knows(value)) values.noteConstant(value, name, evaluate(group));
+  }
+
+  #assign(site: number, { 0: result, 1: name, 2: holderPath, 3: valuePath, 4: owner, 5: keeper, 6: isLiteral }: AssignedOperands): void {
+    const field = this.#fieldOf(name);
+    field.places[owner] ??= { field, owner, holders: [], changes: new Budget(1000, 1e7) };
+    const place = field.places[owner];
+    if (place.end !== undefined) return;
+
+    const object = holderPath === 'variable' ? undefined : holderPath === 'result' ? result : evaluate(holderPath);
+    const isProperty = valuePath === 'field';
+    if (holderPath !== 'variable' && !(isProperty ? hasField(object, name) : isObject(object))) return;
+    const holder = (isObject(object) && field.holders.get(object)) || this.#findByKeeper(place, keeper) || this.#addHolder(place, keeper);
+    if (holder === undefined) return;
+    if (isObject(object) && (keeper !== null || field.holders.get(object) !== holder)) {
+      field.holders.set(object, holder);
+      holder.object = new SafeWeakRef(object);
+    }
+    this.#set(holder, isProperty ? readField(object as object, name) : valuePath === 'result' ? result : valuePath[0], isLiteral, site);
+  }
+
+  #findByKeeper({ holders }: Place, keeper: unknown): Holder | undefined {
+    for (let at = 0; keeper !== null && at < holders.length; at++) {
+      const known = holders[at]!.keeper;
+      if ((typeof known === 'object' ? known.deref() : known) === keeper) return holders[at];
+    }
+    return undefined;
+  }
+
+  /** The assignments to a variable don't say which call has declared it, so a place can have only one variable. */
+  #addHolder(place: Place, keeper: unknown): Holder | undefined {
+    const { holders } = place;
+    const isVariable = typeof keeper === 'string';
+    if (holders.length >= (isVariable ? 1 : maxHolders) || this.#holders.length === maxAllHolders) {
+      place.end = 'data';
+      if (holders.length > 0) this.#record(holders[0]!, 'data', 0);
+      return undefined;
+    }
+    const kept = isVariable ? 'variable' : isObject(keeper) ? new SafeWeakRef(keeper) : undefined;
+    const holder: Holder = { place, id: holders.length, object: undefined, keeper: kept, value: place, text: undefined };
+    holders[holders.length] = holder;
+    this.#holders[this.#holders.length] = holder;
+    return holder;
+  }
+
+  #set(holder: Holder, value: unknown, isLiteral: boolean, site: number): void {
+    const { place } = holder;
+    if (value === holder.value || place.end !== undefined) return;
+    const text = place.field.values.textOf(value, isLiteral);
+    // Data is neither recorded nor kept alive.
+    holder.value = text === undefined ? undefined : value;
+    if (text !== undefined && text === holder.text) return;
+    holder.text = text;
+    if (text === undefined) place.end = 'data';
+    else if (!place.changes.take(this.#recorder.clock.time)) place.end = 'tooFast';
+    this.#record(holder, place.end ?? 'value', site);
+  }
+
+  #record({ place: { field, owner }, id, text = '' }: Holder, step: SpelledStep, site: number): void {
+    const fields = { step, field: field.name, owner, holder: id, text: step === 'value' ? text : '' };
+    this.#recorder.observe('spelledState', site, fields, this.#isSimulated);
+  }
+
+  #fieldOf(name: string): Field {
+    this.#fields[name] ??= { name, values: new SpelledValues(this.#spelling), places: createObject(null), holders: new SafeWeakMap() };
+    return this.#fields[name];
+  }
+}

@@ -1,0 +1,57 @@
+// Turns the values of a field into the texts that the source spells for them. Any other value is data, and has no text.
+
+import { createObject, SafeWeakMap } from '../../base/intrinsics.ts';
+import { isObject } from '../../base/properties.ts';
+import { someField } from '../instances/contents.ts';
+import { isIdentifier, type Spelling } from '../messages/names/nameTexts.ts';
+
+/** A field with more values holds data. A constant with a larger number is a quantity, and no member of an enum. */
+const maxValues = 64;
+const maxSpaces = 3;
+
+export class SpelledValues {
+  readonly #spelling: Spelling;
+  readonly #texts: Record<string, true> = createObject(null);
+  /** The constants that numbers and symbols stand for. */
+  readonly #names: Record<number | symbol, string> = createObject(null);
+  readonly #groups = new SafeWeakMap<object, true>();
+  #count = 0;
+
+  constructor(spelling: Spelling) {
+    this.#spelling = spelling;
+  }
+
+  knows(value: unknown): boolean {
+    return typeof value === 'string' ? this.#texts[value] === true : !isCode(value) || this.#names[value] !== undefined;
+  }
+
+  /** `name`: as it stands in the source. `group`: the object of which it is a member. Other files can pass its other members. */
+  noteConstant(value: unknown, name: string, group: unknown): void {
+    if (value === name) this.textOf(name, true);
+    if (!isCode(value)) return;
+    this.#names[value] = name;
+    this.textOf(name, true);
+    if (!isObject(group) || this.#groups.has(group)) return;
+    this.#groups.set(group, true);
+    someField(group, (member, key) => {
+      if (isCode(member) && typeof key === 'string') this.#names[member] ??= key;
+      return false;
+    });
+  }
+
+  /** Empty for no value, and undefined for data. `isLiteral`: the probe stands around the text itself. */
+  textOf(value: unknown, isLiteral: boolean): string | undefined {
+    if (value === undefined || value === null || value === '') return '';
+    const text = isCode(value) ? this.#names[value] : value;
+    if (typeof text !== 'string') return undefined;
+    if (this.#texts[text]) return text;
+    if (this.#count === maxValues || !isIdentifier(text, maxSpaces) || !(isLiteral || this.#spelling.userSpells(text))) return undefined;
+    this.#count++;
+    this.#texts[text] = true;
+    return text;
+  }
+}
+
+function isCode(value: unknown): value is number | symbol {
+  return typeof value === 'symbol' || (typeof value === 'number' && value >= -1 && value < maxValues && value % 1 === 0);
+}

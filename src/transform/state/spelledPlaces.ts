@@ -1,0 +1,162 @@
+// Finds the variables and fields of a file that may be the state of a node, without looking at what they are called.
+//
+//   let role = 'follower';  …  role = Role.Leader;                 a place whose values are all spelled
+//   this.state = next;  …  this.state.type === 'leader'            a field of an object that is replaced as a whole
+//   let isLeader = false;  …  isLeader = true;  term++;            data, of which only the names are offered to the user
+
+import { is, type Node, unwrap } from '../syntax.ts';
+import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
+import type { Walk } from '../walk.ts';
+import { isInConstructor, isState, mayBeObject } from './followedState.ts';
+import { type Choice, choicesOf } from './spelledValues.ts';
+import { findWrites, isSameTarget, keyOf, lastName, type Target, targetOf, type Write } from './writes.ts';
+
+export interface SpelledWrite {
+  readonly write: Write;
+  readonly field: string;
+  /** Whether it assigns the object that has the field. */
+  readonly isWhole: boolean;
+  readonly choices: readonly Choice[];
+}
+
+export interface SpelledPlaces {
+  readonly writes: readonly SpelledWrite[];
+  /** The names of the flags that change, and of the numbers that are counted up. */
+  readonly flags: readonly string[];
+  readonly counters: readonly string[];
+}
+
+const isSpelled = ({ kind }: Choice): boolean => kind === 'text' || kind === 'constant';
+const textsOf = (choices: readonly Choice[]): ReadonlySet<string> => new Set(choices.filter(isSpelled).map(({ text }) => text));
+
+/** O(assignments + comparisons + writes of one name²). */
+export function findSpelledPlaces(walk: Walk): SpelledPlaces {
+  const program = walk.tree.root.node;
+  const byName = Map.groupBy(findWrites(walk, findAssignedNames(walk)), lastName);
+  const [direct, flags, counters] = [[] as SpelledWrite[], [] as string[], [] as string[]];
+  for (const [field, named] of byName) {
+    const all = named.map((write) => ({ write, field, isWhole: false, choices: choicesAt(write, walk) }));
+    const isChange = ({ write }: SpelledWrite): boolean => !isInConstructor(write) && (write.keys.length === 0 || !!write.path.owner);
+    const isKept = (each: SpelledWrite): boolean => isChange(each) && isState(each.write, named, program);
+    if (all.every(({ choices }) => choices.every(({ kind }) => kind === 'flag')) && all.some(isKept)) flags.push(field);
+    if (all.some((each) => countsUp(each.write.node) && isKept(each))) counters.push(field);
+    if (!all.some(({ choices }) => choices.some(isSpelled))) continue;
+
+    const places = [...Map.groupBy(all, ({ write }) => `${write.scope?.start} ${write.root} ${write.keys}`).values()];
+    const spelled = places.filter((place) => place.every(({ choices }) => choices.every(({ kind }) => kind !== 'data' && kind !== 'flag')));
+    const variables = spelled.filter((place) => place[0]!.write.keys.length === 0);
+    const fields = spelled.filter((place) => place[0]!.write.keys.length > 0);
+    // Without a first value, the variables of two calls can't be told apart.
+    const isDistinct = ({ write }: SpelledWrite): boolean => write.isDeclaration || write.scope === program;
+    direct.push(...variables.filter((place) => place.some(isKept) && place.some(isDistinct) && hasSeveralValues(place)).flat());
+    // Other files may assign further values to an object of this file.
+    const isShared = fields.some((place) => place.some((each) => each.write.scope === program && isChange(each)));
+    const created = fields.flatMap((place) => creationsOf(place[0]!, byName, walk));
+    if (isShared || (fields.flat().some(isChange) && hasSeveralValues([...fields.flat(), ...created]))) direct.push(...fields.flat());
+  }
+  return { writes: [...direct, ...findWholeWrites(direct, byName, walk)], flags, counters };
+}
+
+/** Most variables only have a first value, and finding their scopes would take longer than all the rest. */
+function findAssignedNames({ tree }: Walk): (target: Target) => boolean {
+  const names = new Set<string>();
+  for (const { node } of tree.all('AssignmentExpression', 'UpdateExpression')) {
+    const target = targetOf(is(node, 'UpdateExpression') ? node.argument : node.left);
+    for (const name of target ? [target.root, ...target.keys].slice(-2) : []) names.add(name.replace('#', ''));
+  }
+  return (target) => names.has(lastName(target));
+}
+
+function valuePathOf({ path, value }: Write): IndexedPath | undefined {
+  return value && childOf(path, value);
+}
+
+function choicesAt(write: Write, walk: Walk): readonly Choice[] {
+  const value = valuePathOf(write);
+  return value ? choicesOf(value, walk) : [{ kind: 'data', path: write.path, text: '' }];
+}
+
+/** The object literals that give the field of a write its first value. */
+function creationsOf({ write, field }: SpelledWrite, byName: ReadonlyMap<string, readonly Write[]>, walk: Walk): readonly SpelledWrite[] {
+  const owner = { ...write, keys: write.keys.slice(0, -1) };
+  return (byName.get(lastName(owner)) ?? [])
+    .filter((other) => other.value && isSameTarget(other, owner))
+    .map((other) => wholeWrite(other, field, walk));
+}
+
+function wholeWrite(write: Write, field: string, walk: Walk): SpelledWrite {
+  const choices = fieldsOfLiteral(valuePathOf(write)!, walk).flatMap((each) => (each.field === field ? each.choice : []));
+  return { write, field, isWhole: true, choices };
+}
+
+function hasSeveralValues(writes: readonly SpelledWrite[]): boolean {
+  const choices = writes.flatMap((each) => each.choices);
+  return textsOf(choices).size > (choices.some(({ kind }) => kind === 'passed') ? 0 : 1);
+}
+
+function countsUp(node: Node): boolean {
+  if (is(node, 'UpdateExpression')) return node.operator === '++';
+  return is(node, 'AssignmentExpression') && node.operator === '+=' && is(node.right, 'NumericLiteral');
+}
+
+/** The assignments of the objects that have a spelled field: one that is assigned directly, or that has several texts in literals and comparisons. */
+function findWholeWrites(
+  direct: readonly SpelledWrite[],
+  byName: ReadonlyMap<string, readonly Write[]>,
+  walk: Walk,
+): readonly SpelledWrite[] {
+  const compared = findComparedFields(walk);
+  const assigned = Map.groupBy(direct, ({ write }) => [write.root, ...write.keys].slice(0, -1).join('.'));
+  return [...byName.values()].flatMap((named) => {
+    const objects = named.filter(mayBeObject);
+    return [...Map.groupBy(objects, ({ scope, root, keys }) => `${scope?.start} ${root} ${keys}`).values()].flatMap((place) => {
+      const [first] = place as [Write];
+      const path = [first.root, ...first.keys].join('.');
+      const isReplaced = place.some((write) => !isInConstructor(write)) && isState(first, named, walk.tree.root.node);
+      const inLiterals = place.map((write) => fieldsOfLiteral(valuePathOf(write)!, walk));
+      const known = Map.groupBy([...inLiterals.flat(), ...(compared.get(path) ?? [])], ({ field }) => field);
+      const isSpelledField = (field: string): boolean => {
+        const choices = known.get(field)!.map(({ choice }) => choice);
+        return textsOf(choices).size > 1 && choices.every(({ kind }) => kind !== 'data' && kind !== 'flag');
+      };
+      const own = (assigned.get(path) ?? []).filter(({ write, field }) => isSameTarget(write, { ...first, keys: [...first.keys, field] }));
+      const fields = new Set([...own.map(({ field }) => field), ...(isReplaced ? [...known.keys()].filter(isSpelledField) : [])]);
+      return [...fields].flatMap((field) => place.map((write) => wholeWrite(write, field, walk)));
+    });
+  });
+}
+
+interface FieldChoice {
+  readonly field: string;
+  readonly choice: Choice;
+}
+
+function fieldsOfLiteral(wrapped: IndexedPath, walk: Walk): readonly FieldChoice[] {
+  const literal = innermost(wrapped);
+  return (is(literal.node, 'ObjectExpression') ? childrenOf(literal) : []).flatMap((path) => {
+    const { node } = path;
+    if (!is(node, 'ObjectProperty') || node.computed || keyOf(node.key) === '') return [];
+    const choices: readonly Choice[] = node.shorthand ? [{ kind: 'data', path, text: '' }] : choicesOf(childOf(path, node.value), walk);
+    return choices.map((choice) => ({ field: keyOf(node.key), choice }));
+  });
+}
+
+/** By the path of an object, as `this.state`: the literals with which its fields are compared. */
+function findComparedFields({ tree }: Walk): ReadonlyMap<string, readonly FieldChoice[]> {
+  const found = new Map<string, FieldChoice[]>();
+  for (const path of tree.all('BinaryExpression', 'SwitchStatement')) {
+    const { node } = path;
+    const [subject, tests] = is(node, 'SwitchStatement')
+      ? [node.discriminant, node.cases.map(({ test }) => test)]
+      : [node.left, [node.right]];
+    for (const test of tests) {
+      const literal = test && unwrap(test);
+      const target = is(literal, 'StringLiteral') ? targetOf(subject) : undefined;
+      if (!is(literal, 'StringLiteral') || !target?.keys.length) continue;
+      const object = [target.root, ...target.keys.slice(0, -1)].join('.');
+      if (!found.has(object)) found.set(object, []);
+      found.get(object)!.push({ field: target.keys.at(-1)!, choice: { kind: 'text', path, text: literal.value } });
+    }
+  }
+  return found;
+}
