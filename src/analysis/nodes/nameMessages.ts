@@ -53,13 +53,14 @@ export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex
       return draft.asideOf('handshake');
     if (isHttp(transport) && (status === switchingProtocols || (status === 0 && upgrades.has(strings[name]))))
       return draft.asideOf('handshake');
-    return entryOf(known, name, () =>
-      draft.nameOf(
-        isHttp(transport) ? strings[name].split('?')[0].replaceAll(/\/(?:\d+|[\da-f-]{8,})(?=\/|$)/gi, '/:id') : strings[name],
-        status > 0,
-      ),
-    );
+    return entryOf(known, name, () => draft.nameOf(isHttp(transport) ? shortHttpName(strings[name]) : strings[name], status > 0));
   };
+}
+
+/** Without ids in the path. The answer stands for the status: `YES for POST /vote/:id`. */
+function shortHttpName(name: string): string {
+  const route = name.split('?')[0].replaceAll(/\/(?:\d+|[\da-f-]{8,})(?=\/|$)/gi, '/:id');
+  return route.replace(/^2\d\d (?!for )(?=\S+ for )/, '');
 }
 
 /** In HTTP/2, a header and its body are two messages. The further parts of a stream are steps of their own. */

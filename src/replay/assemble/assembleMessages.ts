@@ -15,7 +15,7 @@ import { empty, GrowableColumns } from '../rows/growableColumns.ts';
 import type { RunRows } from '../rows/runRows.ts';
 import { orderWebLocks } from '../synchronization/orderWebLocks.ts';
 import type { RunMetadata } from './assembleMetadata.ts';
-import { decideNames, isCode } from './finalNames.ts';
+import { addAnswers, decideNames, isCode } from './finalNames.ts';
 import { keepRowIndexes } from './keepIndexes.ts';
 import { type PairedMessages, pairMessages } from './pairMessages.ts';
 import { nameResponses } from './responseNames.ts';
@@ -92,6 +92,7 @@ class MessageRows extends GrowableColumns {
       [...this.#undecided.keys()].filter((row) => this.name[row] !== this.route[row]),
       texts,
     );
+    addAnswers(this, this.#undecided, texts);
   }
 }
 

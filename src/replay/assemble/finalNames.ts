@@ -18,16 +18,36 @@ export function decideNames(rows: Columns, open: ReadonlyMap<number, SendName>, 
   const senders = nameSenders([...paths], (source) => ({ file: texts.strings[file[source]], line: line[source] }));
   const shared = findSharedRoutes(rows, open, texts);
   const codes = nameCodes(new Set(open.values()), senders);
+  const commonWords = findCommonWords(rows, open);
   for (const [row, { text, origin, path }] of open) {
     const route = texts.strings[rows.route[row]];
     const sender = route !== '' ? undefined : text === '' ? senders.get(path) : chooseForCode(codes.get(text) ?? [], senders.get(path));
     const isByBody =
       route !== '' && text !== '' && (origin === 'protocol' || origin === 'handshake' || shared.has(requestNameIn(route) || route));
     if (sender === undefined && !isByBody) continue;
-    rows.name[row] = texts.intern(sender?.text ?? text);
+    rows.name[row] = texts.intern(sender?.text ?? text.slice(commonWords.get(rows.route[row])?.length));
     rows.origin[row] = codeOf(nameOrigins, sender === undefined ? origin : 'sender');
     rows.nameSource[row] = sender?.call.source ?? 0;
   }
+}
+
+/** Adds its answer to each successful response that is still named by its status: `200 YES for POST /prepare`. O(open). */
+export function addAnswers({ name, route }: Columns, open: ReadonlyMap<number, SendName>, texts: TraceTexts): void {
+  for (const [row, { text, origin }] of open) {
+    const isAnswer = origin === 'content' && route[row] !== 0 && /^\S+$/.test(text);
+    if (isAnswer) name[row] = texts.intern(texts.strings[name[row]].replace(/^2\d\d(?= for )/, (status) => `${status} ${text}`));
+  }
+}
+
+/** By route: the word and space with which the names of all its bodies start, as `NODE VOTE` and `NODE HEARTBEAT` do; else empty. */
+function findCommonWords({ route }: Columns, open: ReadonlyMap<number, SendName>): ReadonlyMap<number, string> {
+  const common = new Map<number, string>();
+  for (const [row, { text, origin }] of open) {
+    if (text === '' || route[row] === 0) continue;
+    const first = origin === 'content' && !isCode(text) ? text.slice(0, text.indexOf(' ') + 1) : '';
+    common.set(route[row], (common.get(route[row]) ?? first) === first ? first : '');
+  }
+  return common;
 }
 
 /** Whether a name is made of a number, as `type 2` is. */

@@ -201,7 +201,7 @@ describe('in a value', () => {
 
   it('has the shapes of JSON, and lists the keys that are no secrets', () => {
     const keys: string[] = [];
-    const observe = (_kind: string, _site: number, { name }: { name: string }) => keys.push(name);
+    const observe = (kind: string, _site: number, { name }: { name: string }) => kind === 'messageField' && keys.push(name);
     const known = new MessageNames({ hasFullDetail: true, observe } as unknown as NameRecorder, spelling);
     const body = Object.defineProperty({ tipo: 'voto', apiToken: 'x', user48213: 1 }, 'term', { get: fail, enumerable: true });
     const messages = [{ from: 1, body }, { type: 2 }, 'PING 1', '{"type":"text"}', { data: new Proxy({}, { ownKeys: fail }) }];

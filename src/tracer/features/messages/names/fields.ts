@@ -30,6 +30,10 @@ export interface Field {
   readonly names: KnownNames;
   /** Whether its key has yet to be recorded. */
   isNew: boolean;
+  /** Whether its key is an identifier, and not named like a secret. */
+  readonly isPlain: boolean;
+  /** Whether it has yet to be offered as a flag or a number. */
+  mayBeOffered: boolean;
 }
 
 export class Fields {
@@ -81,12 +85,22 @@ function describeField(key: string, { nameField, valueFields = [] }: ChosenField
   const rank = key === nameField ? 0 : indexIn(usualKeys, key) + 1 || (isNameKey(words) ? usualKeys.length + 1 : noRank);
   const isEnvelope = words.length === 1 && indexIn(envelopeWords, words[0]!) >= 0;
   const position = indexIn(valueFields, key);
-  let isNew = isIdentifier(key, 0);
-  for (let at = 0; at < secretParts.length; at++) isNew &&= !key.toLowerCase().includes(secretParts[at]!);
+  let isPlain = isIdentifier(key, 0);
+  for (let at = 0; at < secretParts.length; at++) isPlain &&= !key.toLowerCase().includes(secretParts[at]!);
   // The trace must show whether `--name-field` was found.
-  isNew ||= rank === 0;
+  const isNew = isPlain || rank === 0;
   const names = new KnownNames(rank === 0 ? null : spelling);
-  return { key, rank, isEnvelope, position, isRead: rank < noRank || isEnvelope || position >= 0, names, isNew };
+  return {
+    key,
+    rank,
+    isEnvelope,
+    position,
+    isRead: rank < noRank || isEnvelope || position >= 0,
+    names,
+    isNew,
+    isPlain,
+    mayBeOffered: isPlain && rank === noRank,
+  };
 }
 
 function isNameKey(words: readonly string[]): boolean {

@@ -28,7 +28,11 @@ export function nameInForm(head: Uint8Array, start: number, end: number, isCut: 
     if (!isLast && head[at] === equalsSign && sign < key) sign = at;
     if (!isLast && head[at] !== ampersand) continue;
     const field = sign > key ? names.fields.at(head, key, sign) : undefined;
-    if ((field && names.offer(field, field.isRead ? scalarOf(textOf(head, sign + 1, at)) : undefined, places.top)) || isLast) break;
+    if (
+      (field && names.offer(field, names.reads(field, places.top) ? scalarOf(textOf(head, sign + 1, at)) : undefined, places.top)) ||
+      isLast
+    )
+      break;
     key = at + 1;
   }
   return names.chosen();

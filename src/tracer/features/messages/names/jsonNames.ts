@@ -72,7 +72,8 @@ function offerFields(head: Uint8Array, start: number, length: number, names: Mes
     if (depth === 1) isInEnvelope = field.isEnvelope && head[value] === openBrace && names.isThorough;
     if (depth === 1 && field.key === 'jsonrpc') isRpc = true;
     if (depth === 1 && (field.key === 'result' || field.key === 'error')) answer = field.key;
-    if (!startsJson(head[value]!) && names.offer(field, field.isRead ? scalarAt(head, value, length) : undefined, place)) break;
+    if (!startsJson(head[value]!) && names.offer(field, names.reads(field, place) ? scalarAt(head, value, length) : undefined, place))
+      break;
   }
   return isRpc ? answer : '';
 }

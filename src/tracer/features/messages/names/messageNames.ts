@@ -8,7 +8,7 @@ import { Budget } from '../../../base/budget.ts';
 import { refuse } from '../../../base/refusals.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
-import { KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
+import { isIdentifier, KnownNames, keywordOf, type Spelling, spelledName } from './nameTexts.ts';
 import type { Senders } from './senders.ts';
 
 export type NameRecorder = Pick<Recorder, 'hasFullDetail' | 'observe' | 'intern' | 'nameMessage' | 'announceMessage'> & {
@@ -42,9 +42,15 @@ export class MessageNames {
   readonly headBytes: number;
   /** Undefined if stacks can't be read. */
   senders: Senders | undefined;
+  /** False in a simulation, whose stored schedules have no names from forms, cases and answers. */
   readsForms = true;
+  /** Set while the body of an HTTP message is read. */
+  body: 'request' | 'form' | 'answer' | undefined;
+  /** Of that body: the first value that is a case of a request, or an answer. See {@link isWord}. */
+  word = '';
   readonly #recorder: NameRecorder;
   readonly #topics = new KnownNames(null);
+  readonly #words = new KnownNames(null);
   readonly spelling: Spelling;
   readonly #valueFields: readonly string[];
   /** Reading an HTTP body takes about 3 µs, and most servers have only bodies without names. */
@@ -90,12 +96,37 @@ export class MessageNames {
   begin(): void {
     this.#name = '';
     this.#rank = noRank;
-    this.#origin = this.#values = undefined;
+    this.#origin = this.#values = this.body = undefined;
+    this.word = '';
+  }
+
+  /** Whether {@link offer} needs the value. */
+  reads(field: Field, place: number): boolean {
+    return field.isRead || field.isNew || (this.body !== undefined && place === places.top && this.word === '');
+  }
+
+  /**
+   * Whether a text says what a body means, whatever its `key` is. The user's code must spell it. A request needs a word in capitals that is
+   * also compared, because its other fields are input. For an answer, one of the two is enough.
+   */
+  isWord(key: string, text: string): boolean {
+    const { spelling } = this;
+    const isKeyword = keywordOf(text) === text;
+    if (!isIdentifier(text, 0) || (this.body !== 'answer' && !isKeyword)) return false;
+    const isCompared = (): boolean => spelling.userCompares?.(text) === true || (key !== '' && spelling.userCompares?.(key) === true);
+    return ((this.body === 'answer' && isKeyword) || isCompared()) && spelling.userSpells(text) && this.#words.add(text);
+  }
+
+  /** Offers a number of a text message, whose field the tracer has named. */
+  offerNumber(field: Field, value: number): void {
+    if (field.position >= 0) this.#keepValue(field.position, value, places.top);
+    if (field.mayBeOffered) this.#recordData(field, value);
   }
 
   /** `value`: undefined if it is no scalar, or was not read. Returns true if the other fields of the message are not needed. */
   offer(field: Field, value: NodeState[string] | undefined, place: number): boolean {
-    if (field.isNew && (place < places.elsewhere || field.rank === 0)) this.#recordKey(field);
+    const isNew = field.isNew && (place < places.elsewhere || field.rank === 0);
+    if (isNew && this.#recordKey(field) && field.mayBeOffered) this.#recordData(field, value);
     if (value === undefined) return false;
     if (field.position >= 0) this.#keepValue(field.position, value, place);
     if (typeof value === 'number') {
@@ -107,12 +138,14 @@ export class MessageNames {
       }
     }
     if (typeof value !== 'string') return false;
+    const mayBeWord = this.body !== undefined && this.word === '' && place === places.top && field.rank === noRank && field.isPlain;
+    if (mayBeWord && this.isWord(field.key, value)) this.word = value;
     const isKnown = field.names.has(value);
     const own = field.isEnvelope && field.rank === noRank && value === keywordOf(value) ? weakRank : field.rank;
     const rank = own === 0 ? 0 : own + place + (value.includes(' ') ? weakRank : 0);
     if (rank < this.#rank && (isKnown || field.names.accepts(value, 1))) this.#choose(value, rank);
     // The first message with each name is read to its end, for the keys of its fields.
-    return isKnown && rank === 1 && !this.hasChosenFields;
+    return isKnown && rank === 1 && !this.hasChosenFields && this.body !== 'form';
   }
 
   /** The name in the fields that were offered; empty if there is none. `topLevel`: a name that only one at the top level replaces. */
@@ -201,14 +234,24 @@ export class MessageNames {
     this.#rank = rank;
   }
 
-  #recordKey(field: Field): void {
-    if (!this.#recorder.hasFullDetail && field.rank !== 0) return;
+  /** Returns whether it was recorded. */
+  #recordKey(field: Field): boolean {
+    if (!this.#recorder.hasFullDetail && field.rank !== 0) return false;
     field.isNew = false;
     // The keys of a dictionary are data. A key that is read is one of the tracer's own words, or the user has named it.
-    if (this.#seenFields === maxSeenFields) return refuse('details');
-    if (!(field.isRead || this.spelling.userSpells(field.key))) return;
+    if (this.#seenFields === maxSeenFields) return refuse('details') ?? false;
+    if (!(field.isRead || this.spelling.userSpells(field.key))) return false;
     this.#seenFields++;
     this.#recorder.observe('messageField', 0, { name: field.key }, true);
+    return true;
+  }
+
+  /** A larger number is a port, an id or a time, and says little on an arrow. */
+  #recordData(field: Field, value: unknown): void {
+    const isFlag = typeof value === 'boolean';
+    field.mayBeOffered = false;
+    if (isFlag || (typeof value === 'number' && isInteger(value) && value >= -1 && value <= maxCode))
+      this.#recorder.observe('messageData', 0, { name: field.key, isFlag }, true);
   }
 
   /** Of several fields with one key, the first that is nearest to the top level counts. */

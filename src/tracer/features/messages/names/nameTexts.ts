@@ -13,6 +13,8 @@ export interface Spelling {
   spells(text: string, isPart?: boolean): boolean;
   /** The same without the packages. */
   userSpells(text: string): boolean;
+  /** Whether the user's code decides between cases with this constant, or by a variable or field of this name. */
+  userCompares?(word: string): boolean;
 }
 
 /** The names that one source, such as a field, has given so far. */

@@ -39,7 +39,8 @@ export function nameWrite(names: MessageNames, stream: Stream, data: unknown, ar
   if (stream.framing === 'http') {
     if (bytes > maxHttpBytes || !names.readsBodies) return refuse('details');
     const ofBody = nameInHttp(data, step, names);
-    if (ofBody === '') names.noteNamelessBody();
+    // Most answers of a busy server are `OK`, and count as without a name.
+    if (ofBody === '' || (names.body === 'answer' && ofBody === names.word)) names.noteNamelessBody();
     return names.record(ofBody, 0);
   }
   if (framing === 'packets') name = nameInData(data, names, step);

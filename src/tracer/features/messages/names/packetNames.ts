@@ -1,10 +1,12 @@
 // Finds the name of a message whose first bytes are known, but not its format: a datagram, a frame, a write or the body of a request.
 
+import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
 import { announcesForm, nameInForm } from './formNames.ts';
 import { nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
 import type { MessageNames } from './messageNames.ts';
 import { keywordOf } from './nameTexts.ts';
+import { offerNumbers } from './textNumbers.ts';
 
 /** Of a header before JSON, such as a length or an id. */
 const maxHeaderBytes = 32;
@@ -52,7 +54,9 @@ export function nameInPacket(head: Uint8Array, length: number, names: MessageNam
   const keyword = keywordIn(head, length);
   const json = findJson(head, length);
   const inJson = json < 0 ? '' : nameInJson(head, json, length, names);
-  return inJson || (names.keywords.accepts(keyword) ? keyword : '');
+  if (inJson !== '' || !names.keywords.accepts(keyword)) return inJson;
+  if (json < 0) offerNumbers(head, length, names);
+  return keyword;
 }
 
 /** Whether the first write of a stream shows that each write is such a message. */
@@ -84,14 +88,38 @@ export function nameInHttp(data: unknown, step: number, names: MessageNames): st
   const start = skipPacketLength(head, skipChunkSize(head, at + 1, length), length);
   const end = start + names.headBytes < length ? start + names.headBytes : length;
   // The methods with a form start with P. Some clients announce one for any body.
-  if (names.readsForms && head[0] === 0x50 && start < end && !startsJson(head[start]!) && announcesForm(head, at))
-    return nameInForm(head, start, end, end - start === names.headBytes || length === names.headBytes + maxHttpHeaderBytes, names);
+  if (names.readsForms && head[0] === 0x50 && start < end && !startsJson(head[start]!) && announcesForm(head, at)) {
+    names.body = 'form';
+    const isCut = end - start === names.headBytes || length === names.headBytes + maxHttpHeaderBytes;
+    return joinNames(nameInForm(head, start, end, isCut, names), names.word);
+  }
   const startsWithDigit = start < end && head[start]! >= 0x30 && head[start]! <= 0x39;
   const handshake = startsWithDigit ? nameInEngineIo(head, start, end, layerOfRequest(firstLineOf(head, length))) : '';
   if (handshake !== '') return names.asHandshake(handshake);
-  return (
-    nameInSocketIo(head, start, end, names) ?? (head[start] === 0x7b || isCall(head, start, end) ? nameInJson(head, start, end, names) : '')
-  );
+  const event = nameInSocketIo(head, start, end, names);
+  if (event !== undefined) return event;
+
+  // A response starts with `HTTP/1.1 2` if it has succeeded. Any other one is named by its status.
+  const isResponse = head[0] === 0x48 && head[1] === 0x54;
+  if (names.readsForms && (!isResponse || head[9] === 0x32)) names.body = isResponse ? 'answer' : 'request';
+  if (head[start] === 0x7b || isCall(head, start, end)) return nameInJson(head, start, end, names) || names.word;
+  const text = isResponse && names.body ? bareTextOf(head, start, end) : '';
+  if (text !== '' && names.isWord('', text)) names.word = text;
+  return names.word;
+}
+
+/** `NODE VOTE` for `type=NODE&purpose=VOTE`. The reader leaves out a first word that all requests of a route have. */
+function joinNames(name: string, word: string): string {
+  const joined = name === '' || name === word ? word : `${name} ${word}`;
+  return word === '' || joined.length > maxNameLength ? name : joined;
+}
+
+/** The first line of a short body, without its quotes. */
+function bareTextOf(head: Uint8Array, start: number, length: number): string {
+  let end = start;
+  while (end < length && head[end] !== 0x0d && head[end] !== newline) end++;
+  const quotes = head[start] === 0x22 ? 1 : 0;
+  return length - start > maxLineLength ? '' : textOf(head, start + quotes, end - quotes);
 }
 
 /** Its start, in lower case. */

@@ -11,8 +11,10 @@ import { preserveStatValues } from '../../../base/fstatUnobserved.ts';
 import { readFileSync, statSync } from '../../../base/originalFs.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import { hasRoom, refuse } from '../../../base/refusals.ts';
+import { findComparedWords } from './comparedWords.ts';
 import type { Spelling } from './nameTexts.ts';
 import { SourceWords } from './sourceWords.ts';
+import { TextHashes } from './textHashes.ts';
 
 /** Further modules, and further characters of user code or of packages, spell nothing. */
 const maxModules = 50_000;
@@ -39,12 +41,14 @@ class Modules {
   readonly words = new SourceWords();
   /** In the order of loading. */
   readonly all: Module[] = [];
+  readonly compared = new TextHashes();
   /** Whether one was too large. */
   isPartial = false;
   #indexedCount = 0;
   #searches = 0;
   #length = 0;
   #indexedLength = 0;
+  #comparedCount = 0;
 
   get isIndexed(): boolean {
     return this.#indexedCount === this.all.length;
@@ -53,6 +57,19 @@ class Modules {
   /** Of the sources that are known and not yet indexed. */
   get waitingLength(): number {
     return this.#length - this.#indexedLength;
+  }
+
+  get hasAllCompared(): boolean {
+    return this.#comparedCount === this.all.length;
+  }
+
+  /** The source of a module that is indexed is read again. */
+  addCompared(): void {
+    for (; !this.hasAllCompared; this.#comparedCount++) {
+      const module = this.all[this.#comparedCount]!;
+      const source = this.#textOf(module) || (this.isPartial ? '' : (attempt(() => this.#read(module.name)) ?? ''));
+      findComparedWords(source, (word) => this.compared.add(0, word, 0, word.length));
+    }
   }
 
   setSource(module: Module, source: RawSource): void {
@@ -150,6 +167,11 @@ export class ProgramSource implements Spelling {
     this.#hasEvaluated = true;
     if (typeof evaluated === 'string') this.#own.words.add(evaluated);
     return this.#search(this.#own, text);
+  }
+
+  userCompares(word: string): boolean {
+    if (!this.#own.hasAllCompared) this.#unobserved(() => this.#own.addCompared());
+    return this.#own.compared.has(0, word, 0, word.length);
   }
 
   #search(modules: Modules, text: string): boolean {
