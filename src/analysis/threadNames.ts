@@ -2,7 +2,7 @@
 
 import { clusterOf } from '../model/contract/cluster.ts';
 import { isSimulated } from '../model/stored/machine.ts';
-import { compareLabels, givenPortKey, labelCopies, labelNodes, ordinalOf, type Traits } from '../model/texts/copyNames.ts';
+import { compareLabels, givenPortKey, labelCopies, labelNodes, ordinalOf, type Traits, workerDataKey } from '../model/texts/copyNames.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { machineNameOf, processLaneOf, programThreadOf, runOf } from '../model/trace/runs.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
@@ -81,7 +81,9 @@ export function inOrderOfCreation(trace: ThreadTables, followsLabels: boolean = 
   const started = [...threads.keys()].filter((thread) => startOf(thread) >= 0 && lives[thread].restarts === 0);
   for (const copies of Map.groupBy(started, (thread) => `${programThreadOf(trace, thread)} ${plainName(trace, thread)}`).values())
     arrange(copies.sort((a, b) => startOf(a) - startOf(b) || ranks[a] - ranks[b]));
-  for (const copies of followsLabels ? copiesOf(trace).filter(hasSeveralLabels) : [])
+  const areProcesses = (copies: ReadonlyMap<ThreadIndex, string>): boolean =>
+    [...copies.keys()].every((thread) => threads[thread].threadId === 0);
+  for (const copies of followsLabels ? copiesOf(trace).filter((each) => hasSeveralLabels(each) && areProcesses(each)) : [])
     arrange([...copies].sort(([, a], [, b]) => compareLabels(a, b)).map(([thread]) => thread));
   for (const thread of threads.keys()) ranks[thread] = moved.get(processLaneOf(trace, thread)) ?? ranks[thread];
   const compare = (a: ThreadIndex, b: ThreadIndex): number =>
@@ -167,8 +169,10 @@ function findCopies(
   label: (copies: readonly ThreadIndex[]) => readonly string[] | null,
 ): readonly ReadonlyMap<ThreadIndex, string>[] {
   const { threads } = trace;
+  const hasData = (thread: ThreadIndex): boolean =>
+    Object.keys(threads[thread].node?.traits ?? {}).some((key) => key.startsWith(workerDataKey));
   const firsts = [...threads.keys()].filter(
-    (thread) => threads[thread].threadId === 0 && !threads[thread].node?.name && livesOf(trace)[thread].restarts === 0,
+    (thread) => (threads[thread].threadId === 0 || hasData(thread)) && !threads[thread].node?.name && livesOf(trace)[thread].restarts === 0,
   );
   return [...Map.groupBy(firsts, (thread) => plainName(trace, thread)).values()].flatMap((all) => {
     const creators = new Set(all.map((thread) => threads[thread].creator));
@@ -198,7 +202,7 @@ const namesOf = oncePerTrace((trace: ThreadTables) => {
   return { positioned, names, labeled, hasOrdinals: isCluster(trace) };
 });
 
-/** By first thread: its name after the port in a variable of its command, where that is the best label, as it is in the output. */
+/** By first thread: its name after the port or address in a variable of its command, where that is the best label, as it is in the output. */
 const commandNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
   const named = findCopies(trace, (copies) => {
     const labels = labelNodes(copies.map((thread) => trace.threads[thread].node?.traits ?? {}));

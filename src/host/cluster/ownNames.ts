@@ -4,7 +4,7 @@ import { samplerPid } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { type Observation, observationKinds, observationTypes } from '../../model/facts/observations.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
-import { wordsOf } from '../../model/texts/copyNames.ts';
+import { isRound, wordsOf } from '../../model/texts/copyNames.ts';
 import { ignoredRecords, RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
 import { listSegments } from '../runFolder/runFolder.ts';
@@ -40,7 +40,9 @@ export class OwnNames {
     const [file, label = ''] = given.split(' ');
     // The first copy of a program may have a name that the others are about to take too.
     const isDistinct =
-      own.includes(label) || this.#given.every((each, at) => at === start || each.split(' ')[0] !== file || others[at] !== '');
+      own.includes(label) ||
+      (isRound(label) && /\d$/.test(own)) ||
+      this.#given.every((each, at) => at === start || each.split(' ')[0] !== file || others[at] !== '');
     return isDistinct && !others.includes(own) && !this.#given.includes(own) ? own : given;
   }
 
@@ -55,9 +57,19 @@ export class OwnNames {
     const find = (): NamedProcess | undefined => all().find(({ pid }) => !isScript || isRunning(pid));
     const known = find();
     valueOrNull(() => (known === undefined ? this.#readAll(start) : known.read()));
-    const { name = '', title = '', file = '' } = known ?? find() ?? all().at(-1) ?? {};
+    const { name = '', title = '', file = '', ports = [] } = known ?? find() ?? all().at(-1) ?? {};
     const ofFile = isScript && file !== '' ? this.#given[start]!.replace(/^\S+/, () => file.replace(/\.[cm]?[jt]sx?$/, '')) : '';
-    return name || title || (ofFile === this.#given[start] ? '' : ofFile);
+    return name || title || (ofFile === this.#given[start] ? '' : ofFile) || this.#nameAfterPort(start, ports);
+  }
+
+  /** Before a command runs, a timeout among its arguments looks like a port. Empty if its name is no such number. */
+  #nameAfterPort(start: number, ports: readonly string[]): string {
+    const [file, label = ''] = this.#given[start]!.split(' ');
+    const copies = this.#given.filter((each) => each.split(' ')[0] === file);
+    const isQuantity = copies.every((each) => isRound(each.split(' ')[1] ?? '')) && ports.length === 1 && !label.endsWith(ports[0]!);
+    if (!isQuantity) return '';
+    const isGiven = wordsOf(this.#lines[start]!).some((word) => word.split('=').at(-1) === ports[0]);
+    return `${file} ${isGiven ? '' : ':'}${ports[0]}`;
   }
 
   #readAll(start: number): void {
@@ -76,6 +88,8 @@ class NamedProcess {
   name = '';
   title = '';
   file = '';
+  /** Those that it has chosen itself. */
+  readonly ports: string[] = [];
   readonly pid: number;
   #tail: SegmentTail | null;
   #room = maxRecordBytes;
@@ -88,7 +102,7 @@ class NamedProcess {
     observation: (_time, code, _site, values) => {
       const kind = observationKinds[code];
       if (kind === 'userFile') this.hasUserCode = true;
-      if (kind === 'trait' || kind === 'processTitle' || kind === 'annotation')
+      if (kind === 'trait' || kind === 'processTitle' || kind === 'annotation' || kind === 'listening')
         this.#take(observationTypes[kind].fields.decode(values, { site: Number, promise: Number }, { kind }) as Observation);
     },
   };
@@ -112,6 +126,8 @@ class NamedProcess {
   #take(fact: Observation): void {
     if (fact.kind === 'trait' && fact.key === 'start') this.start = Number(fact.value);
     if (fact.kind === 'trait' && fact.key === 'entry') this.file = cleanText(fact.value);
+    const port = fact.kind === 'listening' && !fact.isAssigned ? /:(\d+)$/.exec(fact.address)?.[1] : undefined;
+    if (port !== undefined && !this.ports.includes(port)) this.ports.push(port);
     if (fact.kind === 'processTitle') this.title = cleanText(fact.title);
     if (fact.kind === 'annotation' && fact.isThread) this.name ||= cleanText(fact.node);
   }

@@ -6,6 +6,9 @@ export type Traits = Readonly<Record<string, string>>;
 /** Starts the key of a port that a command of a cluster has got in a variable. */
 export const givenPortKey = 'given ';
 
+/** Starts the key of an id in the `workerData` of a worker. */
+export const workerDataKey = 'data ';
+
 /** A longer value is data, or too long for a name. */
 export const maxTraitLength = 24;
 
@@ -25,7 +28,7 @@ export function labelCopies(copies: readonly Traits[]): readonly string[] | null
   return candidates.sort((a, b) => cost(a) - cost(b))[0] ?? null;
 }
 
-/** As {@link labelCopies}, but no label is the port of another copy, and an address on this machine is only its port. */
+/** As {@link labelCopies}, but no label is the port of another copy, an address on this machine is only its port, and a quantity is the last resort. */
 export function labelNodes(
   copies: readonly Traits[],
   ports: readonly string[] = copies.map(({ port = '' }) => portIn(port)),
@@ -34,9 +37,20 @@ export function labelNodes(
   const misleading = new Set(
     copies.flatMap((traits, at) => Object.keys(traits).filter((key) => isPortOfOther(traits[key]!, ports[at]!, all))),
   );
-  const labels = labelCopies(copies.map((traits) => Object.fromEntries(Object.entries(traits).filter(([key]) => !misleading.has(key)))));
+  const labelBy = (isWanted: (key: string) => boolean): readonly string[] | null =>
+    labelCopies(
+      copies.map((traits) => Object.fromEntries(Object.entries(traits).filter(([key]) => !misleading.has(key) && isWanted(key)))),
+    );
+  const isQuantity = (key: string): boolean => copies.every((traits) => isRound(labelOf(traits[key] ?? '')));
+  const isOwnPort = (key: string): boolean => copies.every((traits, at) => ports[at] !== '' && portIn(traits[key] ?? '') === ports[at]);
+  const labels = labelBy((key) => !isQuantity(key)) ?? labelBy(isOwnPort) ?? labelBy(() => true);
   const short = labels?.map((label) => label.replace(/^(?:localhost|127\.0\.0\.1|0\.0\.0\.0)(?=:\d+$)/, ''));
   return new Set(short).size === copies.length ? short! : labels;
+}
+
+/** As 150 and 6000 are. Copies that all have such a number probably differ in a timeout or a size. */
+export function isRound(label: string): boolean {
+  return /^:?\d{2,}0$/.test(label);
 }
 
 function isPortOfOther(value: string, own: string, all: ReadonlySet<string>): boolean {

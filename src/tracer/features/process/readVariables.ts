@@ -1,11 +1,11 @@
 // Records what tells the copies of one program apart: its short arguments, its npm script, and the ids in its environment.
 
 import { basename } from 'node:path';
-import { isMainThread } from 'node:worker_threads';
+import { isMainThread, MessagePort, workerData } from 'node:worker_threads';
 import type { ChosenFields } from '../../../model/contract/chosenFields.ts';
 import type { LaunchContract } from '../../../model/contract/launch.ts';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
-import { givenPortKey, maxTraitLength } from '../../../model/texts/copyNames.ts';
+import { givenPortKey, maxTraitLength, workerDataKey } from '../../../model/texts/copyNames.ts';
 import { isSecret, maskCommand, maskText } from '../../../model/texts/secrets.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -13,10 +13,11 @@ import type { Feature } from '../../sources/feature.ts';
 
 const maxArguments = 16;
 const maxEntryLength = 100;
+const maxPeers = 100;
 /** Any other value of a variable can be a secret. */
 const id = /^(?:\d{1,3}|[A-Za-z])$/;
-/** The exception: the output of a cluster names a command after such a variable. */
-const portVariable = /^(?:\w+_)?PORT=\d{4,5}$/i;
+/** The exceptions: the output of a cluster names a command after a port, or an address on this machine. */
+const portVariable = /^(?:(?:\w+_)?PORT=\d{4,5}|\w+=(?:127(?:\.\d{1,3}){3}|localhost)(?::\d{4,5})?)$/i;
 
 interface Traits {
   /** To be called with each file of the user. `process.env` stays as it is, so a variable counts as read if such a file names it. */
@@ -29,7 +30,7 @@ interface Traits {
 
 /** Call it before the program runs. The functions that it returns use no regular expressions, whose last match the program could read. */
 function followTraits(recorder: Recorder, contract: LaunchContract): Traits | undefined {
-  if (!isMainThread) return undefined;
+  if (!isMainThread) return contract.recordsNames ? followWorkerData(recorder) : undefined;
   const { start, restarts, recordsNames } = contract;
   recordChosenFields(recorder, contract);
   const known: FieldsOf<'trait'>[] = [];
@@ -73,6 +74,37 @@ function followTraits(recorder: Recorder, contract: LaunchContract): Traits | un
       for (let at = 0; at < known.length; at++) recorder.observe('trait', 0, known[at]!);
     },
   };
+}
+
+/** Only for a worker that gets a port to its peers. The data of any other one is its job. */
+function followWorkerData(recorder: Recorder): Traits | undefined {
+  const valuesOf = (data: unknown): readonly unknown[] => (isSmallObject(data) ? Object.values(data) : []);
+  const isPort = (value: unknown): boolean => value instanceof MessagePort;
+  if (!valuesOf(workerData).some((value) => isPort(value) || valuesOf(value).some(isPort))) return undefined;
+  const ids = Object.entries(workerData as object)
+    .filter(([name, value]) => (typeof value === 'number' || typeof value === 'string') && id.test(`${value}`) && !isSecret(name))
+    .map(([name, value]) => ({ name, value: `${value}` as string | undefined }));
+  const known: FieldsOf<'trait'>[] = [];
+  return {
+    noteEntry() {},
+    readVariables(source) {
+      for (let at = 0; at < ids.length; at++) {
+        const { name, value } = ids[at]!;
+        if (value === undefined || !hasWord(source, name)) continue;
+        ids[at]!.value = undefined;
+        known[known.length] = { key: workerDataKey + name, value };
+        recorder.observe('trait', 0, known[known.length - 1]!);
+      }
+    },
+    repeat() {
+      for (let at = 0; at < known.length; at++) recorder.observe('trait', 0, known[at]!);
+    },
+  };
+}
+
+/** A clone has no getters. Listing the values of a large array or buffer would take long. */
+function isSmallObject(data: unknown): data is object {
+  return typeof data === 'object' && data !== null && !ArrayBuffer.isView(data) && !(Array.isArray(data) && data.length > maxPeers);
 }
 
 /** So that a reader can say which of them have matched nothing. */
