@@ -140,6 +140,7 @@ function createEditorHost(live: LiveSource | null, opened: EditorMessage & { kin
       runWithVariables: (further) => post({ kind: 'runWithVariables', further }),
       showValues: (values) => post({ kind: 'showValues', values }),
       recordMore: (suggestion) => post({ kind: 'recordMore', suggestion }),
+      recordValues: (options) => post({ kind: 'recordMore', options }),
       sinceLastRun: sinceLastRun.element,
       actOnNode: (action, start) => post({ kind: 'actOnNode', action, start }),
       markLine: (location) => post({ kind: 'markLine', location }),

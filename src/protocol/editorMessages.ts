@@ -57,7 +57,7 @@ export type ViewMessage =
   | { readonly kind: 'stop' }
   | { readonly kind: 'runAgain' }
   | { readonly kind: 'restart' }
-  | { readonly kind: 'recordMore'; readonly suggestion?: Suggestion | undefined }
+  | { readonly kind: 'recordMore'; readonly suggestion?: Suggestion | undefined; readonly options?: string | undefined }
   | { readonly kind: 'findFailure' }
   | { readonly kind: 'runWithVariables'; readonly further: FurtherValues }
   /** Shows these values beside their source lines; null removes them. */
@@ -148,7 +148,7 @@ const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]:
   vary: shape({ variation: isVariation }),
   takeStep: shape({ request: isStepRequest }),
   restart: isRecord,
-  recordMore: shape({ suggestion: optional(isSuggestion) }),
+  recordMore: shape({ suggestion: optional(isSuggestion), options: optional(text(2000)) }),
   findFailure: isRecord,
   compareWithLast: isRecord,
   compare: isRecord,

@@ -62,6 +62,8 @@ export interface ViewHost {
     run(command: HostCommand): void;
     /** Opens the menu of Record More… with this selected. */
     recordMore(suggestion: Suggestion): void;
+    /** Opens the same menu with these options selected, as `--node-state role,term`. */
+    recordValues?(options: string): void;
     runWithVariables(further: FurtherValues): void;
     /** Says which findings are gone and which are new since the last run. */
     readonly sinceLastRun: HTMLElement;

@@ -3,6 +3,7 @@
 import { resolve } from 'node:path';
 import { packageAt } from '../../analysis/beneath/workBeneath.ts';
 import { objectsSeemToExchange } from '../../analysis/nodes/exchangeSigns.ts';
+import { findLikelyValues } from '../../analysis/nodes/likelyValues.ts';
 import { askWhy } from '../../analysis/origins/askWhy.ts';
 import { isOutput } from '../../analysis/origins/findRows.ts';
 import { ruleOf } from '../../analysis/rules/allRules.ts';
@@ -13,6 +14,7 @@ import { findLatestTrace } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { innermostPackageOf } from '../../model/packageName.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
+import { optionsFor } from '../../model/trace/likelyValues.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isInPackageFolder } from '../../model/userCode.ts';
 import { type CheckReport, isHang } from '../check/checkReport.ts';
@@ -63,7 +65,10 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, gi
   const hasInstances = given.some((word) => word.startsWith('--instances'));
   if (!hasInstances && objectsSeemToExchange(trace))
     return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
-  return { label: 'Values', command: commandOf(['run', '--variables', ...given]) };
+  // A problem is explained by the values of variables, and a diagram by those of its messages and nodes.
+  const hasProblem = report.findings.some(({ severity }) => severity !== 'information');
+  const shown = hasProblem ? [] : optionsFor(findLikelyValues(trace).filter(({ isLikely }) => isLikely));
+  return { label: 'Values', command: commandOf(['run', ...(shown.length > 0 ? shown : ['--variables']), ...given]) };
 }
 
 /** Whether the first problem is in a package, or at a call of one. Only `--deep` says what has allocated a growing heap. */

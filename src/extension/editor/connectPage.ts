@@ -139,7 +139,7 @@ export function connectPage(
       case 'takeStep':
         return void vscode.commands.executeCommand('traceConcurrency.takeStep', trace.uri, message.request);
       case 'recordMore':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace.uri, message.suggestion);
+        return void vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace.uri, message.suggestion ?? message.options);
       case 'findFailure':
         return void vscode.commands.executeCommand('traceConcurrency.findFailure', trace.uri);
       case 'compareWithLast':

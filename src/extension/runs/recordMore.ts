@@ -4,6 +4,7 @@ import * as vscode from 'vscode';
 import { defaultLookNs } from '../../model/contract/levels.ts';
 import { isSuggestion } from '../../protocol/editorMessages.ts';
 import { formatDuration } from '../../text/format.ts';
+import { type Choice, choose } from '../choices.ts';
 import { lookCloserAt } from '../editor/lookCloserAt.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import { pathOf } from '../pathOf.ts';
@@ -12,13 +13,13 @@ import { runAgainFromTrace } from './runAgain.ts';
 import { readOverview, showRunAgainMenu } from './runAgainMenu.ts';
 import type { RunDependencies } from './startRun.ts';
 
-/** `suggested`: what the place of the button is about. The menu opens with that selected. */
+/** `suggested`: what the place of the button is about. The menu opens with that selected. It can also be options, as `--node-state role,term`. */
 export async function recordMore(trace: vscode.Uri, suggested: unknown, dependencies: RunDependencies): Promise<void> {
   const { activeRuns, traces, context } = dependencies;
   const file = pathOf(trace);
   const run = readRunAt(file);
   const overview = run && (await readOverview(traces, trace));
-  const suggestion = isSuggestion(suggested) ? suggested : undefined;
+  const suggestion = isSuggestion(suggested) ? suggested : choicesIn(suggested);
 
   const lacksDetailNow = run?.kind === 'unfinished' && overview !== null && overview.level !== 'full';
   if (lacksDetailNow && suggestion === undefined) {
@@ -30,6 +31,11 @@ export async function recordMore(trace: vscode.Uri, suggested: unknown, dependen
   await runAgainFromTrace(trace, dependencies, (program) =>
     showRunAgainMenu(program, choicesOf(program, context.workspaceState), overview, suggestion),
   );
+}
+
+function choicesIn(options: unknown): readonly Choice[] | undefined {
+  if (typeof options !== 'string') return undefined;
+  return [...options.matchAll(/--(message-fields|node-state) (\S+)/g)].flatMap(([, option, names]) => choose(option!, names!.split(',')));
 }
 
 /** Resolves to undefined if the user cancels. */

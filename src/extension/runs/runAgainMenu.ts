@@ -64,10 +64,12 @@ export async function showRunAgainMenu(
   program: Program,
   chosen: readonly Choice[],
   overview: Overview | null,
-  suggestion?: Suggestion,
+  suggestion: Suggestion | readonly Choice[] = [],
 ): Promise<ChoiceChange | undefined> {
-  const suggested = suggestion === 'instances' ? [foundInstances] : suggestion === undefined ? [] : choose(suggestion);
-  const all = [...chosen.filter(({ option }) => option !== 'level'), ...withRealPaths(listOffers(program, chosen, overview), program.cwd)];
+  const suggested =
+    suggestion === 'instances' ? [foundInstances] : typeof suggestion === 'string' ? choose(suggestion) : suggestion.filter(isValid);
+  const offers = withRealPaths(listOffers(program, chosen, overview), program.cwd);
+  const all = [...chosen.filter(({ option }) => option !== 'level'), ...suggested, ...offers];
   const items = Object.keys(meanings())
     .flatMap((option) => choose(option, valuesOf(all, option)))
     .map((choice) => withOrigin(itemOf(choice, program, isAmong([...chosen, ...suggested], choice)), overview));

@@ -11,6 +11,9 @@ import type { LeftActions } from './leftList.ts';
 export interface StoryActions extends LeftActions {
   followPointer(isOn: boolean): void;
   readonly findHolders: ViewHost['findHolders'];
+  readonly copy: (text: string) => void;
+  /** Offers to run the program again with these options. Absent in an exported page. */
+  readonly recordValues?: ((options: string) => void) | undefined;
   /** Selects a row of its evidence, by default the first. For a race, a deadlock or a failure, the lanes become those of its calls. */
   showFinding(finding: NumberedFinding, position?: number): void;
   /** Emphasizes the steps of an action on the critical path; null for none. */
@@ -23,14 +26,17 @@ interface Dependencies {
   readonly source: TimelineSource;
   readonly host: ViewHost;
   readonly rowControl: RowControl;
+  readonly copy: (text: string) => void;
   readonly onError: (error: unknown) => void;
 }
 
-export function createStoryActions({ store, links, source, host, rowControl, onError }: Dependencies): StoryActions {
+export function createStoryActions({ store, links, source, host, rowControl, copy, onError }: Dependencies): StoryActions {
   return {
     ...links,
     histories: (file, line) => source.histories(file, line),
     findHolders: host.findHolders,
+    copy,
+    recordValues: host.editor?.recordValues,
     followPointer: (isOn) => store.update({ pointed: isOn ? { atNs: 0, list: null } : null }),
     showFinding({ id, evidence, subject }, position = 0) {
       store.update({ visitedFinding: id });

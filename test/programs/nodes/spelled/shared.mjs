@@ -1,0 +1,5 @@
+export const shared = { mood: 'calm' };
+
+export function overwrite(target, text) {
+  target.origin = text;
+}
