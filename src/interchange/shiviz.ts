@@ -24,7 +24,9 @@ export function* exportShiviz(trace: Trace, { fromNs, toNs }: TimeRange): Genera
     const [clock, other, timeNs] = [clocks[node[point]], saved.get(cause[point]), trace.events.timeNs.at(event[point])];
     for (let host = 0; other !== undefined && host < clock.length; host++) clock[host] = Math.max(clock[host], other[host]);
     if (other !== undefined && --uses[cause[point]] === 0) saved.delete(cause[point]);
-    if ((hasOnlyMarks ? kind[point] === pointCode.mark : kind[point] <= pointCode.end) && timeNs >= fromNs && timeNs <= toNs) {
+    // Both ends of every edge are events, so that each clock follows from the log.
+    const isEvent = hasOnlyMarks ? kind[point] === pointCode.mark : kind[point] <= pointCode.end || cause[point] >= 0 || uses[point] > 0;
+    if (isEvent && timeNs >= fromNs && timeNs <= toNs) {
       hasEvents = true;
       clock[node[point]]++;
       const entries = keys.flatMap((key, host) => (clock[host] === 0 ? [] : `${key}:${clock[host]}`));
@@ -53,6 +55,8 @@ function textOf({ points, messages, names, nodes, states, texts, deliveries }: N
     return `${kind} ${names[messages.name[detail]]?.text || 'message'} ${kind === 'send' ? 'to' : 'from'} ${peer}${deliveries.has(detail) ? ' (presumed)' : ''}`;
   }
   if (kind === 'state') return `state ${JSON.stringify(states[detail] ?? 'unknown')}`;
+  const origin = points.cause[point] < 0 ? '' : ` from ${nodes[points.node[points.cause[point]]].name}`;
+  if (points.kind[point] > pointCode.exit) return `${kind === 'link' ? 'indirect' : kind}${origin}`;
   const text = kind === 'partition' ? '' : (texts[detail] ?? '');
-  return `${kind === 'mark' ? '' : kind} ${typeof text === 'string' ? text : translateText(text)}`.trim();
+  return `${kind === 'mark' ? '' : kind} ${typeof text === 'string' ? text : translateText(text)}`.trim() + origin;
 }

@@ -53,6 +53,8 @@ export interface DiagramNotes {
   readonly isPartial: boolean;
   /** The number of messages without a name whose threads had used up their budget of stacks. */
   readonly unreadStacks: number;
+  /** Why messages may be missing although the trace has no gap. */
+  readonly warnings: readonly string[];
   /** By row: the position of its command in a cluster; otherwise −1. */
   readonly starts: readonly number[];
 }

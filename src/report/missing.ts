@@ -4,6 +4,7 @@ import { threadHas, traceHas } from '../analysis/coverage.ts';
 import { describeCutSearches } from '../analysis/cutSearches.ts';
 import { hasUnknownSender } from '../analysis/nodes/checkInvariants.ts';
 import { familyName, threadName } from '../analysis/threadNames.ts';
+import { addonsWithSockets, hasUnseenSockets } from '../analysis/unseenSockets.ts';
 import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
@@ -57,13 +58,22 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
     ...missingTexts(trace),
     ...describeCutSearches(trace),
     ...describeLostSamples(trace),
-    ...describeUnknownSenders(trace),
+    ...describeUnseenMessages(trace),
     ...(convertedFrom === undefined ? [] : [olderLayoutTexts[convertedFrom]]),
   ];
 }
 
-export function describeUnknownSenders(trace: Trace): readonly string[] {
-  return hasUnknownSender(trace) ? [t('Some messages between instances have an unknown sender, so their arrows have no start.')] : [];
+export function describeUnseenMessages(trace: Trace): readonly string[] {
+  return [
+    ...describeAddons(trace),
+    ...(hasUnknownSender(trace) ? [t('Some messages between instances have an unknown sender, so their arrows have no start.')] : []),
+  ];
+}
+
+export function describeAddons(trace: Trace): readonly string[] {
+  return addonsWithSockets(trace).map((name) =>
+    t('Messages may be missing: the addon {0} can open sockets of its own, which are not recorded.', name),
+  );
 }
 
 /** Null if the trace has a thread, or had one whose records have expired. */
@@ -90,8 +100,8 @@ export function describeNoFindings(trace: Trace): string {
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
-  if (!traceHas(trace, 'no gaps') || header.gaps.length > 0 || header.isUninstrumented || describeCutSearches(trace).length > 0)
-    return t('No problems found in what was recorded');
+  const hasGaps = !traceHas(trace, 'no gaps') || header.gaps.length > 0 || hasUnseenSockets(trace);
+  if (hasGaps || header.isUninstrumented || describeCutSearches(trace).length > 0) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

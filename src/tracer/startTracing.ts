@@ -55,6 +55,7 @@ import type { ModuleScope } from './loading/moduleScope.ts';
 import { recordOwnWork } from './recording/ownWork.ts';
 import type { Recorder } from './recording/recorder.ts';
 import { aborts } from './sources/aborts.ts';
+import { addonSockets } from './sources/addonSockets.ts';
 import { channelSource } from './sources/channels.ts';
 import { childSource } from './sources/childProcesses.ts';
 import { datagramSource } from './sources/datagrams.ts';
@@ -135,6 +136,7 @@ const features: readonly Feature[] = [
   datagramMessages,
   serviceCommands,
   sqliteCommands,
+  addonSockets,
   openHandles,
   connectionEnds,
   failedListens,

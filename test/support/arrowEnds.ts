@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { pointCode } from '../../src/analysis/nodes/nodeGraph.ts';
 import { arrangeTrace } from '../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { SourceLocation } from '../../src/model/trace/sourceLocation.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { describePoint } from '../../src/viewmodel/diagram/describePoint.ts';
@@ -21,5 +22,7 @@ export function listArrowEnds(trace: Trace): readonly string[] {
   const { count, kind } = arrangement.graph.points;
   const points = Array.from({ length: count }, (_, point) => point);
   const ends = points.filter((point) => kind[point] === pointCode.send || kind[point] === pointCode.receive);
-  return ends.map((point) => describePoint(trace, arrangement, [point])).map(({ title, source }) => `${title} @ ${quoteLine(source)}`);
+  return ends
+    .map((point) => describePoint(new TraceIndex(trace), arrangement, [point]))
+    .map(({ title, source }) => `${title} @ ${quoteLine(source)}`);
 }

@@ -13,6 +13,7 @@ import { mermaidOf } from '../../src/interchange/mermaid.ts';
 import { arrangeTrace } from '../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { sliceDiagram } from '../../src/layout/diagram/sliceDiagram.ts';
+import { TraceIndex } from '../../src/layout/traceIndex.ts';
 import type { Fault } from '../../src/model/schedule/faults.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { headlineOf } from '../../src/report/headline.ts';
@@ -90,7 +91,8 @@ it('a run without a verdict has its faults, but no finding, no killed node and n
 
 it('a message can have only the faults of its transport, and none once it is lost', () => {
   const kindsOf = (trace: Trace, message: number): unknown =>
-    describePoint(trace, arrangeTrace(trace, defaultDiagramOptions), [graphOf(trace).messages.send[message]]).simulated!.messages[0].kinds;
+    describePoint(new TraceIndex(trace), arrangeTrace(trace, defaultDiagramOptions), [graphOf(trace).messages.send[message]]).simulated!
+      .messages[0].kinds;
   expect([kindsOf(overUdp, 0), kindsOf(overHttp, 0)]).toEqual([
     ['lose', 'delay', 'repeat'],
     ['reset', 'delay'],
@@ -98,7 +100,7 @@ it('a message can have only the faults of its transport, and none once it is los
   expect(kindsOf(overUdp, graphOf(overUdp).simulation!.nth.indexOf(31))).toEqual([]);
 });
 
-it('the HTML file opens on the first fault, lists all as links, and offers no new run', async () => {
+it('the HTML file opens on the failure, lists all faults as links, and offers no new run', async () => {
   const { page, pageErrors } = await fixture.openTrace(failing, { viewport: { width: 900, height: 500 } });
   await expect.poll(() => page.locator('.headline:visible').innerText(), { timeout: timeoutMs }).toBe(verdict);
   expect(await page.locator('.outcome.failed').innerText()).toBe('simulated: invariant violated');

@@ -3,6 +3,7 @@
 import { maxClockRows } from '../../src/layout/diagram/diagram.ts';
 import { clockSpacing } from '../../src/layout/diagram/drawClocks.ts';
 import type { Move } from '../../src/protocol/diagramFocus.ts';
+import { formatCount } from '../../src/text/format.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon, iconButton } from '../dom/icons.ts';
@@ -91,8 +92,37 @@ export function createDiagramTools(
     iconButton('expand', t('Next event'), step('next'), outlined),
   ];
   const group = (...buttons: readonly HTMLElement[]): HTMLElement => element('div', { class: 'segments', role: 'group' }, ...buttons);
-  const bar = element('div', { class: 'diagram-tools' }, folds, output, clocks, group(...steps), find);
+  const bar = element(
+    'div',
+    { class: 'diagram-tools' },
+    folds,
+    output,
+    clocks,
+    createAcknowledgementButton(control),
+    group(...steps),
+    find,
+  );
   return { bar, actions, reveal, stopPlaying: player.stop };
+}
+
+/** It is there only if the run has empty acknowledgements, and says how many. */
+function createAcknowledgementButton(control: DiagramControl): HTMLElement {
+  const namesNow = () => control.store.get().diagram?.names.filter(({ isAcknowledgement }) => isAcknowledgement) ?? [];
+  const isPressed = (): boolean => namesNow().every(({ isHidden }) => !isHidden);
+  const toggle = (): void => {
+    const keys = namesNow().map(({ key }) => key);
+    const others = control.store.get().options.toggled.filter((key) => !keys.includes(key));
+    void control.reload({ toggled: isPressed() ? others : [...others, ...keys] });
+  };
+  const own = button({ class: 'outlined', hidden: true, title: t('Show or hide the replies that have no content') }, toggle);
+  control.store.subscribe(({ diagram }, before) => {
+    if (diagram === before.diagram) return;
+    const count = namesNow().reduce((sum, each) => sum + each.count, 0);
+    own.hidden = count === 0;
+    own.ariaPressed = String(isPressed());
+    own.textContent = t('Empty replies ({0})', formatCount(count));
+  });
+  return own;
 }
 
 /** In logical time, also zooms in until each event has room for its clock. */

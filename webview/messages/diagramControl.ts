@@ -217,7 +217,7 @@ export class DiagramControl {
   async #open(options: DiagramOptions, diagram: NonNullable<DiagramState['diagram']>): Promise<void> {
     const span = options.axis === 'logical' ? this.#columns() : diagram.toX - diagram.fromX;
     this.isFollowing = this.#isRunning();
-    // A simulated run is told from its first fault on.
+    // The panel of a simulated run lists its faults, which a selection would push down.
     const violated = this.isFollowing || diagram.simulation !== undefined ? [] : diagram.invariants.filter(({ isViolated }) => isViolated);
     const { items } = violated.find(({ isCertain }) => isCertain) ?? violated.at(0) ?? {};
     const focus = items === undefined ? null : await this.#source.diagramFocus(options, { kind: 'items', items });

@@ -12,12 +12,10 @@ export function rangeOfWhole({ axis, toX, hasFolds }: Diagram, span: number): Ex
   return { fromX: -0.5, toX: Math.max(span / scales.wider, toX * 1.04 + 2) };
 }
 
-/** A small run as a whole. Otherwise the first fault of a simulation, a violation with what led to it, or the first news with what followed. */
+/** A small run as a whole. Otherwise a violation or failure with what led to it, or the first news with what followed. */
 export function openingRange(diagram: Diagram, span: number): Extent {
   const { violations, startX, fromX } = diagram;
-  const violation = diagram.simulation?.faults.length
-    ? undefined
-    : (violations.find(({ isOnlyPossible }) => !isOnlyPossible) ?? violations.at(0));
+  const violation = violations.find(({ isOnlyPossible }) => !isOnlyPossible) ?? violations.at(0);
   const part = violation === undefined ? rangeAround(startX, span, startX === fromX ? 0 : 0.22) : rangeAround(violation.x, span, 0.75);
   return rangeOfWhole(diagram, span) ?? part;
 }

@@ -23,6 +23,7 @@ import { createNodeMenus } from './nodeMenus.ts';
 import { lacksNodes, nodeOffer } from './nodeOffer.ts';
 import { withPendingArrows } from './pendingArrows.ts';
 import { createRunStrip } from './runStrip.ts';
+import { withSilence } from './silenceSection.ts';
 import { createSimulationMenu } from './simulationMenu.ts';
 import { withSimulation } from './simulationPanel.ts';
 
@@ -60,10 +61,12 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const keys = hints.map(([each, action]) => element('li', {}, element('kbd', {}, each.split(' ').map(keyLabel).join(' ')), t(action)));
   const footer = element('div', { class: 'footer' }, element('ul', {}, ...keys));
   const offer = element('div', { class: 'node-offer' });
+  const warnings = element('div', { class: 'diagram-warnings', role: 'note' });
   const stage = element(
     'div',
     { class: 'stage' },
     tools.bar,
+    warnings,
     offer,
     createRunStrip(control, parts.trace),
     createMoreButtons(control),
@@ -75,7 +78,9 @@ export function createMessagesView(parts: ViewParts, theme: CurrentTheme): Messa
   const paint = (): void => context.frames.request(paintNow);
   control.store.subscribe((now, before) => {
     paint();
-    if (!offer.hasChildNodes() && lacksNodes(now.diagram, parts.trace.overview)) offer.append(...nodeOffer(editor));
+    warnings.textContent = now.diagram?.warnings.join(' ') ?? '';
+    if (!offer.hasChildNodes() && !warnings.hasChildNodes() && lacksNodes(now.diagram, parts.trace.overview))
+      offer.append(...nodeOffer(editor));
     const { nodes = [], starts = [] } = editor !== null && isRunning() && !now.diagram?.simulation ? (now.diagram ?? {}) : {};
     showMenus(nodes.map((name, row) => ({ name, start: starts[row] })));
     if (now.diagram !== before.diagram || now.focus !== before.focus) showPages();
@@ -127,8 +132,10 @@ function createPanel({ context, trace }: ViewParts, control: DiagramControl): Pa
   };
   const tabs = createTabs({ events: [t('Events'), events], names: [t('Messages'), names] }, turnTo);
   control.store.subscribe(({ focus }, before) => focus !== null && focus.timeNs !== before.focus?.timeNs && turnTo('events'));
-  const eventPage = (): readonly Child[] =>
-    withSimulation(diagramPage(control, context.store.get().story, actions, trace.overview), control, simulation);
+  const eventPage = (): readonly Child[] => {
+    const page = diagramPage(control, context.store.get().story, actions, trace.overview);
+    return withSimulation(withSilence(page, control.store.get(), actions), control, simulation);
+  };
   const fields = (): Child => fieldSection(trace.overview.fields, editor, trace.overview.unmatchedOptions);
   const panel = element('div', { class: 'panel' }, tabs.element, events, names);
   const details = createDetailsBar(panel);

@@ -10,6 +10,7 @@ import { traceHas } from '../coverage.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { partWithNodes } from '../runContacts.ts';
 import { verdictOf } from '../simulation.ts';
+import { hasUnseenSockets } from '../unseenSockets.ts';
 import { graphOf } from './graphOf.ts';
 import { findAbsentFields, findNamesRead, findSharedNames, nameNodesFor } from './invariantNames.ts';
 import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
@@ -44,7 +45,8 @@ export const checkInvariants: (trace: Trace) => readonly InvariantResult[] = onc
   const lattice = invariants.length > 0 && obstacle === null ? latticeOf(graphOf(trace), hasGaps) : null;
   const why = obstacle ?? translatableText('there are too many nodes and states');
   // Without all messages, a cut may only seem to be consistent.
-  const hasAllEdges = traceHas(part, 'all records') && !hasGaps && !header.hasUnseenProcesses && !hasUnknownSender(trace);
+  const hasUnseenMessages = header.hasUnseenProcesses || hasUnknownSender(trace) || hasUnseenSockets(trace);
+  const hasAllEdges = traceHas(part, 'all records') && !hasGaps && !hasUnseenMessages;
   const hasInstances = trace.threads.some(({ node }) => node?.instances);
   const share = hasInstances ? Math.min(1, (fewInstances / (lattice?.names.length ?? 1)) ** 2) : 1;
   const budget = hasAllEdges ? Math.ceil(share * maxCuts[header.isRunning ? 'running' : 'ended']) : 0;

@@ -17,6 +17,8 @@ import { endingCallsOf } from '../endedByParents.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { inOrderOfCreation, livesOf, nodeName } from '../threadNames.ts';
+import { hasUnseenSockets } from '../unseenSockets.ts';
+import { findAcknowledgements } from './acknowledgements.ts';
 import { type ActingNodes, findActingNodes } from './actingNodes.ts';
 import { addAnnotations } from './addAnnotations.ts';
 import { addEnds, type LastActs } from './addEnds.ts';
@@ -68,7 +70,8 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
     isInstrumented ? nodeOf[trace.tasks.thread[task]] : [],
   );
   const graph = { ...draft.finish(), innerNodes, userNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
-  return faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
+  const whole = faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
+  return { ...whole, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
 }
 
 /** Returns the node of each thread. Two threads that have one name at once are two nodes, unless declared messages go by names. */

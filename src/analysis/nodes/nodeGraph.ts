@@ -132,6 +132,10 @@ export interface NodeGraph {
   /** Each is a list of groups of nodes. Empty when all can reach each other again. */
   readonly partitions: readonly (readonly (readonly number[])[])[];
   readonly hasOwnTime: boolean;
+  /** The indexes of the names whose messages are empty, and only acknowledge their requests. */
+  readonly acknowledgements?: readonly number[];
+  /** Whether an addon may have sent messages that have no records. */
+  readonly hasUnseenSockets?: boolean;
   /** Only for a simulated run. */
   readonly simulation?: SimulatedGraph;
 }

@@ -32,6 +32,8 @@ export function possibleOrder(
   past: Int32Array,
   future: Int32Array,
 ): Record<'past' | 'future', Int32Array> {
+  // Through the sockets of an addon, anything earlier may have led to anything later.
+  if (graph.hasUnseenSockets) return { past: past.map(() => point), future: future.map(() => point) };
   const { node } = graph.points;
   const { sends, receives } = contactsOf(graph);
   const lastReceive = receives.findLast((each) => each <= past[node[each]]);

@@ -6,7 +6,7 @@ import { compareRank } from '../../analysis/rules/collectFindings.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { missingTexts } from '../../report/missing.ts';
+import { describeUnseenMessages, missingTexts } from '../../report/missing.ts';
 import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 
 /** Excerpts share the sections that overlap them. This limits the average number of reads per record, because a trace is untrusted. */
@@ -23,7 +23,7 @@ export function checkRun(
     const trace = load(part);
     return {
       findings: reportFindings(trace),
-      missing: [...missingTexts(trace), ...describeCutSearches(trace)],
+      missing: [...missingTexts(trace), ...describeCutSearches(trace), ...describeUnseenMessages(trace)],
       failedRequests: findFailedRequests(trace),
     };
   });

@@ -16,7 +16,7 @@ import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
-import { describeEmptyRun, describeUnknownSenders, missingTexts } from '../../report/missing.ts';
+import { describeEmptyRun, describeUnseenMessages, missingTexts } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
@@ -112,7 +112,7 @@ export function reportRun(
         ...missingTexts({ ...trace, header: { ...header, gaps } }),
         ...describeCutSearches(trace),
         ...describeLostSamples(trace),
-        ...describeUnknownSenders(trace),
+        ...describeUnseenMessages(trace),
       ].filter((text) => text !== report.headline),
       showPath(result.trace),
       style,

@@ -2,6 +2,7 @@
 
 import { concurrentRanges } from '../../analysis/causes/concurrentRanges.ts';
 import { indexClocks } from '../../analysis/clocks/clocks.ts';
+import { hasUnseenSockets } from '../../analysis/unseenSockets.ts';
 import { evidenceId } from '../../interchange/evidenceId.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
@@ -48,7 +49,8 @@ function listThreads(index: TraceIndex, event: EventIndex): string {
   const format = (thread: ThreadIndex): string => {
     const { before, concurrent } = ranges[thread]!;
     const events = Array.from({ length: concurrent }, (_, at) => eventAt(trace.threads[thread]!, before + at + 1));
-    const title = `Concurrent events in ${threadText(index, thread)}: ${formatCount(events.length)}`;
+    const kind = hasUnseenSockets(trace) ? 'Events with no known order' : 'Concurrent events';
+    const title = `${kind} in ${threadText(index, thread)}: ${formatCount(events.length)}`;
     return `${markdownSection(`${title}. The nearest at each place`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
   };
   return fitList(threads, maxThreadsTokens, format, (count) => `Threads not searched: ${formatCount(count)}`);

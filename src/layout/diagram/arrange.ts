@@ -1,8 +1,10 @@
 // Arranges the graph of a run as a space-time diagram: its rows, positions, bands, folds and partitions.
 
-import { checkInvariants, type InvariantResult } from '../../analysis/nodes/checkInvariants.ts';
+import { checkInvariants } from '../../analysis/nodes/checkInvariants.ts';
 import { pastOf } from '../../analysis/nodes/cuts.ts';
+import { type FinalSilence, findFinalSilence } from '../../analysis/nodes/finalSilence.ts';
 import { graphOf, graphWithOutputOf } from '../../analysis/nodes/graphOf.ts';
+import { type Failure, findLastFailure } from '../../analysis/nodes/lastFailure.ts';
 import { fateCode, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { t, translateText } from '../../text/translate.ts';
@@ -10,7 +12,7 @@ import { grayHue, hueOfThread } from '../hue.ts';
 import { type BandLabel, labelStates } from './bandLabels.ts';
 import { chooseNames } from './chooseNames.ts';
 import { type Chosen, choosePoints, shownCode } from './choosePoints.ts';
-import type { Band, Diagram, DiagramName, DiagramOptions, Extent, Fold, Highlight, Partition, Violation } from './diagram.ts';
+import type { Band, Diagram, DiagramName, DiagramOptions, Extent, Fold, Highlight, Partition, Silence, Violation } from './diagram.ts';
 import { placeFaults } from './faultMarks.ts';
 import { type Placed, placeInLogicalTime, placeInRealTime } from './placePoints.ts';
 
@@ -38,11 +40,12 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
     graph.points.event.findIndex(
       (each, at) => each === event[point] && graph.points.kind[at] === kind[point] && graph.points.node[at] === node[point],
     );
-  const violated = isPartial ? [] : checkInvariants(trace).filter(({ points }) => points.length > 0);
+  const violated = isPartial ? [] : [...findLastFailure(trace, plain), ...checkInvariants(trace).filter(({ points }) => points.length > 0)];
   const arranged = arrange(
     graph,
     options,
     graph === plain ? violated : violated.map((each) => ({ ...each, points: each.points.map(samePoint) })),
+    isPartial ? null : findFinalSilence(trace, graph),
   );
   const hues = arranged.nodes
     .map((at) => graph.nodes[at].threads[0])
@@ -51,11 +54,17 @@ export function arrangeTrace(trace: Trace, options: DiagramOptions, isPartial = 
 }
 
 /** O(points log points). */
-export function arrange(graph: NodeGraph, options: DiagramOptions, violated: readonly InvariantResult[] = []): Arrangement {
+export function arrange(
+  graph: NodeGraph,
+  options: DiagramOptions,
+  violated: readonly Failure[] = [],
+  silence: FinalSilence | null = null,
+): Arrangement {
   const [names, labels] = [chooseNames(graph, options.toggled), labelStates(graph)];
   const injected = graph.simulation?.faults.map(({ point }) => point) ?? [];
   const chosen = choosePoints(graph, names, labels, options, [...violated.map(({ points }) => points[0]), ...injected]);
-  const placed = (options.axis === 'logical' ? placeInLogicalTime : placeInRealTime)(graph, chosen);
+  const silentNs = silence === null ? Number.NaN : silence.fromNs + silence.ns / 2;
+  const placed = options.axis === 'logical' ? placeInLogicalTime(graph, chosen, silentNs) : placeInRealTime(graph, chosen);
   const { count, timeNs, kind } = graph.points;
   const { fromX: fromNs, toX: toNs } = placeInRealTime(graph, chosen);
   const bands = bandsOf(graph, chosen, placed, labels, toNs);
@@ -102,6 +111,7 @@ export function arrange(graph: NodeGraph, options: DiagramOptions, violated: rea
     faults: faults.map((point) => timeNs[point]),
     violations,
     ...(graph.simulation && { simulation: placeFaults(graph, graph.simulation, chosen, placed) }),
+    ...(silence && { silence: placeSilence(silence, chosen, placed) }),
   };
   return {
     ...chosen,
@@ -116,6 +126,11 @@ export function arrange(graph: NodeGraph, options: DiagramOptions, violated: rea
   };
 }
 
+function placeSilence({ ns, waits }: FinalSilence, { rowOf }: Chosen, { finalSilence, toX }: Placed): Silence {
+  const byRow = waits.map(({ node, ...wait }) => ({ row: rowOf[node], ...wait })).sort((a, b) => a.row - b.row);
+  return { ...(finalSilence ?? { fromX: toX, toX }), ns, waits: byRow.filter(({ row }) => row >= 0) };
+}
+
 function countSilentNodes({ innerNodes, messages, names }: NodeGraph): number {
   const silent = new Set(innerNodes);
   for (let message = 0; message < messages.count && silent.size > 0; message++) {
@@ -126,8 +141,8 @@ function countSilentNodes({ innerNodes, messages, names }: NodeGraph): number {
   return silent.size;
 }
 
-function contentOf({ shown }: Chosen, { x, fromX, toX }: Placed): Extent {
-  const content = { fromX: toX, toX: fromX };
+function contentOf({ shown }: Chosen, { x, fromX, toX, finalSilence }: Placed): Extent {
+  const content = { fromX: toX, toX: finalSilence?.toX ?? fromX };
   for (let point = 0; point < shown.length; point++)
     if (shown[point] > 0) [content.fromX, content.toX] = [Math.min(content.fromX, x[point]), Math.max(content.toX, x[point])];
   return content;
@@ -217,13 +232,16 @@ function foldsOf({ messages, points }: NodeGraph, { stretches }: Chosen, placed:
     tally.counts[messages.name[message]]++;
     if (messages.fate[message] === fateCode.lost) tally.lost++;
   }
-  return stretches.map(({ first, last }, at) => {
+  return stretches.map(({ first, last, rounds }, at) => {
     const { counts, lost } = tallies[at];
     const count = counts.reduce((sum, each) => sum + each, 0);
-    const named = counts.map((each, name) => (names[name].text === '' ? 0 : each));
+    // Replies go without saying, unless there is nothing else.
+    const hasRequests = counts.some((each, name) => each > 0 && !names[name].isReply);
+    const told = counts.map((each, name) => (hasRequests && names[name].isReply ? 0 : each));
+    const named = told.map((each, name) => (names[name].text === '' ? 0 : each));
     const [atNs, most] = [points.timeNs[first], Math.max(...named)];
-    const text = most === 0 ? '' : names[named.indexOf(most)].text + (most < count ? ', …' : '');
-    return { ...placed.folds[at], atNs, ns: points.timeNs[last] - atNs, count, lost, text };
+    const text = most === 0 ? '' : names[named.indexOf(most)].text + (most < told.reduce((sum, each) => sum + each) ? ', …' : '');
+    return { ...placed.folds[at], atNs, ns: points.timeNs[last] - atNs, count, lost, text, ...(rounds && { rounds }) };
   });
 }
 

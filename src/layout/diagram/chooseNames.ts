@@ -17,8 +17,8 @@ const asideTexts: Readonly<Record<Aside, string>> = {
   loader: translatable('messages of the loader'),
 };
 
-/** What is no step of an algorithm is hidden at first, unless there is nothing else. The messages of a loader always are. O(messages). */
-export function chooseNames({ messages, names }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
+/** What is no step of an algorithm is hidden at first, unless there is nothing else. The messages of a loader and empty acknowledgements always are. O(messages). */
+export function chooseNames({ messages, names, acknowledgements = [] }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
   const [counts, lost] = [names.map(() => 0), names.map(() => 0)];
   for (let message = 0; message < messages.count; message++) {
     counts[messages.name[message]]++;
@@ -27,6 +27,8 @@ export function chooseNames({ messages, names }: NodeGraph, toggled: readonly st
   const isStep = (at: number): boolean => names[at].aside === undefined && !names[at].isForBroker;
   const isNamed = (at: number): boolean => at > 0 && isStep(at);
   const hasSteps = counts.some((count, at) => count > 0 && isStep(at));
+  const isHiddenAtFirst = (at: number): boolean =>
+    names[at].aside === 'loader' || acknowledgements.includes(at) || (hasSteps && !isStep(at));
   const texts = new Set(names.map(({ text }) => text));
   const totals = new Map<string, number>();
   for (const [at, name] of names.entries()) if (isNamed(at)) totals.set(familyOf(name), (totals.get(familyOf(name)) ?? 0) + counts[at]);
@@ -41,7 +43,8 @@ export function chooseNames({ messages, names }: NodeGraph, toggled: readonly st
     rank: isNamed(at) ? ranked.indexOf(familyOf(name)) : ranked.length,
     hue: isNamed(at) ? hues.get(familyOf(name))! : grayHue,
     isReply: name.isReply || (!httpRequest.test(name.text) && replyParts.test(name.text)),
-    isHidden: (name.aside === 'loader' || (hasSteps && !isStep(at))) !== toggled.includes(keyOf(name)),
+    isHidden: isHiddenAtFirst(at) !== toggled.includes(keyOf(name)),
+    ...(acknowledgements.includes(at) && { isAcknowledgement: true }),
   }));
 }
 

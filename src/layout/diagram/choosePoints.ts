@@ -3,15 +3,11 @@
 import { fateCode, isOfLife, type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import type { BandLabel } from './bandLabels.ts';
 import type { DiagramName, DiagramOptions } from './diagram.ts';
+import { findEqualRounds, joinStretches, type Stretch } from './equalRounds.ts';
+import { longFlightNs } from './usualTimes.ts';
 
 /** `notable`: drawn, and never folded. */
 export const shownCode = { hidden: 0, folded: 1, drawn: 2, notable: 3 } as const;
-
-/** The points from `first` to `last`. */
-interface Stretch {
-  readonly first: number;
-  readonly last: number;
-}
 
 export interface Chosen {
   /** By point. See {@link shownCode}. */
@@ -48,7 +44,9 @@ export function choosePoints(
   showLives(graph, rows.rowOf, shown);
   const routine = findRoutine(shown, Math.min(rows.nodes.length, 10));
   const isOpen = ({ first, last }: Stretch): boolean => options.unfolded.some((atNs) => atNs >= timeNs[first] && atNs <= timeNs[last]);
-  const stretches = options.folds && options.axis === 'logical' ? routine.filter((stretch) => !isOpen(stretch)) : [];
+  const isFolding = options.folds && options.axis === 'logical';
+  const rounds = isFolding ? findEqualRounds(graph, names, shown, new Set(notable), longFlightNs(graph, shown)) : [];
+  const stretches = isFolding ? joinStretches([...routine, ...rounds]).filter((stretch) => !isOpen(stretch)) : [];
   for (const { first, last } of stretches) for (let point = first; point <= last; point++) shown[point] &&= shownCode.folded;
   return { ...rows, shown, stretches, afterStartUp: routine.length === 0 ? -1 : shown.indexOf(shownCode.notable, routine[0].last) };
 }

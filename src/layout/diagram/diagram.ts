@@ -1,5 +1,6 @@
 // The types of the space-time diagram. A position `x` is a column in logical time, and nanoseconds in real time.
 
+import type { SilentNode } from '../../analysis/nodes/finalSilence.ts';
 import type { PointKind } from '../../analysis/nodes/nodeGraph.ts';
 import type { FaultKind } from '../../model/kinds/faultKinds.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -51,6 +52,8 @@ export interface DiagramName {
   readonly hue: number;
   readonly isReply: boolean;
   readonly isHidden: boolean;
+  /** Set if its messages are empty, and only acknowledge their requests. */
+  readonly isAcknowledgement?: true;
 }
 
 /** What does not depend on the visible range. */
@@ -81,6 +84,13 @@ export interface Diagram extends Extent {
   readonly violations: readonly Violation[];
   /** Only for a simulated run. */
   readonly simulation?: SimulatedDiagram;
+  readonly silence?: Silence;
+}
+
+/** The time after the last message, if the nodes have lived on for long. It has no width in real time. */
+export interface Silence extends Extent {
+  readonly ns: Nanoseconds;
+  readonly waits: readonly (SilentNode & { readonly row: number })[];
 }
 
 export interface Highlight {
@@ -186,6 +196,8 @@ export interface Fold extends Extent {
   readonly ns: Nanoseconds;
   readonly count: number;
   readonly lost: number;
+  /** Set if it consists of equal rounds. */
+  readonly rounds?: number;
   /** The most frequent name, and an ellipsis if there are others. */
   readonly text: string;
 }

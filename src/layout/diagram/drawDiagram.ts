@@ -26,6 +26,7 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   const arrows = slice.arrows.filter(isVisible).flatMap((arrow) => arrowShapes(arrow, diagram, frame, order, route));
   return [
     ...backdrop(visible, frame),
+    ...(diagram.silence && isVisible(diagram.silence) ? silenceShapes(diagram.silence, frame) : []),
     ...pauseShapes(diagram, frame),
     ...densityShapes(slice, frame),
     ...cutLines(diagram, frame, order),
@@ -93,6 +94,12 @@ function backdrop({ bands, folds, breaks, partitions }: DiagramSlice, frame: Fra
       ),
     ),
   ];
+}
+
+function silenceShapes(silence: Extent, frame: Frame): readonly SignedShape[] {
+  if (silence.toX === silence.fromX) return [];
+  const box = boxOf(frame, silence, margins.top - 4, bottomOf(frame) - margins.top + 4);
+  return [{ sign: 'finalSilence', kind: 'box', ...box, ink: 'warning', style: 'tinted' }];
 }
 
 function densityShapes({ density, fromX, toX }: DiagramSlice, frame: Frame): readonly SignedShape[] {

@@ -1,9 +1,11 @@
 // The labels of a diagram, in the order in which they get room.
 
+import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import { formatCount, formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translateCount } from '../../text/translate.ts';
 import { grayHue } from '../hue.ts';
 import { timeAxis } from '../timeAxis.ts';
+import { findBroadcasts } from './broadcasts.ts';
 import type { Diagram, DiagramSlice, Dot, Order } from './diagram.ts';
 import { pathOfArrow } from './drawArrows.ts';
 import { clockShapes } from './drawClocks.ts';
@@ -63,10 +65,12 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     const text = translateCount(count, 'message', 'messages');
     room.add(text, 'dim', [[centered((fromX + toX) / 2, text), top]]);
   }
+  addSilenceLabels(room, diagram, frame, top);
   for (const { x, ns } of slice.breaks) room.add(`⋯ ${formatDuration(ns)} ⋯`, 'dim', [[centered(x, `⋯ ${formatDuration(ns)} ⋯`), top]]);
-  for (const { fromX, toX, count, lost, text } of slice.folds) {
+  for (const { fromX, toX, count, lost, text, rounds } of slice.folds) {
+    const messages = translateCount(count, 'message', 'messages');
     const lines = [
-      translateCount(count, 'message', 'messages'),
+      rounds === undefined ? messages : t('{0} in {1} equal rounds', messages, formatCount(rounds)),
       lost > 0 ? t('{0} not delivered', formatCount(lost)) : cutToWidth(text, 130),
     ];
     for (const [at, line] of lines.entries()) room.add(line, 'dim', [[centered((fromX + toX) / 2, line), bottom + at * 13]]);
@@ -84,6 +88,16 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
   addLinkLabels(room, slice, frame);
   addTimes(room, diagram, slice, frame, top);
   return [...clocks, ...room.shapes];
+}
+
+function addSilenceLabels(room: LabelRoom, { silence }: Diagram, frame: Frame, top: number): void {
+  if (silence === undefined || silence.toX <= Math.max(silence.fromX, frame.fromX)) return;
+  const left = pixelOf(frame, silence.fromX) + 6;
+  room.add(t('no message for {0}', formatDuration(silence.ns)), 'foreground', [[left, top]], true);
+  for (const { row, isBlocked, location } of silence.waits) {
+    const text = isBlocked ? t('blocked in a call') : location === null ? t('idle') : t('waits at {0}', shortLocation(location));
+    room.add(text, location === null && !isBlocked ? 'dim' : 'foreground', [[left, middleOf(frame, row) - labelOffset]]);
+  }
 }
 
 /** On its band where the points leave room, and otherwise below it. Above, it would be read as that of another row, unless clocks lie between. */
@@ -125,27 +139,35 @@ function addLinkLabels(room: LabelRoom, { links }: DiagramSlice, frame: Frame): 
   }
 }
 
-/** Rare names come first. */
+/** Rare names come first. A broadcast has one label, at the first of its sends that has room. */
 function addNames(
   room: LabelRoom,
-  { names }: Diagram,
-  { dots, arrows }: DiagramSlice,
+  diagram: Diagram,
+  slice: DiagramSlice,
   frame: Frame,
   around: (x: number, row: number, text: string) => [number, number][],
 ): void {
+  const [{ names }, { dots, arrows }] = [diagram, slice];
   const lastAt = new Map<number, number>();
+  const broadcasts = findBroadcasts(diagram, slice);
+  const labeled = new Set<number>();
   // A sender that was not traced has no dots. An unknown one has no row either, so the name stands at the receiver.
   const tails = arrows.flatMap(({ send, name, fromRow, toRow, fromX, toX, values }) => {
     if (send >= 0 || toX < frame.fromX) return [];
-    return fromRow < 0 ? { name, row: toRow, x: toX, values } : { name, row: fromRow, x: Math.max(fromX, frame.fromX), values };
+    const place = fromRow < 0 ? { row: toRow, x: toX } : { row: fromRow, x: Math.max(fromX, frame.fromX) };
+    return { ...place, point: -1, name, values };
   });
-  for (const { name, row, x, values } of [...dots, ...tails]
+  for (const { point, name, row, x, values } of [...dots, ...tails]
     .filter((dot) => dot.name > 0)
     .sort((a, b) => names[a.name].count - names[b.name].count)) {
     const [key, { label, hue }] = [name * frame.rows + row, names[name]];
     const text = label + values;
+    const broadcast = broadcasts.get(point);
+    if (broadcast !== undefined && labeled.has(broadcast)) continue;
     if (names[name].count > maxRareCount && pixelOf(frame, x) - (lastAt.get(key) ?? Number.NEGATIVE_INFINITY) < repeatDistance) continue;
-    if (room.add(text, hue === grayHue ? 'dim' : { hue, strength: 'fill' }, around(x, row, text))) lastAt.set(key, pixelOf(frame, x));
+    if (!room.add(text, hue === grayHue ? 'dim' : { hue, strength: 'fill' }, around(x, row, text))) continue;
+    lastAt.set(key, pixelOf(frame, x));
+    if (broadcast !== undefined) labeled.add(broadcast);
   }
 }
 

@@ -51,6 +51,12 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     name: translatable('time without an event; nodes may compute'),
     scene: { bands: [{ ...band, text: ' ' }], breaks: [{ x: middle, ns: 0 }] },
   },
+  finalSilence: {
+    section: 'nodes',
+    name: translatable('silence after the last message'),
+    detail: translatable('Each node says where it waits.'),
+    scene: { bands: [band], diagram: { silence: { ...right, ns: 0, waits: [] } } },
+  },
   fold: {
     section: 'nodes',
     name: translatable('routine messages'),

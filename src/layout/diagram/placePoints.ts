@@ -4,6 +4,7 @@ import { type NodeGraph, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import { untracedPeerAt } from '../../analysis/nodes/untracedPeers.ts';
 import { type Chosen, shownCode } from './choosePoints.ts';
 import type { DiagramSlice, Extent } from './diagram.ts';
+import { longFlightNs, shortestSilence } from './usualTimes.ts';
 
 export interface Placed extends Extent {
   /** By point. */
@@ -13,10 +14,12 @@ export interface Placed extends Extent {
   readonly breaks: DiagramSlice['breaks'];
   /** The length of an arrow whose other end has no record. */
   readonly stubX: number;
+  /** The room for the silence after the last message. */
+  readonly finalSilence?: Extent | undefined;
 }
 
 /** In columns. */
-const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3, overlap: 1 };
+const widths = { arrow: 2, stub: 1.5, fold: 5, silence: 3, overlap: 1, finalSilence: 12 };
 
 export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { shown }: Chosen): Placed {
   let [fromX, toX] = [Number.POSITIVE_INFINITY, 0];
@@ -33,8 +36,9 @@ export function placeInRealTime({ points: { count, timeNs } }: NodeGraph, { show
 /**
  * Nothing crosses a fold, a silence or a fault: what comes after it is at its right. A point is also at the right of those that are
  * much older than a message takes. Otherwise, all that a timer sends would gather at the left. O(points log points).
+ * `silentNs`: a time within the silence after the last message, if there is one.
  */
-export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chosen): Placed {
+export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chosen, silentNs: number = Number.NaN): Placed {
   const { count, node, kind, cause, event, timeNs } = graph.points;
   const x = new Float64Array(count);
   /** By node: the position of its last point. */
@@ -42,11 +46,18 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
   const folds: Extent[] = [];
   const breaks: { x: number; ns: number }[] = [];
   const silenceNs = shortestSilence(graph, shown);
-  const nearNs = 4 * usualFlight(graph, shown);
+  const nearNs = longFlightNs(graph, shown);
   const keepOverlaps = overlapKeeper(graph);
   let [floor, end, lastNs, old, lastEnd] = [0, 0, Number.NaN, 0, -1];
+  let finalSilence: Extent | undefined;
+  const placeFinalSilence = (): void => {
+    finalSilence = { fromX: end + widths.arrow, toX: end + widths.arrow + widths.finalSilence };
+    floor = end = finalSilence.toX;
+    lastNs = Number.NaN;
+  };
   for (let point = 0; point < count; point++) {
     const own = node[point];
+    if (finalSilence === undefined && timeNs[point] > silentNs) placeFinalSilence();
     const stretch = stretches[folds.length];
     if (point === stretch?.first) {
       folds.push({ fromX: end + 1.5, toX: end + 1.5 + widths.fold });
@@ -91,7 +102,8 @@ export function placeInLogicalTime(graph: NodeGraph, { shown, stretches }: Chose
     end = Math.max(end, x[point]);
     lastNs = timeNs[point] < lastNs ? lastNs : timeNs[point];
   }
-  return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.stub };
+  if (finalSilence === undefined && silentNs > 0) placeFinalSilence();
+  return { x, folds, breaks, fromX: 0, toX: end + widths.arrow, stubX: widths.stub, finalSilence };
 }
 
 /**
@@ -118,28 +130,4 @@ function overlapKeeper({ points: { kind, node }, nodes }: NodeGraph): (point: nu
 
 function endsLife(code: number): boolean {
   return code === pointCode.down || code === pointCode.end || code === pointCode.exit;
-}
-
-function usualFlight({ points: { count, kind, cause, timeNs } }: NodeGraph, shown: Uint8Array): number {
-  const flights: number[] = [];
-  for (let point = 0; point < count; point++)
-    if (shown[point] > 0 && cause[point] >= 0 && kind[point] === pointCode.receive) flights.push(timeNs[point] - timeNs[cause[point]]);
-  return Math.max(0, percentile(flights, 0.5));
-}
-
-function percentile(values: readonly number[], share: number): number {
-  return new Float64Array(values).sort()[Math.floor((values.length - 1) * share)] ?? 0;
-}
-
-/** Much longer than almost all other times between two points, and a visible part of the run. */
-function shortestSilence({ points: { count, timeNs } }: NodeGraph, shown: Uint8Array): number {
-  const gaps: number[] = [];
-  let [firstNs, lastNs] = [Number.NaN, Number.NaN];
-  for (let point = 0; point < count; point++) {
-    if (shown[point] === shownCode.hidden) continue;
-    if (timeNs[point] > lastNs) gaps.push(timeNs[point] - lastNs);
-    if (!(timeNs[point] <= lastNs)) lastNs = timeNs[point];
-    if (Number.isNaN(firstNs)) firstNs = lastNs;
-  }
-  return Math.max(5e6, Math.min(6 * percentile(gaps, 0.8), (lastNs - firstNs) / 5), (lastNs - firstNs) / 100);
 }

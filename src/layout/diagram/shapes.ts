@@ -32,7 +32,7 @@ export type Shape =
 
 /** What a shape means. The legend has an entry for each. */
 export type Sign =
-  | ('line' | 'band' | 'downBand' | 'pause' | 'partition' | 'healed' | 'silence' | 'fold' | 'density')
+  | ('line' | 'band' | 'downBand' | 'pause' | 'partition' | 'healed' | 'silence' | 'finalSilence' | 'fold' | 'density')
   | ('message' | 'reply' | 'lost' | 'pending' | 'inDoubt' | 'life' | 'indirect')
   | ('event' | 'state' | 'mark' | 'lineEnd' | 'down' | 'up' | 'clock')
   | ('selected' | 'concurrent' | 'unknownOrder' | 'after' | 'cut' | 'violation' | 'possibleViolation');

@@ -226,6 +226,8 @@ export interface Thread {
   readonly isFinished: boolean;
   /** Set if the thread was killed in a callback that had recorded nothing for a long time: the time of its last record. */
   readonly busySinceNs?: Nanoseconds;
+  /** The `for await` that has begun to wait with its last record, and so has no wait yet. */
+  readonly lastLoop?: SourceIndex;
   /** Set if it has passed a `SharedArrayBuffer` to another thread. */
   readonly hasSentSharedMemory?: boolean;
   readonly lost: number;

@@ -14,7 +14,7 @@ import { findUntraced } from '../processes/untracedProcesses.ts';
 import { countEvents } from '../rows/eventRows.ts';
 import { tooManyRows } from '../rows/rowBudget.ts';
 import { finalStall, withoutIdleStalls, withoutUnsampledStalls } from '../stalls/busyStalls.ts';
-import { endsInCallback, findSilentEnd, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
+import { endsInCallback, findSilentEnd, lastLoopOf, type SilentEnd, spanOfSilence, withSilentStall } from '../stalls/silentEnds.ts';
 import { spansOfStops } from '../stalls/stops.ts';
 import type { ReplayedSpan } from '../thread/replayedSpan.ts';
 import type { ThreadReplay } from '../thread/threadReplay.ts';
@@ -255,6 +255,7 @@ function describeThreads(
     exitCode: replay.ended?.exitCode ?? null,
     isFinished: replay.isFinished && !isDetached(manifest.ended),
     ...(endsInCallback(replay, ends[thread]) && { busySinceNs: replay.state.nowNs }),
+    ...(lastLoopOf(replay) > 0 && { lastLoop: lastLoopOf(replay) }),
     ...(replay.sharing.hasSent && { hasSentSharedMemory: true }),
     lost: replay.ended?.lost ?? 0,
     level: replay.levels.level,

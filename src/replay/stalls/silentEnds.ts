@@ -27,8 +27,16 @@ export function findSilentEnd({ replay, damage }: KnownThread, endNs: number): S
   return endNs - startNs >= minSilenceNs ? { startNs, endNs } : null;
 }
 
+/** The site of the `for await` that has begun to wait with the last record of a thread; otherwise 0. Only a later record would say so. */
+export function lastLoopOf({ state: { stack }, ended, bufferBytes, gaps }: ThreadReplay): number {
+  if (ended !== null || bufferBytes > 0 || gaps.open !== null || stack.top === undefined) return 0;
+  return stack.top.awaitCandidates.length > 0 ? Math.max(0, stack.top.forAwaitSite) : 0;
+}
+
 /** Whether a callback was still running, for example in a library or in `execSync`. The end of top-level code usually has no record. */
-export function endsInCallback({ state, ended, bufferBytes, levels, gaps }: ThreadReplay, endNs: number): boolean {
+export function endsInCallback(replay: ThreadReplay, endNs: number): boolean {
+  const { state, ended, bufferBytes, levels, gaps } = replay;
+  if (lastLoopOf(replay) > 0) return false;
   const { stack, tasks, root, nowNs } = state;
   if (ended !== null || bufferBytes > 0 || levels.isWatching || gaps.open !== null || stack.depth === 0) return false;
   return stack.frameAt(0).task !== root && tasks.openWait[stack.task] < 0 && endNs - nowNs >= minSilenceNs;

@@ -9,6 +9,7 @@ import { returnedHandlerOf } from '../../analysis/hangs/returnedHandlers.ts';
 import { isUnanswered, lastHandlerOf, openWaitOfRequest } from '../../analysis/hangs/unansweredRequests.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
+import { hasUnseenSockets } from '../../analysis/unseenSockets.ts';
 import { hueOfThread } from '../../layout/hue.ts';
 import { foldThreads } from '../../layout/threads/foldThreads.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -153,6 +154,19 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
 
 const maxThreads = 256;
 
+/** `total`: the number of events that no recorded message orders with the selection. */
+function describeUnordered(trace: ClockIndex['trace'], total: number, order: readonly ThreadOrder[]): string {
+  const events = translateCount(total, 'event', 'events');
+  if (total === 0) return t('No event of another thread is concurrent with the selection.');
+  if (hasUnseenSockets(trace)) return t('No order is known with {0}, because the messages of an addon are not recorded.', events);
+  return order.some(({ isUnknown }) => isUnknown)
+    ? t(
+        'No recorded message orders it with {0}. For some, the order is unknown: a peer that was not traced may have connected them.',
+        events,
+      )
+    : t('It is concurrent with {0}: no recorded message fixes which comes first.', events);
+}
+
 /** Counts the events of each thread that are before an event, after it, or have no order with it. */
 function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'order' | 'orderSummary'> {
   const { trace } = clocks;
@@ -184,14 +198,7 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
     .filter((thread) => shown.has(thread))
     .map(rowOf);
   const sentences = [
-    total === 0
-      ? t('No event of another thread is concurrent with the selection.')
-      : order.some(({ isUnknown }) => isUnknown)
-        ? t(
-            'No recorded message orders it with {0}. For some, the order is unknown: a peer that was not traced may have connected them.',
-            translateCount(total, 'event', 'events'),
-          )
-        : t('It is concurrent with {0}: no recorded message fixes which comes first.', translateCount(total, 'event', 'events')),
+    describeUnordered(trace, total, order),
     total === 0 ? '' : t('Unlike a clock, this counts every recorded event, such as each await.'),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',

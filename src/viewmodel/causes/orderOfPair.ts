@@ -6,6 +6,7 @@ import { eventStep, momentOfEvent } from '../../analysis/causes/step.ts';
 import { happensBefore } from '../../analysis/clocks/clocks.ts';
 import { traceHas } from '../../analysis/coverage.ts';
 import { findQueueRule, type QueueRule } from '../../analysis/steps/queueOrder.ts';
+import { hasUnseenSockets } from '../../analysis/unseenSockets.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -54,6 +55,12 @@ export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selec
   if (first.event === second.event)
     return { ...unconnected, verdict: t('A and B are the same event'), explanation: t('Select another item.') };
   if (!happensBefore(clocks, first.event, second.event)) {
+    if (hasUnseenSockets(index.trace))
+      return {
+        ...unconnected,
+        verdict: t('No order is known'),
+        explanation: t('No recorded message orders A and B, but the messages of an addon are not recorded.'),
+      };
     if (mayHaveLedTo(clocks, first.event, second.event) || mayHaveLedTo(clocks, second.event, first.event))
       return {
         ...unconnected,

@@ -1,7 +1,8 @@
-// Decides whether a peer that was not traced may have ordered two events of the timeline. See analysis/nodes/untracedPeers.ts.
+// Decides whether a peer that was not traced, or an addon, may have ordered two events of the timeline. See analysis/nodes/untracedPeers.ts.
 
 import { type ClockIndex, happensBefore } from '../../analysis/clocks/clocks.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { hasUnseenSockets } from '../../analysis/unseenSockets.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { codeOf, unmatchedReasons } from '../../model/vocabulary.ts';
 
@@ -22,6 +23,7 @@ const contactsOf = oncePerTrace(({ messages, events }) => {
 /** Whether something has gone to such a peer after `first`, and something has later come from one before `second`. */
 export function mayHaveLedTo(clocks: ClockIndex, first: EventIndex, second: EventIndex): boolean {
   const { timeNs } = clocks.trace.events;
+  if (hasUnseenSockets(clocks.trace)) return timeNs.at(first) <= timeNs.at(second);
   const { sends, receives } = contactsOf(clocks.trace);
   const isBetween = (event: EventIndex): boolean => timeNs.at(event) >= timeNs.at(first) && timeNs.at(event) <= timeNs.at(second);
   const send = sends.find((each) => isBetween(each) && (each === first || happensBefore(clocks, first, each)));

@@ -7,6 +7,7 @@ import { type NameOrigin, nameOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../../model/trace/messageLabels.ts';
 import { uncertaintyOfEvents } from '../../model/trace/runs.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { boundOf, hasLatency, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -44,7 +45,7 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
   const [send, receive] = [messages.send[message], messages.receive[message]];
   const isNamed = messages.name[message] !== 0;
   const title = isNamed || send < 0 ? messageTitle(index.trace, message) : plainText(eventPhrases(index, send, message));
-  const receiveSource = sourceOrTask(index.trace, ownSourceOf(index.trace, receive), receivingTask(index, message));
+  const receiveSource = sourceOfReceive(index, message);
   return {
     title: labelOfMessage(index.trace, message, title),
     kind: t('{0} message', transportLabel(messages.transport[message])),
@@ -54,6 +55,11 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
     history: noHistory,
     messages: [message],
   };
+}
+
+/** The code that has received a message; null if that is unknown. */
+export function sourceOfReceive(index: TraceIndex, message: MessageIndex): SourceLocation | null {
+  return sourceOrTask(index.trace, ownSourceOf(index.trace, index.trace.messages.receive[message]), receivingTask(index, message));
 }
 
 /** Why the send or the receive of a message is unknown; empty if both are known. */

@@ -9,6 +9,7 @@ import { type Arrangement, describePartition, textOfPoint } from '../../layout/d
 import { shownCode } from '../../layout/diagram/choosePoints.ts';
 import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
 import { orderOf } from '../../layout/diagram/orderOf.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { boundOf, hasRealTimes } from '../../model/trace/timeBounds.ts';
@@ -16,6 +17,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import type { DiagramFocus, DiagramNotes } from '../../protocol/diagramFocus.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
+import { sourceOfReceive } from '../detail/describeMessage.ts';
 import { variableMessages } from './variableMessages.ts';
 
 const maxFields = 8;
@@ -23,7 +25,8 @@ const maxListed = 4;
 const maxMilestones = 40;
 
 /** `points`: the selected one, and others whose past belongs to the cut. O(points of the graph). */
-export function describePoint(trace: Trace, arrangement: Arrangement, points: readonly number[]): DiagramFocus {
+export function describePoint(index: TraceIndex, arrangement: Arrangement, points: readonly number[]): DiagramFocus {
+  const { trace } = index;
   const { graph, x, rowOf, shown } = arrangement;
   const [point] = points;
   const { node, event: events, timeNs, kind } = graph.points;
@@ -41,7 +44,10 @@ export function describePoint(trace: Trace, arrangement: Arrangement, points: re
   const code = nearestUserCode(trace, moment.task, moment.timeNs);
   const isSend = kind[point] === pointCode.send;
   const source = ownSourceOf(trace, event);
-  const near = isOfThread || isSend ? null : code.location;
+  const isReceive = kind[point] === pointCode.receive;
+  const row = isReceive ? graph.messages.row[graph.points.detail[point]] : -1;
+  // What a receiver awaits next, or the code that has opened its socket, has not received the message.
+  const near = row >= 0 ? sourceOfReceive(index, row) : isOfThread || isSend ? null : code.location;
   const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
     ...order,
@@ -79,6 +85,9 @@ function describeClock(arrangement: Arrangement, past: readonly number[], folded
   const isPast = (point: number): boolean => point <= past[arrangement.rowOf[arrangement.graph.points.node[point]]];
   const isIndirect = edgesOf(arrangement).some(({ kind, effect }) => kind === 'indirect' && isPast(effect));
   return [
+    ...(arrangement.graph.hasUnseenSockets
+      ? [t('No order is known for the other events, because the messages of an addon are not recorded.')]
+      : []),
     ...(folded > 0 ? [t('This clock also counts the events within the folds before it: {0}.', formatCount(folded))] : []),
     ...(isIndirect
       ? [t('It also follows the arrows marked "indirect", which stand for hidden messages or other steps that are not shown.')]

@@ -8,6 +8,7 @@ import type { DiagramOptions } from '../../layout/diagram/diagram.ts';
 import { sliceDiagram } from '../../layout/diagram/sliceDiagram.ts';
 import type { InvariantLine } from '../../protocol/diagramFocus.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
+import { describeAddons } from '../../report/missing.ts';
 import { translateText } from '../../text/translate.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describePoint, milestonesOf } from './describePoint.ts';
@@ -45,6 +46,7 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
         invariants,
         milestones: milestonesOf(arrangement),
         starts,
+        warnings: describeAddons(trace),
         isPartial,
         unreadStacks: countUnreadStacks(trace, graph),
       };
@@ -53,7 +55,7 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
     async diagramFocus(options, target) {
       const { index } = current();
       const points = findPoints(index, arranged(options), target);
-      return points.length === 0 ? null : describePoint(index.trace, arranged(options), points);
+      return points.length === 0 ? null : describePoint(index, arranged(options), points);
     },
   };
 }

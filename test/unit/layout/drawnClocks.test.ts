@@ -13,6 +13,7 @@ import { drawDiagram } from '../../../src/layout/diagram/drawDiagram.ts';
 import { legendEntries } from '../../../src/layout/diagram/legendEntries.ts';
 import { drawSample } from '../../../src/layout/diagram/legendScenes.ts';
 import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
 import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
@@ -70,7 +71,7 @@ describe('a hidden message', () => {
   });
 
   it('is drawn while a clock is shown, and named beside the clocks that depend on it', () => {
-    const focuses = [slice.dots[0], slice.dots.at(-1)!].map(({ point }) => describePoint(trace, arrangement, [point]));
+    const focuses = [slice.dots[0], slice.dots.at(-1)!].map(({ point }) => describePoint(new TraceIndex(trace), arrangement, [point]));
     const pictures = [null, focuses[1]].map((order) => drawDiagram(arrangement.diagram, slice, { ...frame, hasClocks: false }, order));
     expect(pictures.map((shapes) => shapes.some(({ sign }) => sign === 'indirect'))).toEqual([false, true]);
     expect(focuses.map(({ clockNotes }) => clockNotes)).toEqual([[], [expect.stringContaining('hidden messages')]]);
@@ -86,7 +87,7 @@ describe('a long run', () => {
     const { point, clock } = pictureOf(folded).slice.dots.at(-1)!;
     const selected = [folded, open].map((each) => orderOf(each, point, pastOf(each.graph, [point])).clock);
     expect([clock, ...selected]).toEqual(Array(3).fill([151, 151]));
-    expect(describePoint(trace, folded, [point]).clockNotes).toEqual([
+    expect(describePoint(new TraceIndex(trace), folded, [point]).clockNotes).toEqual([
       'This clock also counts the events within the folds before it: 238.',
     ]);
     expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Clocks also count the folded events.<');

@@ -7,6 +7,7 @@ import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.
 import { dependenciesOf } from '../../../src/analysis/path/dependencies.ts';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import { eventCode } from '../../../src/model/codes.ts';
 import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
 import { pictureOf } from '../../support/pencilClocks.ts';
@@ -29,7 +30,8 @@ async function endOf(create: string, answer: string, end: string) {
   const trace = await traceOfRun({ files, args: ['--level=full', 'app.mjs'] });
   const arrangement = arrangeTrace(trace, defaultDiagramOptions);
   const { dots, bands } = pictureOf(arrangement).slice;
-  const describeRow = (row: number) => dots.filter((dot) => dot.row === row).map(({ point }) => describePoint(trace, arrangement, [point]));
+  const describeRow = (row: number) =>
+    dots.filter((dot) => dot.row === row).map(({ point }) => describePoint(new TraceIndex(trace), arrangement, [point]));
   const { nodes, faults } = arrangement.diagram;
   const own = nodes.indexOf('child.cjs');
   return { trace, parent: describeRow(0), child: describeRow(own), faults, line: bands.filter(({ row }) => row === own) };

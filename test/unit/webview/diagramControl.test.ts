@@ -67,3 +67,14 @@ it('finds an event in the part of a large trace that is still being read', async
   expect(control.store.get().focus).toBe(focus);
   expect(await control.find('term 3')).toBe(false);
 });
+
+it('a long simulated run opens at its failure, and not at its first fault', async () => {
+  const whole = { fromX: 0, toX: 500 };
+  const diagram = { ...whole, axis: 'logical', content: whole, startX: 30, violations: [{ x: 400 }], invariants: [] };
+  const control = controlOf({
+    diagram: async () => ({ ...diagram, simulation: { faults: [{ fromX: 30 }] } }),
+    diagramSlice: async (_, range) => ({ ...range, density: null, dots: [], folds: [] }),
+  });
+  await control.reload();
+  expect(control.store.get().range).toEqual({ fromX: 385, toX: 405 });
+});

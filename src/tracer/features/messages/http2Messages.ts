@@ -27,6 +27,9 @@ interface Http2Stream {
   readonly session?: object;
 }
 
+/** A flag and a length precede each message of gRPC. */
+const grpcPrefixBytes = 5;
+
 export const http2Messages: Feature = {
   name: 'the messages of HTTP2',
   level: 'watch',
@@ -36,14 +39,22 @@ export const http2Messages: Feature = {
     const names = new Http2Names(streams, tracer.recorder, namesOf(tracer), sites);
     if (tracer.contract.valueFields && tracer.loading) names.followValues(tracer.loading.triggers);
     return {
-      // From then on, the streams of the session are recorded instead of its socket.
-      http2Consuming: (socket) => streams.of(socket) && streams.unfollow(streams.of(socket)!),
+      http2Consuming(socket) {
+        addressesOf(socket as StreamHandle);
+        // From then on, the streams of the session are recorded instead of its socket.
+        if (streams.of(socket) !== undefined) streams.unfollow(streams.of(socket)!);
+      },
       http2StreamCreated: (handle, asyncId) => streams.follow(handle as StreamHandle, asyncId),
       http2Headers: (stream, headers, mark) =>
         mark.startsWith('request') ? names.onRequest(stream, headers, mark) : names.onResponse(stream, headers, mark),
       http2RequestPutOff: (stream) => sites.keep(stream, sites.current('request')),
       http2TrailersSending: (handle) => names.onTrailers(handle),
-      http2StreamDestroying: (handle) => streams.of(handle) && streams.closing(streams.of(handle)!, false),
+      http2StreamDestroying(handle) {
+        const stream = streams.of(handle);
+        if (stream === undefined) return;
+        names.onEnd(stream);
+        streams.closing(stream, false);
+      },
     };
   },
 };
@@ -57,6 +68,8 @@ class Http2Names {
   readonly #names: MessageNames | undefined;
   /** By stream of gRPC: the method. */
   readonly #methods = new WeakMap<object, string>();
+  /** By stream of a server: when it has sent its response, and how many bytes an empty one has. */
+  readonly #responses = new WeakMap<Stream, { readonly sentNs: number; readonly emptyBytes: number }>();
   #answers: WeakMap<object, string> | undefined;
 
   constructor(streams: Streams, recorder: Recorder, names: MessageNames | undefined, sites: SendSites) {
@@ -106,6 +119,11 @@ class Http2Names {
       this.#name(grpcAnswerOf(method, getSymbolProperty(stream, 'sent-trailers'), ''), endpoint, this.#answers?.get(stream));
   }
 
+  onEnd(stream: Stream): void {
+    const response = this.#responses.get(stream);
+    if (response?.emptyBytes === stream.handle.bytesWritten) this.#recorder.observe('emptyAnswer', 0, { sentNs: response.sentNs });
+  }
+
   #name(name: string, endpoint: number, values = ''): void {
     if (name === '' || this.#names === undefined) return;
     this.#recorder.observe('messageName', 0, { name: this.#recorder.intern(name), end: 0, origin: 'protocol', values, endpoint }, true);
@@ -122,6 +140,8 @@ class Http2Names {
     recordHttp(this.#recorder, time, endpoint, mark, 0, message);
     if (mark.endsWith('Sent')) this.#sites.record(this.#sites.take(stream) || this.#sites.current('stream'));
     if (mark.endsWith('Sent')) this.#name(ownName, 0);
+    if (mark === 'responseSent' && this.#names !== undefined && this.#recorder.hasFullDetail)
+      this.#responses.set(followedStream, { sentNs: time, emptyBytes: this.#methods.has(stream) ? grpcPrefixBytes : 0 });
     // Node.js passes on a body that was written before the connection, and only then reports the request.
     if (mark === 'requestSent') this.#streams.wroteEarlier(followedStream, time);
   }
@@ -148,8 +168,17 @@ function socketOf({ session }: Http2Stream): StreamHandle | undefined {
 
 /** `<local address>><peer address> <stream id>`; null if the connection's socket has no addresses. */
 function keyOf({ id }: Http2Stream, socket: StreamHandle): string | null {
-  const identity = tcpIdentity(socket, 'tcp');
-  return identity && id !== undefined ? `${identity.key} ${id}` : null;
+  const addresses = addressesOf(socket);
+  return addresses !== undefined && id !== undefined ? `${addresses} ${id}` : null;
+}
+
+const addressesBySocket = new WeakMap<object, string>();
+
+/** They are kept, because a socket forgets its peer when that is killed, and can still read the requests that it has sent. */
+function addressesOf(socket: StreamHandle): string | undefined {
+  const addresses = addressesBySocket.get(socket) ?? tcpIdentity(socket, 'tcp')?.key;
+  if (addresses !== undefined) addressesBySocket.set(socket, addresses);
+  return addresses;
 }
 
 function requestName(headers: unknown): string {

@@ -7,6 +7,7 @@ import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { observeClassOf } from '../../sources/sockets.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { type WriteMethod, writeSizes } from '../../sources/writeSizes.ts';
+import { isEmptyResponse } from './emptyAnswers.ts';
 import { isNodeInternal } from './ipcMessages.ts';
 import { listenersOf } from './listeners.ts';
 import { nameWrite } from './names/nameWrite.ts';
@@ -30,11 +31,16 @@ function recordSockets(tracer: Tracer): Listening {
     if (stream === undefined) return;
     const bytes = writeSizes[method](data, areBuffers);
     const isInternal = stream.identity?.transport === 'ipc' && isNodeInternal(data);
-    const start = streams.writing(stream, recorder.now(), bytes, isInternal);
+    const timeNs = recorder.now();
+    const earlierMessage = stream.httpMessage;
+    const start = streams.writing(stream, timeNs, bytes, isInternal);
     if (start >= 0 && !isInternal && recorder.hasFullDetail)
       sites.record(sites.take(stream.httpMessage ?? (ownerOf(handle) as object)) || sites.ofWrite(stream.httpMessage));
     if (names !== undefined && start >= 0 && !isInternal && stream.identity?.transport !== 'http2')
       nameWrite(names, stream, data, areBuffers, start, bytes);
+    const startsHttpMessage = names !== undefined && stream.httpMessage !== earlierMessage;
+    if (startsHttpMessage && recorder.hasFullDetail && isEmptyResponse(stream, data, areBuffers, bytes))
+      recorder.observe('emptyAnswer', 0, { sentNs: timeNs }, true);
   };
   return {
     handleWriting,

@@ -1,0 +1,22 @@
+// The law of the Messages view: each message that a program has sent is drawn, folded or counted as hidden, on every transport.
+
+import { realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { generatePairs, judgeTraffic, seedsForAll } from '../support/generatedTraffic.ts';
+import { seed } from '../support/seed.ts';
+import { byEffort } from '../support/thorough.ts';
+import { record } from './support/record.ts';
+import { makeFolder } from './support/runs.ts';
+
+const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
+
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', async (each) => {
+  const [folder, pairs] = [realpathSync(makeFolder()), generatePairs(each)];
+  writeFileSync(join(folder, 'plan.json'), JSON.stringify(pairs));
+  const { trace, code, stderr } = await record(['--level=full', 'nodes/traffic/main.mjs', folder], { node: process.execPath });
+  const { problems, sent } = judgeTraffic(loadTrace(trace).trace, pairs, folder);
+  expect({ problems, code, stderr }).toEqual({ problems: [], code: 0, stderr: '' });
+  expect(sent).toBeGreaterThan(0);
+});
