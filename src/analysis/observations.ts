@@ -1,7 +1,7 @@
 // Selects observations by kind.
 
 import type { Observation, ObservationKind } from '../model/facts/observations.ts';
-import type { ThreadIndex } from '../model/trace/indexes.ts';
+import type { TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { oncePerTrace } from './oncePerTrace.ts';
 
@@ -20,3 +20,8 @@ export function byThread<Each extends Pick<Observation, 'task'>>(
 ): ReadonlyMap<ThreadIndex, readonly Each[]> {
   return Map.groupBy(observations, ({ task }) => tasks.thread[task]);
 }
+
+/** By call: its `return` of a promise or a thenable. Only the first calls of a run have one. */
+export const returnsOf: (trace: Trace) => ReadonlyMap<TaskIndex, Observation<'thenableReturned'>> = oncePerTrace(
+  (trace) => new Map(observationsOf(trace, 'thenableReturned').map((fact) => [fact.task, fact])),
+);

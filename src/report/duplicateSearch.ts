@@ -28,7 +28,7 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
   };
   return [
     list('race', t('With a race:')),
-    list('same', t('The same at once as one after the other. That says nothing about two different requests:')),
+    list('same', t('The same, or no worse at once than one after the other. That says nothing about two different requests:')),
     ...Object.entries(uncheckedReasons).map(([code, { text }]) => list(code, t('Not checked. {0}', t(text)))),
     refusalLines(report.refused),
     [...serverLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text: reword(text) }))],

@@ -24,7 +24,7 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource, isUserTask } from '../../model/userCode.ts';
 import { actorOf, blockOf, nextInBlock, pointOfTask, waitBefore } from '../blocks/blocks.ts';
 import { sourceOfCall } from '../blocks/writtenCalls.ts';
-import { observationsOf } from '../observations.ts';
+import { returnsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import type { Effect } from './effects.ts';
 import { type Ending, endingBefore, endingOfSlice } from './endings.ts';
@@ -189,9 +189,6 @@ function returnIn(trace: Trace, { slice, fromNs, toNs }: Stretch): SourceLocatio
   const fact = returnsOf(trace).get(trace.slices.task[slice]);
   return fact !== undefined && fact.timeNs >= fromNs && fact.timeNs <= toNs ? sourceLocation(trace, fact.source) : null;
 }
-
-/** By task. */
-const returnsOf = oncePerTrace((trace) => new Map(observationsOf(trace, 'thenableReturned').map((fact) => [fact.task, fact])));
 
 /** Its `await` or the head of its function. For a later stretch of a slice, the first line that has a record. */
 function startOf(trace: Trace, stretch: Stretch): SourceLocation | null {

@@ -67,10 +67,10 @@ function findSymptoms(trial: Trial): readonly Symptom[] {
   // The server has then let each copy pass in its turn, as for a stock of exactly two.
   const isApproved = pairs.some(({ write }) => isGuarded(write));
   const surplus = isApproved ? [] : pairs.filter(({ repeated }) => repeated === undefined);
-  const isRefusedLater = isSuccess(first) && isSuccess(second) && !isSuccess(repetition);
+  const accepted = isRefusedOnlyLater(trial) ? surplus.toSorted((a, b) => Number(isIdempotent(a)) - Number(isIdempotent(b))) : [];
   return [
     ...surplus.filter(({ write }) => addsUp(write)).map((pair) => ({ ...pair, kind: 'appliedTwice' as const })),
-    ...(isRefusedLater ? surplus : []).map((pair) => ({ ...pair, kind: 'acceptedTwice' as const })),
+    ...accepted.map((pair) => ({ ...pair, kind: 'acceptedTwice' as const })),
     ...pairs.flatMap((pair) => {
       const column = pair.repeated && findLostColumn(pair.write, pair.otherWrite, pair.repeated);
       return column === undefined ? [] : { ...pair, column, kind: 'lostUpdate' as const };
@@ -93,12 +93,18 @@ export function changesOf({ accesses }: Copy): readonly CalledAccess[] {
   return accesses.filter(hasChanged).slice(0, maxWrites);
 }
 
+/** Whether the second write has left its rows as the first one has, apart from dates. */
+export function isIdempotent({ write, otherWrite }: Pick<Harm, 'write' | 'otherWrite'>): boolean {
+  return !addsUp(write) && [...write.assigned].every(([column, hash]) => isDateHash(hash) || otherWrite.assigned.get(column) === hash);
+}
+
 export function hasFailed({ status }: Copy): boolean {
   return status >= 500;
 }
 
-function isSuccess({ status }: Copy): boolean {
-  return status > 0 && status < 400;
+export function isRefusedOnlyLater({ first, second, repetition }: Trial): boolean {
+  const isSuccess = ({ status }: Copy): boolean => status > 0 && status < 400;
+  return isSuccess(first) && isSuccess(second) && !isSuccess(repetition);
 }
 
 /** Whether the condition of a write tests what it changes, as in `SET stock = stock - 1 WHERE stock > 0`. */

@@ -13,7 +13,7 @@ import { accessesByCommand, hasChanged, isWrite } from '../databases/rowAccesses
 import { readingOf } from '../databases/statements/readings.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { macrotaskOf } from '../steps/queues.ts';
-import { changesOf, findHarm, type Harm, hasFailed, rivalOf } from './findHarm.ts';
+import { changesOf, findHarm, type Harm, hasFailed, isIdempotent, isRefusedOnlyLater, rivalOf } from './findHarm.ts';
 import { type Copy, copiesOf, type Trial, trialsOf, twinOf } from './trials.ts';
 
 export type Judgement =
@@ -38,8 +38,13 @@ function judge(trace: Trace, trial: Trial): Judgement {
     return doubt === undefined ? { verdict: 'same' } : notChecked(doubt);
   }
   if (isDisturbed(trace, trial, harm.read ?? harm.write)) return notChecked('disturbed');
+  if (harm.kind === 'acceptedTwice' && isIdempotent(harm) && !hasCalledTwice(trial)) return notChecked('acceptedTwice');
   // A status of 500 needs no read to be worse, as after a deadlock.
   return harm.read !== undefined || harm.kind === 'failed' ? { verdict: 'race', harm } : notChecked('unexplained');
+}
+
+function hasCalledTwice({ first, second, repetition }: Trial): boolean {
+  return Math.min(first.callCount, second.callCount) > repetition.callCount;
 }
 
 /** Whether other work has changed those rows during the trial, so that the repetition shows nothing about the two copies. */
@@ -55,8 +60,8 @@ function findDoubt(trace: Trace, trial: Trial): UncheckedReason | undefined {
   const atOnce = [first, second];
   if (atOnce.some(hasFailed) && !atOnce.every(hasFailed) && !hasFailed(repetition)) return 'unexplained';
   if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
-  if (atOnce.every((copy) => changesOf(copy).length === 0)) return 'noChange';
-  if (Math.min(first.callCount, second.callCount) > repetition.callCount) return 'calledTwice';
+  if (atOnce.every((copy) => changesOf(copy).length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
+  if (hasCalledTwice(trial)) return 'calledTwice';
 
   const repetitionNs = trace.spans.startNs.at(repetition.requests[0]);
   if (atOnce.some((copy) => changesOf(copy).some(({ sentNs }) => sentNs > repetitionNs))) return 'lateWork';

@@ -6,13 +6,13 @@ import { safeMethods } from '../../model/schedule/trials.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { isWarning } from '../databases/races/findRowRaces.ts';
+import { ownerAt } from '../attribution/owners.ts';
 import { unitsOf } from '../databases/races/units.ts';
 import { hasChanged } from '../databases/rowAccesses.ts';
+import type { Finding } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
 import { judgementsOf } from './judgeTrial.ts';
-import { judgedRacesOf, trialOf } from './trialRaces.ts';
-import { copiesOf, requestOf, trialsByRequest } from './trials.ts';
+import { copiesOf, requestOf, routeOf, trialsByRequest } from './trials.ts';
 
 type Result = 'race' | 'same' | UncheckedReason;
 
@@ -25,12 +25,12 @@ const precedence: readonly Result[] = [
   ...reasons.filter((reason) => !uncheckedReasons[reason].outweighsSame),
 ];
 
-/** In the order of their first requests. */
-export function judgeRoutes(trace: Trace): readonly RouteVerdict[] {
+/** In the order of their first requests. `races`: the findings that the report has, also those of variables. */
+export function judgeRoutes(trace: Trace, races: readonly Finding[]): readonly RouteVerdict[] {
   const { spans, strings } = trace;
   const steps = observationsOf(trace, 'trialStep');
   const stepsByRequest = new Map(steps.map((each) => [requestOf(trace, each), each.step]));
-  const racing = new Set(judgedRacesOf(trace).flatMap((race) => (isWarning(race) && trialOf(trace, race)) || []));
+  const racing = new Set(races.flatMap((race) => routesOf(trace, race)));
   const writing = new Set(unitsOf(trace).accesses.flatMap((access) => (hasChanged(access) ? access.request : [])));
 
   const resultOf = (request: SpanIndex): Result => {
@@ -44,7 +44,8 @@ export function judgeRoutes(trace: Trace): readonly RouteVerdict[] {
     // A mock of another service has no part in the verdict on its caller.
     const isOnlyCalled = step === 'nested' && !copiesOf(trial).some(({ accesses }) => accesses.some((each) => each.request === request));
     if (isOnlyCalled) return 'onlyCalled';
-    if (racing.has(trial)) return 'race';
+    if (racing.has(routeOf(trace, trial))) return 'race';
+    if (judgement.verdict === 'race') return 'withoutFinding';
     return judgement.verdict === 'not checked' ? judgement.reason : judgement.verdict;
   };
 
@@ -65,4 +66,13 @@ export function judgeRoutes(trace: Trace): readonly RouteVerdict[] {
       return { name, verdict: 'not checked', reason: uncheckedReasons[result].text, reasonCode: result };
     },
   );
+}
+
+/** Those of the trials in which the calls of a finding have run. */
+function routesOf(trace: Trace, { evidence }: Finding): readonly string[] {
+  return evidence.flatMap(({ kind, index }) => {
+    const owner = kind === 'task' ? ownerAt(trace, index, trace.tasks.createdNs.at(index)) : null;
+    const trial = owner && trialsByRequest(trace).get(owner.span);
+    return trial ? routeOf(trace, trial) : [];
+  });
 }

@@ -60,6 +60,10 @@ export function requestOf(trace: Trace, { task, requestNs, timeNs }: Step): Span
   return request >= 0 && trace.spans.startNs.at(request) <= timeNs ? request : undefined;
 }
 
+export function routeOf({ strings, spans }: Trace, { first }: Trial): string {
+  return strings[spans.name[first.requests[0]]];
+}
+
 export function copiesOf(trial: Trial): readonly Copy[] {
   return copyNames.map((name) => trial[name]);
 }

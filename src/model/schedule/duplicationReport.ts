@@ -13,8 +13,10 @@ interface Reason {
 }
 
 export type UncheckedReason =
+  | 'withoutFinding'
   | 'unexplained'
   | 'calledTwice'
+  | 'acceptedTwice'
   | 'disturbed'
   | 'unknownStatement'
   | 'lateWork'
@@ -37,10 +39,16 @@ const needless = ({ english }: TranslatableText): Reason => ({ text: english, ou
 
 /** The most telling first. */
 export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
+  withoutFinding: sign(translatableText('Two at once ended worse, but a comment silences the finding, or records are missing.')),
   unexplained: sign(
     translatableText('Two at once ended worse, but no read of a database explains it. The cause can be a race in memory, or a rate limit.'),
   ),
   calledTwice: sign(translatableText('Two at once both called another server, and the repetition did not. Check whether that does harm.')),
+  acceptedTwice: sign(
+    translatableText(
+      'Two at once were both accepted, unlike the repetition, and made the same change. Check for other effects, such as a mail.',
+    ),
+  ),
   disturbed: sign(translatableText('Two at once ended worse, but other work changed the same rows meanwhile.')),
   unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request has sent it.')),
   lateWork: obstacle(translatableText('The request goes on writing long after its answer.')),

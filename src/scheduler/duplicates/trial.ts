@@ -5,7 +5,7 @@
 //                               └─ repetition   409     when both have ended
 //            ←───── 201 ────────┘
 //
-// The client gets the most successful answer. Of equal ones it gets the last, because a token in an earlier one may be revoked by now.
+// The client gets one of these answers, so that its scenario goes on.
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { CopyName } from '../../model/schedule/trials.ts';
@@ -126,8 +126,18 @@ export class Trial {
     response.once('close', hangUp);
 
     await Promise.race(copies.map(({ started }) => started));
-    const chosen = copies.reduce((best, copy) => (copy.status <= best.status ? copy : best));
+    const chosen = chooseAnswer(copies);
     for (const copy of copies) if (copy !== chosen) copy.request.destroy();
     chosen.relayTo(response);
   }
+}
+
+/**
+ * The first of the most successful answers has the status that the client expects, such as 201 where a repetition gets 200. Of the answers
+ * with that status it gets the last, because a token in an earlier one may be revoked by now. `copies`: in the order of their answers.
+ */
+function chooseAnswer(copies: readonly SentCopy[]): SentCopy {
+  const classOf = ({ status }: SentCopy): number => Math.floor(status / 100);
+  const expected = copies.reduce((best, copy) => (classOf(copy) < classOf(best) ? copy : best));
+  return copies.findLast(({ status }) => status === expected.status)!;
 }

@@ -5,6 +5,7 @@ import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Access } from '../../findings/finding.ts';
+import { returnsOf } from '../../observations.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { accessOfCommand } from '../describeCommands.ts';
 import type { CalledAccess, Caller } from './callers.ts';
@@ -14,8 +15,17 @@ import { unitsOf } from './units.ts';
 export function accessIn(trace: Trace, { command, callers }: CalledAccess, call: TaskIndex): Access {
   const [sender] = callers;
   const own = accessOfCommand(trace, command, { task: sender.task, wait: sender.isWaiting ? sender.wait : -1 });
-  const caller = callers.find(({ task, isWaiting }) => task === call && isWaiting);
-  return { ...own, location: (caller && sourceLocation(trace, trace.waits.source[caller.wait])) ?? own.location };
+  return { ...own, location: sourceLocation(trace, sourceInCall(trace, callers, call)) ?? own.location };
+}
+
+/** The `await` of a call for a statement, or the `return` with which it has handed on the helper that sends it; 0 if there is neither. */
+export function sourceInCall(trace: Trace, callers: readonly Caller[], call: TaskIndex): SourceIndex {
+  const depth = callers.findIndex(({ task }) => task === call);
+  if (depth < 0) return 0;
+  if (callers[depth].isWaiting) return trace.waits.source[callers[depth].wait];
+  const returned = returnsOf(trace).get(call);
+  const hasReturnedHelper = depth > 0 && returned !== undefined && returned.first > 0 && callers[depth].wait >= 0;
+  return hasReturnedHelper ? returned.source : 0;
 }
 
 /** The caller whose line says most about an access. A helper such as `query`, and a wrapper of all routes, wait for many statements. */

@@ -8,7 +8,7 @@ import { detailOf, recordedGaps } from '../../coverage.ts';
 import { noteCutSearch } from '../../cutSearches.ts';
 import { accessOfCommand, transactionLimitsOf } from '../../databases/describeCommands.ts';
 import { type ExpiredLock, findExpiredLocks } from '../../databases/locks/expiredLocks.ts';
-import { accessIn, mostSpecificCall } from '../../databases/races/accessIn.ts';
+import { accessIn, mostSpecificCall, sourceInCall } from '../../databases/races/accessIn.ts';
 import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { isWarning } from '../../databases/races/findRowRaces.ts';
@@ -16,7 +16,8 @@ import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Access } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
-import { judgedRacesOf } from '../../trials/trialRaces.ts';
+import { judgedRacesOf, trialOf } from '../../trials/trialRaces.ts';
+import { routeOf } from '../../trials/trials.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { adviceFor, messageOf } from './databaseTexts.ts';
 import { messageOfTrial } from './trialTexts.ts';
@@ -71,7 +72,7 @@ function hasAllRecords(trace: Trace, { read, write }: Race): boolean {
 
 export function describeRowRace(trace: Trace, race: RowRace): Race {
   const { read, write, other, before, otherRead, context } = race;
-  const callOf = (access: CalledAccess): TaskIndex => (hasLineInCall(race, access) ? race.call : mostSpecificCall(trace, access));
+  const callOf = (access: CalledAccess): TaskIndex => (hasLineInCall(trace, race, access) ? race.call : mostSpecificCall(trace, access));
   const call = callOf(write);
   const sameFunction = other.callers.find(({ task }) => trace.tasks.source[task] === trace.tasks.source[call]);
   const rival = sameFunction?.task ?? mostSpecificCall(trace, other);
@@ -81,12 +82,15 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
     .map((each) => exactAccessIn(trace, each, rival));
   const ofWrite = exactAccessIn(trace, write, call);
   const isCauseOfFailure = !isWarning(race) && hasFailedRequest(trace, race);
+  const message = messageOf(trace, race, isCauseOfFailure);
+  const trial = trialOf(trace, race);
   return {
     severity: isWarning(race) ? 'warning' : 'information',
-    message: messageOfTrial(trace, race) ?? messageOf(trace, race, isCauseOfFailure),
+    message: trial === undefined ? message : messageOfTrial(trace, trial, race, message),
     suggestion: adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
-    subject: read.statement.table,
+    // Each route has its own evidence, also if it shares its line with others.
+    subject: trial === undefined ? read.statement.table : `${read.statement.table} ${routeOf(trace, trial)}`,
     location: accessIn(trace, write, call).location,
     name: nameOfTask(trace, call),
     calls: [call, rival],
@@ -105,13 +109,14 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
 /** Without a location if only its function is known. */
 function exactAccessIn(trace: Trace, access: CalledAccess, call: TaskIndex): Access {
   const found = accessIn(trace, access, call);
-  const hasAwaitInCall = access.callers.some(({ task, isWaiting, wait }) => task === call && isWaiting && trace.waits.source[wait] !== 0);
-  return hasAwaitInCall || exactSourceOf(trace, access.command) !== 0 ? found : { ...found, location: null };
+  return sourceInCall(trace, access.callers, call) !== 0 || exactSourceOf(trace, access.command) !== 0
+    ? found
+    : { ...found, location: null };
 }
 
 /** A middleware that has only called the next one has no line for its statements. Nor is a call guilty that has relied on nothing. */
-function hasLineInCall({ kind, call }: RowRace, { callers }: CalledAccess): boolean {
-  return kind !== 'overlap' && callers.some(({ task, isWaiting }, depth) => task === call && (isWaiting || depth === 0));
+function hasLineInCall(trace: Trace, { kind, call }: RowRace, { callers }: CalledAccess): boolean {
+  return kind !== 'overlap' && (callers[0].task === call || sourceInCall(trace, callers, call) !== 0);
 }
 
 function describeExpiredLock(trace: Trace, { grant, nextGrant, release }: ExpiredLock): Race {

@@ -6,19 +6,17 @@ import { statementName } from '../../databases/describeCommands.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import type { Harm } from '../../trials/findHarm.ts';
 import { judgementsOf } from '../../trials/judgeTrial.ts';
-import { trialOf } from '../../trials/trialRaces.ts';
-import type { Trial } from '../../trials/trials.ts';
-import { describeKind } from './databaseTexts.ts';
+import { routeOf, type Trial } from '../../trials/trials.ts';
 
-/** Undefined unless a trial has shown the harm of this race. */
-export function messageOfTrial(trace: Trace, race: RowRace): TranslatableText | undefined {
-  const trial = trialOf(trace, race);
-  const judgement = trial && judgementsOf(trace).get(trial);
-  if (judgement?.verdict !== 'race') return undefined;
+/** `usual`: the message that the race would have in any other run. */
+export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual: TranslatableText): TranslatableText {
+  const route = routeOf(trace, trial);
+  const judgement = judgementsOf(trace).get(trial)!;
+  if (judgement.verdict !== 'race')
+    return translatableText('{0} has a race, although these two requests ended no worse than usual. {1}', route, usual);
   const { harm } = judgement;
-  const route = trace.strings[trace.spans.name[trial!.first.requests[0]]];
-  const cause = race.isFromTrial && harm.kind !== 'lostUpdate' ? describeCause(trace, harm) : describeKind(trace, race);
-  return translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial!, harm), cause);
+  const cause = race.isFromTrial && harm.kind !== 'lostUpdate' ? describeCause(trace, harm) : usual;
+  return translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial, harm), cause);
 }
 
 function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {

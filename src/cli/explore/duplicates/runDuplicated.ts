@@ -1,5 +1,7 @@
 // Runs a command once with copies of its requests, and judges the trace.
 
+import type { Finding } from '../../../analysis/findings/finding.ts';
+import { collectFindings } from '../../../analysis/rules/collectFindings.ts';
 import { judgeRoutes } from '../../../analysis/trials/routeVerdicts.ts';
 import { HostError } from '../../../host/errors.ts';
 import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
@@ -41,15 +43,17 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
 
   const recorded = readRecordedRun(path);
   const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
-  const routes = judgeRoutes(trace);
+  const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));
   const refused = [...new Map(command.refused.map((each) => [`${each.host} ${each.port}`, each])).values()];
   if (routes.length === 0 && run !== null && refused.length === 0) {
     const problem = `expected the command to start an HTTP server in Node.js that gets a request, but it ended (${run.ended}) without one`;
-    throw new HostError('INPUT_MISSING', `${problem}; a server that runs already is not reached, so start it with --start`);
+    const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
+    const advice = hasFailedInCopy ? 'if it needs files outside this folder, add --in-place' : 'to start the server too, use --start';
+    throw new HostError('INPUT_MISSING', `${problem}; ${advice}`);
   }
 
   const { findings, missing } = createCheckReport(trace, recorded.damage, { isBrief: true });
-  const races = findings.filter(({ rule, severity }) => rule === 'read-await-write' && severity !== 'information');
+  const races = findings.filter(isRace);
   return {
     version: 1,
     findings: races,
@@ -63,4 +67,8 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
     isCanceled: run === null,
     trace: path,
   };
+}
+
+function isRace({ rule, severity }: Pick<Finding, 'rule' | 'severity'>): boolean {
+  return rule === 'read-await-write' && severity !== 'information';
 }

@@ -11,6 +11,9 @@ import { util } from '../../../base/nodeUtil.ts';
 const maxValueBytes = 8192;
 const finalRounds = 3;
 const dash = 45;
+const nowSeconds = Date.now() / 1000;
+/** Covers the expiry of a session, and only 3 % of all positive numbers with 32 bits. */
+const maxDistanceSeconds = 400 * 86_400;
 const pair = new Float64Array(2);
 const pairBytes = new Uint8Array(pair.buffer);
 // Captured at startup, because the program may replace them.
@@ -35,7 +38,8 @@ export class ValueHasher {
     if (length === 4 && spells(bytes, start, 'true')) return this.ofLatin1('t');
     if (length === 5 && spells(bytes, start, 'false')) return this.ofLatin1('f');
     const hash = nullHash + 2 + 2 * digest(this.#key, bytes, start, end);
-    return length >= 10 && startsWithDate(bytes, start) ? hash + 1 : hash;
+    const isTime = length >= 10 && (startsWithDate(bytes, start) || isTimestamp(bytes, start, length));
+    return isTime ? hash + 1 : hash;
   }
 
   /** `text`: has one character for each byte. */
@@ -92,6 +96,18 @@ function startsWithDate(bytes: Uint8Array, start: number): boolean {
     if (!fits) return false;
   }
   return true;
+}
+
+/** SQLite has no type for dates, so programs store the seconds or milliseconds since 1970. A number near the present is presumed to be one. */
+function isTimestamp(bytes: Uint8Array, start: number, length: number): boolean {
+  if (length !== 10 && length !== 13) return false;
+  let seconds = 0;
+  for (let at = 0; at < length; at++) {
+    const digit = bytes[start + at]! - 48;
+    if (digit < 0 || digit > 9) return false;
+    if (at < 10) seconds = 10 * seconds + digit;
+  }
+  return seconds > nowSeconds - maxDistanceSeconds && seconds < nowSeconds + maxDistanceSeconds;
 }
 
 function digest(key: Int32Array, bytes: Uint8Array, start: number, end: number): number {
