@@ -4,7 +4,7 @@ import { type DuplicationReport, type RouteVerdict, uncheckedReasons } from '../
 import type { RefusedConnection } from '../model/schedule/trials.ts';
 import { formatCount } from '../text/format.ts';
 import { reword, t } from '../text/translate.ts';
-import { serverLines } from './outsideServers.ts';
+import { describeServers, mayHaveWritten, withResetAdvice } from './outsideServers.ts';
 import { doubtLines, type Line, type Paragraph } from './reportLines.ts';
 
 /** Comes before the findings. `raceCount`: how many of them there are. */
@@ -31,9 +31,14 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
     list('same', t('The same, or no worse at once than one after the other. That says nothing about two different requests:')),
     ...Object.entries(uncheckedReasons).map(([code, { text }]) => list(code, t('Not checked. {0}', t(text)))),
     refusalLines(report.refused),
-    [...serverLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text: reword(text) }))],
+    [...realServerLines(report), ...doubtLines(report.doubts), ...report.missing.map((text) => ({ text: reword(text) }))],
     [{ text: t('Requests were repeated, so the results of tests mean nothing in this run.') }],
   ];
+}
+
+function realServerLines({ servers, hasReset }: DuplicationReport): Paragraph {
+  const lines = describeServers(servers).map((text) => ({ text }));
+  return hasReset || !mayHaveWritten(servers) ? lines : [...lines, withResetAdvice(t('The repeated writes stay there.'))];
 }
 
 function refusalLines(refused: readonly RefusedConnection[]): Paragraph {

@@ -45,7 +45,7 @@ export function mayHaveWritten(servers: readonly OutsideServer[]): boolean {
   return servers.some(({ effect }) => effect !== 'read');
 }
 
-function withResetAdvice(text: string): Line {
+export function withResetAdvice(text: string): Line {
   return {
     text: `${text} To restore the data before each run, use --reset COMMAND.`,
     editorText: `${text} ${t('To restore the data before each run, set traceConcurrency.explore.reset.')}`,

@@ -76,6 +76,7 @@ const inOtherFacts = [
 const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
   'e2e/exploreDeadlocks.test.ts': ['ranOutOfWork'],
+  'e2e/duplicates/verdicts.test.ts': ['trialStep'],
   'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure', 'listenErrorEmitted'],
   'e2e/commandCalls.test.ts': ['thenableReturned'],
   'e2e/library.test.ts': ['childOfOtherRun'],

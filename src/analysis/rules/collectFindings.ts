@@ -5,6 +5,7 @@ import { createIgnoreCheck } from '../../model/source/ignoreComments.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { threadHas } from '../coverage.ts';
+import { noteUnchecked } from '../cutSearches.ts';
 import { withDeclaredReasons } from '../declared.ts';
 import { hasFailedAsExpected } from '../failures/expectedErrors.ts';
 import { EvidenceMap } from '../findings/evidenceMap.ts';
@@ -12,10 +13,12 @@ import { threadOfEvidence } from '../findings/evidenceTime.ts';
 import type { Evidence, Finding, Severity } from '../findings/finding.ts';
 import type { Found, Rule } from '../findings/rule.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
+import { onlyRacesNote, trialsOf } from '../trials/trials.ts';
 import { rules } from './allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
 import { withPresumedCall } from './presumedCalls.ts';
 import { withLikelyCauses } from './read-await-write/likelyCauses.ts';
+import { readAwaitWrite } from './read-await-write/rule.ts';
 import { atUserLine, judgeInPackage } from './userLine.ts';
 import { withInputs } from './withInputs.ts';
 
@@ -45,7 +48,7 @@ export function findingsWithoutInputs(trace: Trace): readonly Finding[] {
 function* runRules(trace: Trace): Pausable<readonly Finding[]> {
   if (known.has(trace)) return known.get(trace)!;
   const found: Finding[] = [];
-  for (const rule of rules) {
+  for (const rule of rulesFor(trace)) {
     for (const each of findInCoveredThreads(trace, rule).flatMap((each) => judgeInPackage(trace, rule, each))) {
       // A problem that a rule has reduced to information needs no action.
       const isReduced = each.severity === 'information' && rule.severity !== 'information';
@@ -61,6 +64,13 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
   const kept = withoutIgnored(trace, foldSymptoms(trace, found.sort(compareRank)));
   known.set(trace, withDeclaredReasons(trace, withLikelyCauses(trace, withAdviceOfCause(trace, kept))));
   return known.get(trace)!;
+}
+
+/** Repeated requests provoke failures and waits that the program does not have. */
+function rulesFor(trace: Trace): readonly Rule[] {
+  if (trialsOf(trace).length === 0) return rules;
+  noteUnchecked(trace, onlyRacesNote);
+  return [readAwaitWrite];
 }
 
 /** An error says why its threads have failed. A warning, such as a race, is about their code, so no test expects it. */

@@ -20,7 +20,7 @@ import { alikeIn, type Copy, type Trial, twinOf } from './trials.ts';
  * - `acceptedTwice`: both have succeeded and made a write, and the repetition was refused.
  * - `lostUpdate`: both have written the same value, and the repetition another one.
  */
-export type HarmKind = 'failed' | 'appliedTwice' | 'acceptedTwice' | 'lostUpdate';
+type HarmKind = 'failed' | 'appliedTwice' | 'acceptedTwice' | 'lostUpdate';
 
 export interface Harm {
   readonly kind: HarmKind;

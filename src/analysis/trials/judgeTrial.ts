@@ -5,7 +5,7 @@ import type { UncheckedReason } from '../../model/schedule/duplicationReport.ts'
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { commandsOf, endedAt, sentAt, threadOf } from '../attribution/commandFacts.ts';
-import { blocksOf } from '../blocks/blocks.ts';
+import { pointOfThread } from '../blocks/blocks.ts';
 import { conflictOf } from '../databases/conflicts.ts';
 import type { CalledAccess } from '../databases/races/callers.ts';
 import { unitsOf } from '../databases/races/units.ts';
@@ -91,10 +91,9 @@ function hasOverlapped(trace: Trace, copy: Copy, other: Copy): boolean {
 }
 
 function isOneCallback(trace: Trace, read: CalledAccess, change: CalledAccess): boolean {
-  const blocks = blocksOf(trace)[threadOf(trace, read.command)];
   const callbackAt = (ns: number): number => {
-    const block = blocks[countBefore(blocks.length, (at) => trace.slices.startNs.at(blocks[at]) <= ns) - 1];
-    return block === undefined ? -1 : macrotaskOf(trace, block);
+    const point = pointOfThread(trace, threadOf(trace, read.command), ns);
+    return point === null ? -1 : macrotaskOf(trace, point.block);
   };
   return callbackAt(read.sentNs) >= 0 && callbackAt(read.sentNs) === callbackAt(change.sentNs);
 }

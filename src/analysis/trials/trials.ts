@@ -28,6 +28,8 @@ export interface Trial extends Readonly<Record<CopyName, Copy>> {
   readonly endNs: number;
 }
 
+export const onlyRacesNote = 'Requests were repeated, so the results of tests mean nothing in this run, and only races were looked for.';
+
 type Step = Observation<'trialStep'>;
 
 export const trialsOf: (trace: Trace) => readonly Trial[] = oncePerTrace((trace) => {

@@ -133,11 +133,13 @@ export class Trial {
 }
 
 /**
- * The first of the most successful answers has the status that the client expects, such as 201 where a repetition gets 200. Of the answers
+ * The client expects the most successful status, and rather one that the repetition has not got, such as 201 instead of 200. Of the answers
  * with that status it gets the last, because a token in an earlier one may be revoked by now. `copies`: in the order of their answers.
  */
 function chooseAnswer(copies: readonly SentCopy[]): SentCopy {
   const classOf = ({ status }: SentCopy): number => Math.floor(status / 100);
-  const expected = copies.reduce((best, copy) => (classOf(copy) < classOf(best) ? copy : best));
+  const bestClass = Math.min(...copies.map(classOf));
+  const best = copies.filter((copy) => classOf(copy) === bestClass);
+  const expected = best.find(({ status }) => status !== copies.at(-1)!.status) ?? best[0]!;
   return copies.findLast(({ status }) => status === expected.status)!;
 }

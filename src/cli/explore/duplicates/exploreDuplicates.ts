@@ -75,8 +75,8 @@ function asMarkdown(result: DuplicationResult): string {
   return linesAsMarkdown([[duplicationHeadline(result, findings.length)], findings, ...duplicationDetails(result), nextSteps(result)]);
 }
 
-function nextSteps({ trace, firstFinding }: DuplicationResult): Paragraph {
+function nextSteps({ trace, findings }: DuplicationResult): Paragraph {
   const path = quoteForShell(showPath(trace));
-  if (firstFinding === null) return [{ text: 'Trace:', code: path }];
-  return [{ text: 'See the order of the statements:', code: `trace-concurrency steps ${path} --finding ${firstFinding}` }];
+  if (findings.length === 0) return [{ text: 'Trace:', code: path }];
+  return [{ text: 'See the order of the statements:', code: `trace-concurrency steps ${path} --finding 1` }];
 }

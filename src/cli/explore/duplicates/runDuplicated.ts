@@ -3,6 +3,7 @@
 import type { Finding } from '../../../analysis/findings/finding.ts';
 import { collectFindings } from '../../../analysis/rules/collectFindings.ts';
 import { judgeRoutes } from '../../../analysis/trials/routeVerdicts.ts';
+import { onlyRacesNote } from '../../../analysis/trials/trials.ts';
 import { HostError } from '../../../host/errors.ts';
 import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
@@ -23,10 +24,8 @@ export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'sc
 }
 
 export interface DuplicationResult extends DuplicationReport {
-  /** The warnings of the rule `read-await-write`. The copies provoke failures, so the other rules would mislead. */
+  /** The warnings of the rule `read-await-write`. */
   readonly findings: readonly ReportedFinding[];
-  /** The number of the first one among all findings of the trace, for `steps --finding`; null if there is none. */
-  readonly firstFinding: number | null;
 }
 
 /** Null if the signal has aborted before the program started. @throws HostError, also if the program has ended without a request */
@@ -53,17 +52,15 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
   }
 
   const { findings, missing } = createCheckReport(trace, recorded.damage, { isBrief: true });
-  const races = findings.filter(isRace);
   return {
     version: 1,
-    findings: races,
-    firstFinding: races.length === 0 ? null : findings.indexOf(races[0]!) + 1,
+    findings: findings.filter(isRace),
     routes,
     refused,
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
     doubts: command.limits.doubts,
-    missing,
+    missing: missing.filter((text) => text !== onlyRacesNote),
     isCanceled: run === null,
     trace: path,
   };

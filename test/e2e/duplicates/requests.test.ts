@@ -1,0 +1,32 @@
+// Under `explore --duplicate`, every client gets one whole answer, also if its request can't be copied.
+
+import { expect, it } from 'vitest';
+import { duplicate } from './duplicate.ts';
+
+it('passes on streams, uploads, TLS and HTTP/2, and lists them as not checked', async () => {
+  const { verdicts, stderr, code } = await duplicate('odd.mjs');
+  const { results, calls } = JSON.parse(stderr.trim().split('\n').at(-1));
+  expect(results).toEqual({
+    echo: [201, 'hello 3 true', ['token=3', 'other=1']],
+    events: 'data: 1\n\n',
+    download: 5e6,
+    upload: '17000000',
+    chunks: '17000001',
+    cut: 'fetch failed',
+    meanwhile: [200, 200],
+    http2: 1,
+    tls: 1,
+  });
+  expect(calls).toEqual({ echo: 3, events: 2, download: 2, upload: 1, chunks: 1, cut: 3, slow: 3, meanwhile: 1, http2: 1, tls: 1 });
+  expect(verdicts).toMatchObject({
+    'POST /events': 'stream',
+    'POST /download': 'stream',
+    'POST /upload': 'upload',
+    'POST /chunks': 'upload',
+    'POST /meanwhile': 'busy',
+    'POST /http2': 'http2',
+    'POST /tls': 'tls',
+  });
+  // The program has exited with 7.
+  expect(code).toBe(0);
+});

@@ -1,0 +1,94 @@
+// `explore --duplicate` gives each route of a server with a sequential client its verdict.
+
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { observationsOf } from '../../../src/analysis/observations.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { launchHere } from '../support/launchHere.ts';
+import { duplicate, makeProject } from './duplicate.ts';
+
+it('accuses a route only if two requests at once end worse, and says why it has not checked another', async () => {
+  const { cwd, report, verdicts, stderr, code } = await duplicate('club.mjs');
+  expect(verdicts).toEqual({
+    'POST /two-rows': 'race',
+    'POST /fails-at-once': 'race',
+    'POST /lost-update': 'race',
+    'POST /charged-twice': 'race',
+    'POST /code-used-twice': 'race',
+    'POST /other-status': 'same',
+    'POST /plain-insert': 'same',
+    'POST /no-await': 'same',
+    'POST /stock-of-two': 'same',
+    'POST /timestamp': 'same',
+    'POST /found-later': 'same',
+    'POST /closed-twice': 'acceptedTwice',
+    'POST /charged-quietly': 'calledTwice',
+    'POST /mutex': 'noOverlap',
+    'POST /rate-limit': 'unexplained',
+    'POST /in-memory': 'noChange',
+    'POST /disturbed': 'disturbed',
+    'POST /not-understood': 'unknownStatement',
+    'POST /charge': 'onlyCalled',
+    'GET /reads': 'onlyReads',
+    'GET /writes': 'writingGet',
+  });
+  expect(code).toBe(1);
+
+  const evidence = report.findings.map(({ message }) => /^.*?Afterwards: [^.]*\./.exec(message)[0]).sort();
+  expect(evidence).toEqual([
+    'POST /charged-twice has a race. At once: 200 and 200. Afterwards: 409.',
+    'POST /code-used-twice has a race. At once: 200 and 200. Afterwards: 401.',
+    'POST /fails-at-once has a race. At once: 201 and 500. Afterwards: 409.',
+    'POST /lost-update has a race. At once: 200 and 200, the same value twice. Afterwards: 200, another value.',
+    'POST /two-rows has a race. At once: 201 and 201, two rows. Afterwards: 409.',
+  ]);
+  const { place, related } = report.findings.find(({ message }) => message.includes('/two-rows'));
+  const lineAt = ({ file, line }) => readFileSync(file, 'utf8').split('\n')[line - 1];
+  expect([lineAt(place), lineAt(related[0].place)]).toEqual([expect.stringContaining('INSERT'), expect.stringContaining('SELECT')]);
+
+  // The client gets the answer of a single request.
+  expect(stderr).toContain('fails-at-once 201\n');
+  expect(stderr).toContain('found-later 201\n');
+
+  // The trace has the same findings, and none for the failures that the copies have provoked.
+  const checked = JSON.parse((await launchHere(cwd, ['check', '--json', report.trace])).stdout);
+  expect(checked.findings).toEqual(report.findings);
+  expect(checked.missing.join()).toContain('only races were looked for');
+  expect(observationsOf(loadTrace(report.trace).trace, 'trialStep').map(({ step }) => step)).toContain('completed');
+});
+
+it('holds a write until the other copy has read, also behind a gateway, and takes a lock for a correct answer', async () => {
+  const { verdicts, stderr } = await duplicate('counter.mjs');
+  expect(verdicts).toMatchObject({ 'POST /late': 'race', 'POST /mutex': 'same', 'POST /gateway': 'race', 'POST /forwarded': 'race' });
+  // Each handler has run three times, and each race has lost one of them.
+  expect(stderr).toContain('{"a":"2","c":"3","b":"2"}');
+});
+
+it('gives a route with a race in a variable that verdict, unless a comment silences the finding', async () => {
+  const cwd = makeProject({
+    'app.mjs': `import { setTimeout as sleep } from 'node:timers/promises';
+      import { DatabaseSync } from 'node:sqlite';
+      import { post, serve } from './serve.mjs';
+      const db = new DatabaseSync(':memory:');
+      db.exec('CREATE TABLE guests (mail text)');
+      let total = 0;
+      const url = await serve({
+        async add() {
+          total += await sleep(5, 1);
+        },
+        async silenced() {
+          if (db.prepare('SELECT mail FROM guests').get()) return 409;
+          await sleep(5);
+          // trace-concurrency-ignore read-await-write
+          db.prepare("INSERT INTO guests (mail) VALUES ('ann')").run();
+        },
+      });
+      for (const path of ['add', 'silenced']) await post(url + '/' + path);`,
+  });
+  const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', 'app.mjs']);
+  expect(stdout).toContain('Found a race. Routes that may write: 1 with a race, 0 the same, 1 not checked.');
+  expect(stdout).toContain('With a race:\n  POST /add\n');
+  expect(stdout).toMatch(/a comment silences.*\n {2}POST \/silenced\n/s);
+  expect(stdout).toContain('the results of tests mean nothing in this run');
+  expect(code).toBe(1);
+});
