@@ -62,7 +62,7 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   upload: obstacle(translatableText('The upload is a stream, or larger than 16 MB. It was sent once.')),
   tls: obstacle(translatableText('Requests with TLS are sent once. Serve plain HTTP for this run.')),
   http2: obstacle(translatableText('Requests with HTTP/2 are sent once.')),
-  busy: obstacle(translatableText('It came during the trial of another request, and was sent once.')),
+  busy: obstacle(translatableText('It came while another request was repeated, and was sent once.')),
   cut: obstacle(translatableText('The trace does not have all three requests, for example because the program ended.')),
   noChange: obstacle(
     translatableText('It changed nothing in a recorded database. State in memory, files and other services is not compared.'),

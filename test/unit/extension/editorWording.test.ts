@@ -19,10 +19,17 @@ const option = /(?:^|[\s(`])--[a-z]/;
 const exceptions = {
   'only the command line prints them': [
     ...['src/cli/explore/help.ts', 'src/cli/explore/explorationText.ts', 'src/report/valueTexts.ts'],
+    ...['src/cli/explore/duplicates/options.ts', '{} --finding 1'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
   'the editor never passes that option, or no such value': ['--fail-on', '--duration:', '--with-clocks:', '--reset:', "--reset can't"],
-  'the line of the report has an editorText': ['use --reset COMMAND', 'If it hangs, ', 'use --in-place.', 'Add one, such as --expect'],
+  'the line of the report has an editorText': [
+    'add --allow HOST',
+    'use --reset COMMAND',
+    'If it hangs, ',
+    'use --in-place.',
+    'Add one, such as --expect',
+  ],
   'only an exported page shows them, where the editor has a button': [
     ...['Use run --variables', '--include node_modules/', '--variables-in {}'],
     ...['With --message-fields', 'With --node-state', 'for --node-state are presumed'],
