@@ -8,6 +8,7 @@ import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import { isSelection, type Selection } from './selection.ts';
 import type { VariableMessage } from './simulatedRuns.ts';
+import type { StateNotes } from './stateNotes.ts';
 
 const moves = ['stay', 'next', 'previous', 'above', 'below', 'cause', 'effect'] as const;
 export type Move = (typeof moves)[number];
@@ -45,7 +46,7 @@ export interface DiagramFocus extends Order {
 }
 
 /** What the panel says about the whole diagram. */
-export interface DiagramNotes {
+export interface DiagramNotes extends StateNotes {
   readonly invariants: readonly InvariantLine[];
   /** The first crashes, restarts and partitions, and the marks unless they are many. */
   readonly milestones: readonly { readonly point: number; readonly text: string }[];

@@ -234,3 +234,15 @@ if (isThorough)
     const ends = await translated.locator('.messages button').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().right));
     expect(Math.max(...ends)).toBeLessThanOrEqual(360);
   });
+
+it('the side pane lists the changes of state, and shows the options for the values that are ticked', async () => {
+  const ended = await record(['peers.ts', 'variable', 'data'], { node: process.execPath, cwd: resolve('test/programs/nodes/spelled') });
+  const { page: own } = await fixture.openTrace(ended.trace, { viewport: { width: 1200, height: 700 } });
+  await openDetails(own, 'messages');
+  const options = () => expect.poll(() => own.locator('.next-run code').innerText(), patient);
+  await options().toBe('--message-fields count,isSure --node-state x,count');
+  await own.getByRole('checkbox', { name: 'count on the rows' }).uncheck();
+  await options().toBe('--message-fields count,isSure');
+  await own.getByRole('button', { name: 'peers 1: candidate → leader' }).click();
+  await own.getByText('peers.ts:41').waitFor();
+});

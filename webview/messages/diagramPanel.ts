@@ -16,6 +16,7 @@ import type { StoryActions } from '../panels/run/storyActions.ts';
 import { cssHue } from '../theme/theme.ts';
 import type { DiagramControl, DiagramState } from './diagramControl.ts';
 import { maxColumnLength, splitFields } from './stateColumns.ts';
+import { changeSection, offerSection } from './stateSections.ts';
 import { withWholeOptions } from './wholeOptions.ts';
 
 type LoadedDiagram = NonNullable<DiagramState['diagram']>;
@@ -45,7 +46,9 @@ export function diagramPage(control: DiagramControl, story: RunStory | null, act
     ...(diagram.violations.length > 0
       ? [invariantSection(diagram, control), ...details]
       : [...details, invariantSection(diagram, control)]),
+    changeSection(diagram, control),
     milestoneSection(diagram, control),
+    focus === null ? offerSection(diagram, actions) : null,
     ...notes.map((note) => element('p', { class: 'dim' }, note)),
   ];
 }

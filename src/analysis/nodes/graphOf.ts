@@ -24,6 +24,7 @@ import { addAnnotations } from './addAnnotations.ts';
 import { addEnds, type LastActs } from './addEnds.ts';
 import { FaultDraft } from './addFaults.ts';
 import { addDeliveries, addInstances } from './addInstances.ts';
+import { addSpelledStates } from './addSpelledStates.ts';
 import { GraphDraft } from './graphDraft.ts';
 import { createPeers, isLost } from './missingEnds.ts';
 import { createNames } from './nameMessages.ts';
@@ -57,6 +58,7 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   const joins = hasOwnTime ? [] : addLinks(trace, draft, nodeOf, declares);
   const deliveryNs = addDeliveries(trace, draft, nodeOf, instances);
   const annotationNs = addAnnotations(trace, draft, nodeOf, instances, (thread) => !declares[thread] && !hasOwnTime);
+  if (!hasOwnTime) addSpelledStates(trace, draft, nodeOf, instances);
   const faults = isSimulated(trace.header) ? new FaultDraft(trace, draft, nodeOf, instances) : null;
   const lastActs = { annotationNs, missedNs, lastNs: Math.max(messageNs, deliveryNs, annotationNs) };
   const ends = addEnds(trace, draft, lastActs, hasOwnTime ? new Map() : addEndingCalls(trace, draft, nodeOf), faults?.crashes);

@@ -5,6 +5,7 @@ import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { endingCallsOf } from '../../analysis/endedByParents.ts';
 import { pastOf, type Status, statusesAt } from '../../analysis/nodes/cuts.ts';
 import { fateCode, type NodeGraph, pointCode, pointKinds } from '../../analysis/nodes/nodeGraph.ts';
+import { sourceOfSpelled } from '../../analysis/nodes/parseState.ts';
 import { type Arrangement, describePartition, textOfPoint } from '../../layout/diagram/arrange.ts';
 import { shownCode } from '../../layout/diagram/choosePoints.ts';
 import { edgesOf } from '../../layout/diagram/drawnClocks.ts';
@@ -43,11 +44,13 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
   const moment = call ?? { task: trace.events.task[event], timeNs: trace.events.timeNs.at(event) };
   const code = nearestUserCode(trace, moment.task, moment.timeNs);
   const isSend = kind[point] === pointCode.send;
-  const source = ownSourceOf(trace, event);
+  const spelled = kind[point] === pointCode.state ? sourceOfSpelled(graph.states[graph.points.detail[point]]) : undefined;
+  const source = spelled ?? ownSourceOf(trace, event);
   const isReceive = kind[point] === pointCode.receive;
   const row = isReceive ? graph.messages.row[graph.points.detail[point]] : -1;
+  const hasNoNearCode = isOfThread || isSend || spelled !== undefined;
   // What a receiver awaits next, or the code that has opened its socket, has not received the message.
-  const near = row >= 0 ? sourceOfReceive(index, row) : isOfThread || isSend ? null : code.location;
+  const near = row >= 0 ? sourceOfReceive(index, row) : hasNoNearCode ? null : code.location;
   const { folded, ...order } = orderOf(arrangement, point, cut);
   return {
     ...order,

@@ -13,6 +13,7 @@ import { translateText } from '../../text/translate.ts';
 import type { OpenTrace } from '../openTrace.ts';
 import { describePoint, milestonesOf } from './describePoint.ts';
 import { findPoints } from './findPoint.ts';
+import { stateNotesOf } from './stateNotes.ts';
 
 /** A slice is three times as wide as the view. */
 const maxDots = 1500;
@@ -45,6 +46,7 @@ export function createDiagramSource(current: () => OpenTrace): Pick<TimelineSour
         ...diagram,
         invariants,
         milestones: milestonesOf(arrangement),
+        ...stateNotesOf(trace, arrangement),
         starts,
         warnings: describeAddons(trace),
         isPartial,
