@@ -31,9 +31,10 @@ export function findLikelyValues(trace: Trace): readonly LikelyValue[] {
   // A number that the nodes also keep, as a term or a clock, says the most. An answer is often a flag.
   const kept = numbers.filter((name) => ofNodes.some((each) => isLike(each.name, name)));
   const ranked = trace.header.valueFields?.length ? [] : [...new Set([...kept, ...flags.slice(0, 1), ...numbers, ...flags])];
+  const likelyCount = kept.length === 0 ? maxLikely : Math.min(maxLikely, kept.length + Math.min(1, flags.length));
   const ofMessages = ranked
     .slice(0, maxOffered)
-    .map((name, at): LikelyValue => ({ option: 'message-fields', name, isLikely: at < maxLikely }));
+    .map((name, at): LikelyValue => ({ option: 'message-fields', name, isLikely: at < likelyCount }));
   return [...ofMessages, ...ofNodes];
 }
 

@@ -2,14 +2,14 @@
 //
 //   let role = 'follower';  …  role = Role.Leader;                 a place whose values are all spelled
 //   this.state = next;  …  this.state.type === 'leader'            a field of an object that is replaced as a whole
-//   let isLeader = false;  …  isLeader = true;  term++;            data, of which only the names are offered to the user
 
-import { is, type Node, unwrap } from '../syntax.ts';
+import { is, unwrap } from '../syntax.ts';
 import { childOf, childrenOf, type IndexedPath, innermost } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
+import type { AssignedNames } from './assignedNames.ts';
 import { isInConstructor, isState, mayBeObject } from './followedState.ts';
 import { type Choice, choicesOf } from './spelledValues.ts';
-import { findWrites, isSameTarget, keyOf, lastName, type Target, targetOf, type Write } from './writes.ts';
+import { findWrites, isSameTarget, keyOf, lastName, targetOf, type Write } from './writes.ts';
 
 export interface SpelledWrite {
   readonly write: Write;
@@ -19,30 +19,28 @@ export interface SpelledWrite {
   readonly choices: readonly Choice[];
 }
 
-export interface SpelledPlaces {
-  readonly writes: readonly SpelledWrite[];
-  /** The names of the flags that change, and of the numbers that are counted up. */
-  readonly flags: readonly string[];
-  readonly counters: readonly string[];
-}
-
 const isSpelled = ({ kind }: Choice): boolean => kind === 'text' || kind === 'constant';
 const textsOf = (choices: readonly Choice[]): ReadonlySet<string> => new Set(choices.filter(isSpelled).map(({ text }) => text));
 
 /** O(assignments + comparisons + writes of one name²). */
-export function findSpelledPlaces(walk: Walk): SpelledPlaces {
+export function findSpelledPlaces({ all, maybeSpelled }: AssignedNames, walk: Walk): readonly SpelledWrite[] {
   const program = walk.tree.root.node;
-  const byName = Map.groupBy(findWrites(walk, findAssignedNames(walk)), lastName);
-  const [direct, flags, counters] = [[] as SpelledWrite[], [] as string[], [] as string[]];
+  const compared = findComparedFields(all, walk);
+  const wanted = new Set([...maybeSpelled, ...Array.from(compared.keys(), (path) => path.split('.').at(-1)!.replace('#', ''))]);
+  if (wanted.size === 0) return [];
+
+  const byName = Map.groupBy(
+    findWrites(walk, (name) => wanted.has(name)),
+    lastName,
+  );
+  const direct: SpelledWrite[] = [];
   for (const [field, named] of byName) {
-    const all = named.map((write) => ({ write, field, isWhole: false, choices: choicesAt(write, walk) }));
+    const assigned = named.map((write) => ({ write, field, isWhole: false, choices: choicesAt(write, walk) }));
     const isChange = ({ write }: SpelledWrite): boolean => !isInConstructor(write) && (write.keys.length === 0 || !!write.path.owner);
     const isKept = (each: SpelledWrite): boolean => isChange(each) && isState(each.write, named, program);
-    if (all.every(({ choices }) => choices.every(({ kind }) => kind === 'flag')) && all.some(isKept)) flags.push(field);
-    if (all.some((each) => countsUp(each.write.node) && isKept(each))) counters.push(field);
-    if (!all.some(({ choices }) => choices.some(isSpelled))) continue;
+    if (!assigned.some(({ choices }) => choices.some(isSpelled))) continue;
 
-    const places = [...Map.groupBy(all, ({ write }) => `${write.scope?.start} ${write.root} ${write.keys}`).values()];
+    const places = [...Map.groupBy(assigned, ({ write }) => `${write.scope?.start} ${write.root} ${write.keys}`).values()];
     const spelled = places.filter((place) => place.every(({ choices }) => choices.every(({ kind }) => kind !== 'data' && kind !== 'flag')));
     const variables = spelled.filter((place) => place[0]!.write.keys.length === 0);
     const fields = spelled.filter((place) => place[0]!.write.keys.length > 0);
@@ -54,17 +52,7 @@ export function findSpelledPlaces(walk: Walk): SpelledPlaces {
     const created = fields.flatMap((place) => creationsOf(place[0]!, byName, walk));
     if (isShared || (fields.flat().some(isChange) && hasSeveralValues([...fields.flat(), ...created]))) direct.push(...fields.flat());
   }
-  return { writes: [...direct, ...findWholeWrites(direct, byName, walk)], flags, counters };
-}
-
-/** Most variables only have a first value, and finding their scopes would take longer than all the rest. */
-function findAssignedNames({ tree }: Walk): (target: Target) => boolean {
-  const names = new Set<string>();
-  for (const { node } of tree.all('AssignmentExpression', 'UpdateExpression')) {
-    const target = targetOf(is(node, 'UpdateExpression') ? node.argument : node.left);
-    for (const name of target ? [target.root, ...target.keys].slice(-2) : []) names.add(name.replace('#', ''));
-  }
-  return (target) => names.has(lastName(target));
+  return [...direct, ...findWholeWrites(direct, byName, compared, walk)];
 }
 
 function valuePathOf({ path, value }: Write): IndexedPath | undefined {
@@ -94,25 +82,22 @@ function hasSeveralValues(writes: readonly SpelledWrite[]): boolean {
   return textsOf(choices).size > (choices.some(({ kind }) => kind === 'passed') ? 0 : 1);
 }
 
-function countsUp(node: Node): boolean {
-  if (is(node, 'UpdateExpression')) return node.operator === '++';
-  return is(node, 'AssignmentExpression') && node.operator === '+=' && is(node.right, 'NumericLiteral');
-}
-
 /** The assignments of the objects that have a spelled field: one that is assigned directly, or that has several texts in literals and comparisons. */
 function findWholeWrites(
   direct: readonly SpelledWrite[],
   byName: ReadonlyMap<string, readonly Write[]>,
+  compared: ReadonlyMap<string, readonly FieldChoice[]>,
   walk: Walk,
 ): readonly SpelledWrite[] {
-  const compared = findComparedFields(walk);
   const assigned = Map.groupBy(direct, ({ write }) => [write.root, ...write.keys].slice(0, -1).join('.'));
   return [...byName.values()].flatMap((named) => {
     const objects = named.filter(mayBeObject);
     return [...Map.groupBy(objects, ({ scope, root, keys }) => `${scope?.start} ${root} ${keys}`).values()].flatMap((place) => {
       const [first] = place as [Write];
       const path = [first.root, ...first.keys].join('.');
-      const isReplaced = place.some((write) => !isInConstructor(write)) && isState(first, named, walk.tree.root.node);
+      const isReplaced = place.some((write) => !isInConstructor(write));
+      if (!isReplaced && !assigned.has(path)) return [];
+
       const inLiterals = place.map((write) => fieldsOfLiteral(valuePathOf(write)!, walk));
       const known = Map.groupBy([...inLiterals.flat(), ...(compared.get(path) ?? [])], ({ field }) => field);
       const isSpelledField = (field: string): boolean => {
@@ -120,7 +105,9 @@ function findWholeWrites(
         return textsOf(choices).size > 1 && choices.every(({ kind }) => kind !== 'data' && kind !== 'flag');
       };
       const own = (assigned.get(path) ?? []).filter(({ write, field }) => isSameTarget(write, { ...first, keys: [...first.keys, field] }));
-      const fields = new Set([...own.map(({ field }) => field), ...(isReplaced ? [...known.keys()].filter(isSpelledField) : [])]);
+      const ofWhole = isReplaced ? [...known.keys()].filter(isSpelledField) : [];
+      const isKept = ofWhole.length > 0 && isState(first, named, walk.tree.root.node);
+      const fields = new Set([...own.map(({ field }) => field), ...(isKept ? ofWhole : [])]);
       return [...fields].flatMap((field) => place.map((write) => wholeWrite(write, field, walk)));
     });
   });
@@ -141,8 +128,8 @@ function fieldsOfLiteral(wrapped: IndexedPath, walk: Walk): readonly FieldChoice
   });
 }
 
-/** By the path of an object, as `this.state`: the literals with which its fields are compared. */
-function findComparedFields({ tree }: Walk): ReadonlyMap<string, readonly FieldChoice[]> {
+/** By the path of an object that is assigned to, as `this.state`: the literals with which its fields are compared. */
+function findComparedFields(assigned: ReadonlySet<string>, { tree }: Walk): ReadonlyMap<string, readonly FieldChoice[]> {
   const found = new Map<string, FieldChoice[]>();
   for (const path of tree.all('BinaryExpression', 'SwitchStatement')) {
     const { node } = path;
@@ -153,6 +140,7 @@ function findComparedFields({ tree }: Walk): ReadonlyMap<string, readonly FieldC
       const literal = test && unwrap(test);
       const target = is(literal, 'StringLiteral') ? targetOf(subject) : undefined;
       if (!is(literal, 'StringLiteral') || !target?.keys.length) continue;
+      if (!assigned.has(lastName({ ...target, keys: target.keys.slice(0, -1) }))) continue;
       const object = [target.root, ...target.keys.slice(0, -1)].join('.');
       if (!found.has(object)) found.set(object, []);
       found.get(object)!.push({ field: target.keys.at(-1)!, choice: { kind: 'text', path, text: literal.value } });

@@ -7,16 +7,18 @@ import { canRead, canWrap } from '../probePlaces.ts';
 import { is, type Node } from '../syntax.ts';
 import { childrenOf } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
+import { type AssignedNames, findAssignedNames } from './assignedNames.ts';
 import { argumentsFor } from './constants.ts';
 import { ownerName, planWrite } from './followedState.ts';
-import { findSpelledPlaces, type SpelledPlaces, type SpelledWrite } from './spelledPlaces.ts';
+import { findSpelledPlaces, type SpelledWrite } from './spelledPlaces.ts';
 import { type Choice, choicesOf } from './spelledValues.ts';
 import { lastName, readRoot, targetOf, type Write } from './writes.ts';
 
 export function planSpelledStateProbes(walk: Walk): void {
-  const places = findSpelledPlaces(walk);
+  const names = findAssignedNames(walk);
+  const writes = findSpelledPlaces(names, walk);
   const named = new Set<Node>();
-  for (const each of places.writes) {
+  for (const each of writes) {
     const isPassed = each.choices.some(({ kind }) => kind === 'passed');
     const passed = isPassed ? argumentsFor(each.write, walk).flatMap((path) => choicesOf(path, walk)) : [];
     for (const choice of [...each.choices, ...passed].filter(({ kind, path }) => kind === 'constant' && !named.has(path.node))) {
@@ -24,8 +26,8 @@ export function planSpelledStateProbes(walk: Walk): void {
       planConstant(each.field, choice, walk);
     }
   }
-  for (const each of places.writes) planAssignment(each, walk);
-  planFile(places, walk);
+  for (const each of writes) planAssignment(each, walk);
+  planFile(writes, names, walk);
 }
 
 function plan(node: Node, kind: FactProbe, name: string, at: Node, operands: readonly string[], walk: Walk): void {
@@ -63,7 +65,8 @@ function idOfScope({ scope }: Write, { source }: Walk): string {
 }
 
 /** See `FileOperands`. A node that never assigns to an imported object has its first value too. */
-function planFile({ writes, flags, counters }: SpelledPlaces, walk: Walk): void {
+function planFile(writes: readonly SpelledWrite[], { flags, counters }: AssignedNames, walk: Walk): void {
+  if (writes.length + flags.length + counters.length === 0) return;
   const { root: program } = walk.tree;
   const first = childrenOf(program).find(
     (path) =>

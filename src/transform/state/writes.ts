@@ -24,15 +24,16 @@ export interface Write extends Target {
   readonly scope: Node | undefined;
 }
 
+/** `isWanted` gets the last name of each target. */
 export function findWrites(
   { tree, mayProbe }: Pick<Walk, 'tree' | 'mayProbe'>,
-  isWanted: (target: Target) => boolean = () => true,
+  isWanted: (name: string) => boolean = () => true,
 ): readonly Write[] {
   return tree
     .all('VariableDeclarator', 'AssignmentExpression', 'UpdateExpression', 'ClassProperty', 'ClassPrivateProperty')
-    .filter(mayProbe)
-    .flatMap(writesAt)
-    .filter(isWanted)
+    .filter(({ node }) => !is(node, 'VariableDeclarator') || isWanted(keyOf(node.id)))
+    .flatMap((path) => writesAt(path, isWanted))
+    .filter(({ path }) => mayProbe(path))
     .map((write) => ({ ...write, scope: scopeOfRoot(write.root, write.path)?.node }));
 }
 
@@ -48,13 +49,13 @@ export function readRoot(root: string, at: Path, { desugar }: Walk): string | un
   return root === 'this' || root === 'process' || canRead(root, at) ? root : undefined;
 }
 
-function writesAt(path: IndexedPath): readonly Omit<Write, 'scope'>[] {
+function writesAt(path: IndexedPath, isWanted: (name: string) => boolean): readonly Omit<Write, 'scope'>[] {
   const { node } = path;
   if (is(node, 'AssignmentExpression', 'UpdateExpression')) {
     const left = is(node, 'UpdateExpression') ? node.argument : node.left;
     const value = is(node, 'AssignmentExpression') && node.operator === '=' && targetOf(left) ? node.right : undefined;
     return targetsOf(left)
-      .filter((target) => isReadable(target, path))
+      .filter((target) => isWanted(lastName(target)) && isReadable(target, path))
       .map((target) => ({ ...target, path, node, value, isDeclaration: false }));
   }
   const declaration = (root: string, keys: readonly string[], value: Node): Omit<Write, 'scope'> => {
@@ -62,7 +63,7 @@ function writesAt(path: IndexedPath): readonly Omit<Write, 'scope'>[] {
   };
   if (is(node, 'VariableDeclarator') && is(node.id, 'Identifier') && node.init) return [declaration(node.id.name, [], node.init)];
   const isField = is(node, 'ClassProperty', 'ClassPrivateProperty') && !node.computed && keyOf(node.key) !== '';
-  return isField && node.value ? [declaration('this', [keyOf(node.key)], node.value)] : [];
+  return isField && node.value && isWanted(keyOf(node.key).replace('#', '')) ? [declaration('this', [keyOf(node.key)], node.value)] : [];
 }
 
 function isReadable({ root, keys }: Target, at: Path): boolean {

@@ -30,7 +30,7 @@ class Machine {
   }
 }
 
-const outside = process.env.PLANTED!;
+const [outside, facts] = [process.env.PLANTED!, { isUp: false, count: 0 }];
 
 /** Each creates a state, and returns what changes it. */
 const ways: Record<string, () => () => void> = {
@@ -87,14 +87,9 @@ const ways: Record<string, () => () => void> = {
     };
     return () => logIn(`${outside}C`);
   },
-  data() {
-    let isUp = false;
-    let count = 0;
-    return () => {
-      isUp = true;
-      count++;
-      return [isUp, count];
-    };
+  data: () => () => {
+    facts.isUp = true;
+    facts.count++;
   },
 };
 
