@@ -131,7 +131,7 @@ export const editorPictures = {
   'docs/concepts/steps': () => inEditor(stepThroughSample),
   'docs/concepts/swim-lanes': () =>
     inEditor(runSmallProgram, 'kitchen', (folder) => cpSync('test/fixtures/kitchen.mjs', join(folder, 'kitchen.mjs'))),
-  'docs/reference/why': () => inEditor(askAboutTotal, 'shop', recordShop),
+  'docs/how-to/why': () => inEditor(askAboutTotal, 'shop', recordShop),
   'docs/tutorials/deadlock-editor': () => inEditor(watchDeadlock, 'warehouse', (folder) => saveFiles('fix-a-server', folder)),
   'docs/tutorials/step-back': () => inEditor(stepBackToRace, 'shop', recordShop),
   'docs/how-to/explore': () => inEditor(makeTestFail),

@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from 'playwright-core';
 import { ensureChromium } from '../ensureChromium.mjs';
 import { editorPictures } from './editorPictures.mjs';
+import { guidePictures } from './guidePictures.mjs';
 import { deleteRecordings } from './recordings.mjs';
 import { samplePictures } from './samplePictures.mjs';
 import { raftElection, templatePictures } from './templatePictures.mjs';
@@ -20,6 +21,7 @@ import { walkthroughPictures } from './walkthroughPictures.mjs';
 const pictures = {
   ...samplePictures,
   ...editorPictures,
+  ...guidePictures,
   ...tutorialPictures,
   ...walkthroughPictures,
   ...templatePictures,

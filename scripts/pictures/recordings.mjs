@@ -1,6 +1,6 @@
 // Records the programs of the pictures, each at most once, and exports their traces.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -19,6 +19,15 @@ export function recordSmallSample() {
 
 export function recordSample() {
   return record('sample', 'crawler.ts', (project) => cpSync('media/sample', project, { recursive: true }));
+}
+
+/** Runs a command among the programs of `guides`. It may fail, as they have bugs. Returns the path of the trace. */
+export function recordGuide(name, ...command) {
+  const trace = join(folder, `guide-${name}.ctrace`);
+  mkdirSync(folder, { recursive: true });
+  const args = [resolve('dist/cli.cjs'), 'run', '--quiet', '--out', trace, ...command];
+  if (!existsSync(trace)) spawnSync(process.execPath, args, { cwd: join(import.meta.dirname, 'guides') });
+  return trace;
 }
 
 /** Returns the path of the trace. */

@@ -31,6 +31,7 @@ async function showBrokenElection(browser) {
 }
 
 export const tutorialPictures = {
+  'docs/how-to/broken': showBrokenElection,
   'docs/tutorials/broken': showBrokenElection,
   'docs/tutorials/deadlock': showDeadlock,
   'docs/tutorials/election': showElection,
