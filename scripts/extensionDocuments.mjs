@@ -22,7 +22,7 @@ export function prepareDocuments(folder, baseUrl) {
   const write = (from, to, locate) => writeFileSync(join(folder, to), rewriteLinks(readFileSync(join(folder, from), 'utf8'), from, locate));
   for (const path of forContributors) rmSync(join(folder, path), { recursive: true });
   /** @type {(path: string) => boolean} */
-  const isPackaged = (path) => /^docs\/.*\.(md|webp)$/.test(path) && !forContributors.includes(posix.dirname(path));
+  const isPackaged = (path) => /^docs\/.*\.(md|webp)$/.test(path) && !forContributors.some((own) => path.startsWith(`${own}/`));
   const names = readdirSync(join(folder, 'docs'), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
   const manual = names.map((name) => `docs/${name.replaceAll('\\', '/')}`);
   for (const from of manual) write(from, from, (path) => (isPackaged(path) ? posix.relative(posix.dirname(from), path) : published(path)));

@@ -3,15 +3,13 @@
 import { recordGuide, recordTutorial } from './recordings.mjs';
 import { openTimeline, takeScreenshot } from './timelinePage.mjs';
 
-const size = { width: 1200, height: 460 };
-
-function firstScreen(record) {
-  return async (browser) => takeScreenshot(await openTimeline(browser, await record(), size));
+function firstScreen(record, height = 260) {
+  return async (browser) => takeScreenshot(await openTimeline(browser, await record(), { width: 1200, height }));
 }
 
 export const guidePictures = {
   'docs/how-to/hang': firstScreen(() => recordGuide('hang', 'bank.mjs')),
   'docs/how-to/race': firstScreen(() => recordTutorial('send-each-request-twice', 'users.ctrace')),
-  'docs/how-to/slow': firstScreen(() => recordGuide('slow', 'cart.mjs')),
+  'docs/how-to/slow': firstScreen(() => recordGuide('slow', 'cart.mjs'), 380),
   'docs/how-to/test': firstScreen(() => recordGuide('test', '--', process.execPath, '--test', 'cart.test.mjs')),
 };
