@@ -20,3 +20,10 @@ it.each(seeds)('no message is missing if only one side sends, or a node is kille
   expect({ problems, code, stderr }).toEqual({ problems: [], code: 0, stderr: '' });
   expect(sent).toBeGreaterThan(0);
 });
+
+it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {
+  const { trace: file, stdout } = await record(['--level=full', 'nodes/resetHttp2.mjs'], { node: process.execPath });
+  const { messages, strings } = loadTrace(file).trace;
+  const arrived = Array.from(messages.route).filter((route, row) => route !== 0 && messages.receive[row] >= 0);
+  expect(arrived.map((route) => `${strings[route].split(' ')[1]}\n`).join('')).toBe(stdout);
+});
