@@ -18,7 +18,7 @@ async function showDeadlock(browser) {
 }
 
 async function showElection(browser) {
-  const page = await openMessages(browser, await recordTutorial('watch-an-election', 'election.ctrace'), { width: 1440, height: 480 });
+  const page = await openMessages(browser, await recordTutorial('watch-an-election', 'first.ctrace'), { width: 1440, height: 480 });
   return takeScreenshot(page);
 }
 
@@ -32,6 +32,7 @@ async function showBrokenElection(browser) {
 
 export const tutorialPictures = {
   'docs/how-to/broken': showBrokenElection,
+  'docs/how-to/cluster': showElection,
   'docs/tutorials/broken': showBrokenElection,
   'docs/tutorials/deadlock': showDeadlock,
   'docs/tutorials/election': showElection,

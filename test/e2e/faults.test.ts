@@ -7,6 +7,8 @@ import { observationsOf } from '../../src/analysis/observations.ts';
 import { planContest } from '../../src/explore/cluster/planContest.ts';
 import { Knowledge } from '../../src/explore/cluster/planFaults.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { arrangeTrace } from '../../src/layout/diagram/arrange.ts';
+import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { type Fault, foreverMs } from '../../src/model/schedule/faults.ts';
 import { transports } from '../../src/model/vocabulary.ts';
 import { translateText } from '../../src/text/translate.ts';
@@ -137,6 +139,17 @@ const commit = (bug: string) => [
   ...['--expect', 'never outcome=commit and outcome=abort', '--duration=2s', '--out=run.schedule.json'],
   ...starts('commit.cjs', `coordinator ${bug}`, `a ${bug}`, `b ${bug}`),
 ];
+
+it('the diagram marks a failure that has left no thread to record its verdict', async () => {
+  const { cwd, cli } = project();
+  const program = `if (process.send) process.send({ type: 'wrong' });
+    else require('node:child_process').fork(__filename).on('message', () => setTimeout(() => { throw new Error('wrong'); }, 100));`;
+  writeFileSync(join(cwd, 'throws.cjs'), program);
+  await cli(['explore', '--faults=lose', '--runs=1', '--out=run.schedule.json', 'throws.cjs']);
+  const { trace } = loadTrace(join(cwd, 'run-failing.ctrace'));
+  const { violations } = arrangeTrace(trace, defaultDiagramOptions).diagram;
+  expect([observationsOf(trace, 'verdict'), violations]).toMatchObject([[], [{ text: 'uncaught error', row: 0 }]]);
+});
 
 it('a search finds a crash that a node does not survive, and its schedule replays unless it was edited', async () => {
   const { cwd, cli } = project();

@@ -43,7 +43,9 @@ function findEmptyAnswers(trace: Trace): ((row: MessageIndex) => boolean) | null
   return (row) => {
     const [send, status] = [messages.send[row], messages.status[row]];
     const isPlainSuccess = status >= 200 && status < 300 && nameOrigins[messages.origin[row]] === 'protocol';
-    return isPlainSuccess && send >= 0 && sends.has(`${threadOfEvent(trace, send)} ${events.timeNs.at(send)}`);
+    if (!isPlainSuccess || send < 0) return false;
+    // A record and a field round the same time in their own ways.
+    return [0, 1, -1].some((errorNs) => sends.has(`${threadOfEvent(trace, send)} ${events.timeNs.at(send) + errorNs}`));
   };
 }
 

@@ -49,7 +49,7 @@ export function findFinalSilence(trace: Trace, graph: NodeGraph): FinalSilence |
     if (thread === undefined || graph.innerNodes?.includes(node)) return [];
     const { lastLoop = 0 } = trace.threads[thread];
     const source = isUserSource(trace, lastLoop) ? lastLoop : (sources.get(thread) ?? 0);
-    return { node, isBlocked: blocked.has(thread), location: sourceLocation(trace, source) };
+    return { node, isBlocked: lastLoop === 0 && blocked.has(thread), location: sourceLocation(trace, source) };
   });
   return { fromNs: lastNs, ns, waits };
 }

@@ -71,7 +71,7 @@ export function labelShapes(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     const messages = translateCount(count, 'message', 'messages');
     const lines = [
       rounds === undefined ? messages : t('{0} in {1} equal rounds', messages, formatCount(rounds)),
-      lost > 0 ? t('{0} not delivered', formatCount(lost)) : cutToWidth(text, 130),
+      lost > 0 ? t('{0} not delivered', formatCount(lost)) : cutToWidth(text, rounds === undefined ? 130 : 180),
     ];
     for (const [at, line] of lines.entries()) room.add(line, 'dim', [[centered((fromX + toX) / 2, line), bottom + at * 13]]);
   }
