@@ -29,7 +29,7 @@ export async function openTimeline(browser, trace, { width, height, zoomTo }) {
 export async function openMessages(browser, trace, viewport) {
   const page = await browser.newPage({ viewport, colorScheme: 'dark', reducedMotion: 'reduce' });
   await page.goto(pathToFileURL(exportTrace(trace, 'html')).href);
-  await page.locator('.message-names').waitFor({ state: 'attached' });
+  await page.locator('.message-names').last().waitFor({ state: 'attached' });
   return page;
 }
 

@@ -70,7 +70,7 @@ async function measure({
   const firstMs = await (
     await page.waitForFunction(() => performance.getEntriesByName('messages first frame')[0]?.startTime, null, { timeout: 0 })
   ).jsonValue();
-  await page.locator('.message-names').waitFor({ state: 'attached', timeout: 0 });
+  await page.locator('.message-names').last().waitFor({ state: 'attached', timeout: 0 });
   const wholeMs = await page.evaluate(() => performance.now());
   await page.locator('.messages .headline', { hasText: 'nodes' }).waitFor({ timeout: 0 });
   await page.keyboard.press('Shift+F');

@@ -76,7 +76,7 @@ it('a JavaScript Debug Terminal is recorded if the setting is on, and the view s
   const view = await own.timeline('.diagram');
   await view.locator('.message-names li', { hasText: '✕ 1' }).waitFor({ state: 'attached' });
   await view.locator('.debug-bar').waitFor();
-  expect(await view.locator('.message-names').textContent()).not.toContain('voteReply');
+  expect(await view.locator('.message-names').last().textContent()).not.toContain('voteReply');
   await own.execute('workbench.action.debug.stepOver');
   await view.locator('.message-names li', { hasText: 'voteReply' }).waitFor({ state: 'attached' });
 });

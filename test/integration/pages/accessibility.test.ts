@@ -65,7 +65,7 @@ it('axe-core finds nothing serious in the Messages view with a selection', async
   // The selection of the timeline arrives later, and turns to the tab Events.
   await page.locator('.cut-table').waitFor();
   await page.getByRole('tab', { name: 'Messages' }).click();
-  await page.locator('.message-names').waitFor();
+  await page.locator('.message-names').last().waitFor();
   expect(await findViolations('.messages .panel')).toEqual([]);
   await page.locator('.diagram').press('ArrowRight');
   await page.locator('.cut-table').waitFor();
