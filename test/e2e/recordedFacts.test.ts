@@ -75,6 +75,7 @@ const inOtherFacts = [
 /** By test file: the kinds that need more than a program, and whose results it asserts. */
 const inOtherTests = {
   'e2e/leftWaiting.test.ts': ['vainNotify'],
+  'e2e/quietDiagram.test.ts': ['addonWithSockets', 'emptyAnswer'],
   'e2e/exploreDeadlocks.test.ts': ['ranOutOfWork'],
   'e2e/duplicates/verdicts.test.ts': ['trialStep'],
   'e2e/failedListens.test.ts': ['listenFailed', 'listenErrorThrown', 'listenedAfterFailure', 'listenErrorEmitted'],

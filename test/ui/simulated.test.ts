@@ -85,7 +85,7 @@ it('a run without a verdict has its faults, but no finding, no killed node and n
   expect([collectFindings(overHttp), findLeft(overHttp)]).toEqual([[], []]);
   const arrangement = arrangeTrace(overHttp, defaultDiagramOptions);
   const text = mermaidOf(arrangement.diagram, sliceDiagram(arrangement, arrangement.diagram, 1000));
-  expect(text).toMatch(/n1--xn0: 200 for GET \/prepare\n {2}Note over n1: connection reset.*n2: crashed.*n2: restarted.*n1: power cut/s);
+  expect(text).toMatch(/n1--xn0: yes for GET \/prepare\n {2}Note over n1: connection reset.*n2: crashed.*n2: restarted.*n1: power cut/s);
   expect(text).not.toContain('killed');
 });
 
