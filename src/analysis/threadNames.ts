@@ -171,8 +171,13 @@ function findCopies(
   const { threads } = trace;
   const hasData = (thread: ThreadIndex): boolean =>
     Object.keys(threads[thread].node?.traits ?? {}).some((key) => key.startsWith(workerDataKey));
+  // The numbers of other workers of their file could be taken for ids.
+  const withoutData = new Set(
+    [...threads.keys()].flatMap((thread) => (threads[thread].threadId === 0 || hasData(thread) ? [] : plainName(trace, thread))),
+  );
+  const canHaveLabel = (thread: ThreadIndex): boolean => threads[thread].threadId === 0 || !withoutData.has(plainName(trace, thread));
   const firsts = [...threads.keys()].filter(
-    (thread) => (threads[thread].threadId === 0 || hasData(thread)) && !threads[thread].node?.name && livesOf(trace)[thread].restarts === 0,
+    (thread) => canHaveLabel(thread) && !threads[thread].node?.name && livesOf(trace)[thread].restarts === 0,
   );
   return [...Map.groupBy(firsts, (thread) => plainName(trace, thread)).values()].flatMap((all) => {
     const creators = new Set(all.map((thread) => threads[thread].creator));

@@ -112,3 +112,24 @@ it.each([
   const inOutput = [...stdout.matchAll(/^(.*?) *\| listens$/gm)].map(([, name]) => name);
   expect(inOutput.sort()).toEqual(inPicture.toSorted());
 });
+
+it('peers in one thread each have the band of their own object', async () => {
+  const source = `import { once } from 'node:events';
+    import { connect, createServer } from 'node:net';
+    const peers = [];
+    class Peer {
+      turn = 'idle';
+      constructor(at) {
+        this.server = createServer((socket) => socket.once('data', () => {
+          this.turn = at === 1 ? 'refused' : 'agreed';
+          if (at < 2) peers[at + 1].call();
+          this.server.close();
+        })).listen(0, '127.0.0.1');
+        this.call = () => connect(this.server.address().port, '127.0.0.1').end('{"type":"ask"}\\n');
+      }
+    }
+    for (const at of [0, 1, 2]) await once((peers[at] = new Peer(at)).server, 'listening');
+    peers[0].call();`;
+  const { trace } = await recordSource('ports.mjs', source);
+  expect(bandsOf(loadTrace(trace).trace, 'turn').toSorted()).toEqual(['idle agreed', 'idle agreed', 'idle refused']);
+});

@@ -97,6 +97,14 @@ describe('values, states and instances', () => {
     expect(w.settings[w.folder]).toEqual({});
   });
 
+  it('that are ticked in the side pane are selected in the menu, unless they are no names', async () => {
+    const w = await afterOwnRun({});
+    w.page.send({ kind: 'recordMore', options: '--message-fields number1 --node-state role,term,a;b' });
+    const list = await w.prompt('Record More: peer.js');
+    list.answer(list.items.filter(({ picked }) => picked).map(({ label }) => label));
+    expect((await w.nextRun()).args.join(' ')).toMatch(/^(?=.*--message-fields number1 )(?=.*--node-state role,term )/);
+  });
+
   it('of a run are those that Find a Failure searches', async () => {
     const w = await afterOwnRun({}, 'peer.js', 'instances');
     w.page.send({ kind: 'findFailure' });

@@ -2,7 +2,7 @@
 //
 // A place is a variable, or a field of one class or object, such as `Node.role`. A holder is one object or variable that has it.
 // The reader decides which places are bands, and which node each holder belongs to. A place ends at its first value that the source does
-// not spell, at too many holders, or if it changes too fast. Its probes then only look it up.
+// not spell, at too many holders, or if it changes too fast. Its probes then do nothing.
 
 import { attempt } from '../../../model/attempt.ts';
 import { factProbes } from '../../../model/source/factProbes.ts';
@@ -66,6 +66,8 @@ const maxHolders = 16;
 /** Of a thread. */
 const maxAllHolders = 256;
 const [assignedCode, fileCode] = [factProbes.indexOf('spelledAssigned'), factProbes.indexOf('spelledFile')];
+// Captured at startup, because the program may replace it.
+const Bytes = Uint8Array;
 
 export const spelledStatesOf: (tracer: Tracer) => SpelledStates | undefined = shared((tracer) => {
   const { recorder, contract } = tracer;
@@ -83,6 +85,8 @@ class SpelledStates {
   /** Reading one holder again takes about 0.1 µs. */
   readonly #readings = new Budget(20_000, 1e5);
   #fileObjects: FileObject[] = [];
+  /** By site: 1 if its probe has nothing more to tell. It may be in a hot loop, as in a parser. */
+  #idleSites = new Bytes(0);
   #offers = 0;
 
   constructor(recorder: Recorder, spelling: Spelling, isSimulated: boolean) {
@@ -96,11 +100,11 @@ class SpelledStates {
     const take = (site: number, code: number, operands: readonly unknown[]): void => {
       if (code === assignedCode) this.#assign(site, operands as AssignedOperands);
       else if (code === fileCode) this.#noteFile(operands as FileOperands);
-      else this.#noteConstant(operands as ConstantOperands);
+      else this.#noteConstant(site, operands as ConstantOperands);
     };
     return (site, code, operands) => {
       if (code < assignedCode || code > fileCode) return other(site, code, operands);
-      guarded('nodes', take, site, code, operands);
+      if (this.#idleSites[site] !== 1) guarded('nodes', take, site, code, operands);
       return operands;
     };
   }
@@ -140,16 +144,25 @@ class SpelledStates {
     if (flags + counters !== '' && this.#offers++ < maxSeenFields) this.#recorder.observe('changingData', 0, { flags, counters }, true);
   }
 
-  #noteConstant({ 0: value, 1: field, 2: name, 3: group }: ConstantOperands): void {
-    const { values } = this.#fieldOf(field);
-    if (!values.knows(value)) values.noteConstant(value, name, evaluate(group));
+  #noteConstant(site: number, { 0: value, 1: field, 2: name, 3: group }: ConstantOperands): void {
+    this.#fieldOf(field).values.noteConstant(value, name, evaluate(group));
+    this.#setIdle(site);
+  }
+
+  #setIdle(site: number): void {
+    const old = this.#idleSites;
+    if (site >= old.length) {
+      this.#idleSites = new Bytes(2 * site + 1);
+      for (let at = 0; at < old.length; at++) this.#idleSites[at] = old[at]!;
+    }
+    this.#idleSites[site] = 1;
   }
 
   #assign(site: number, { 0: result, 1: name, 2: holderPath, 3: valuePath, 4: owner, 5: keeper, 6: isLiteral }: AssignedOperands): void {
     const field = this.#fieldOf(name);
     field.places[owner] ??= { field, owner, holders: [], changes: new Budget(1000, 1e7) };
     const place = field.places[owner];
-    if (place.end !== undefined) return;
+    if (place.end !== undefined) return this.#setIdle(site);
 
     const object = holderPath === 'variable' ? undefined : holderPath === 'result' ? result : evaluate(holderPath);
     const isProperty = valuePath === 'field';

@@ -21,10 +21,6 @@ export class SpelledValues {
     this.#spelling = spelling;
   }
 
-  knows(value: unknown): boolean {
-    return typeof value === 'string' ? this.#texts[value] === true : !isCode(value) || this.#names[value] !== undefined;
-  }
-
   /** `name`: as it stands in the source. `group`: the object of which it is a member. Other files can pass its other members. */
   noteConstant(value: unknown, name: string, group: unknown): void {
     if (value === name) this.textOf(name, true);
