@@ -86,6 +86,7 @@ const inOtherTests = {
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/projects/deep.test.ts': ['packagesRecorded', 'liveAllocation'],
+  'e2e/spelledStates.test.ts': ['spelledState', 'changingData', 'messageData'],
   'e2e/beneath.test.ts': ['timerSet'],
   'e2e/dataRaces.test.ts': ['memoryStep', 'memoryRange', 'memoryDoubt'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],
