@@ -7,6 +7,7 @@ import { type Arrangement, arrangeTrace } from '../../src/layout/diagram/arrange
 import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { sliceDiagram } from '../../src/layout/diagram/sliceDiagram.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { unmatchedReasons } from '../../src/model/vocabulary.ts';
 
 const ofRequests = ['http', 'fetch', 'http2'];
 const ofThreads = ['worker', 'messagePort', 'broadcastChannel', 'workerMessage'];
@@ -85,9 +86,11 @@ export function judgeTraffic(trace: Trace, pairs: readonly Pair[], folder: strin
       const own = [...graph.messages.from.keys()].filter(
         (each) => graph.messages.from[each] === nodes[side] && isStep(graph.messages.name[each]),
       );
-      // Datagrams can be lost, so the trace may not say which of them a receiver has got before it died.
-      const candidates = pair.transport === 'udp' ? [...graph.messages.to.keys()] : own;
-      const arrived = candidates.filter((each) => graph.messages.to[each] === nodes[1 - side] && graph.messages.receive[each] >= 0);
+      // If a node has died, replay can't always tell which datagrams or bytes of a pipe have arrived. It says so, and the arrow ends in "?".
+      const mayBeAmbiguous = ['udp', 'pipe'].includes(pair.transport) && count(0, 'died') + count(1, 'died') > 0;
+      const isAmbiguous = (each: number): boolean => unmatchedReasons[trace.messages.reason[graph.messages.row[each]]] === 'ambiguous';
+      const isDelivered = (each: number): boolean => graph.messages.to[each] === nodes[1 - side] && graph.messages.receive[each] >= 0;
+      const arrived = own.filter((each) => isDelivered(each) || (mayBeAmbiguous && isAmbiguous(each)));
 
       const [sent, got] = [Math.max(count(side, 'sent'), count(1 - side, 'got')), count(1 - side, 'got')];
       total += sent;
