@@ -3,11 +3,13 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { graphOf } from '../../src/analysis/nodes/graphOf.ts';
+import { fateCode } from '../../src/analysis/nodes/nodeGraph.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { generatePairs, judgeTraffic, seedsForAll } from '../support/generatedTraffic.ts';
 import { seed } from '../support/seed.ts';
 import { byEffort } from '../support/thorough.ts';
-import { record } from './support/record.ts';
+import { record, recordSource } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
 const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
@@ -26,4 +28,11 @@ it('a request of HTTP/2 arrives in the trace if the server reads it after its cl
   const { messages, strings } = loadTrace(file).trace;
   const arrived = Array.from(messages.route).filter((route, row) => route !== 0 && messages.receive[row] >= 0);
   expect(arrived.map((route) => `${strings[route].split(' ')[1]}\n`).join('')).toBe(stdout);
+});
+
+it('a message to a worker that has ended is lost, although Node.js hands it to no port', async () => {
+  const source = `const worker = new (require('node:worker_threads').Worker)('', { eval: true });
+    worker.on('exit', () => worker.postMessage({ type: 'late' }));`;
+  const { messages, names } = graphOf(loadTrace((await recordSource('late.cjs', source, ['--level=full'])).trace).trace);
+  expect(Array.from(messages.name, (name, at) => [names[name].text, messages.fate[at]])).toEqual([['late', fateCode.lost]]);
 });

@@ -10,7 +10,7 @@ import { guarded, subscribe } from '../base/guard.ts';
 import { isReadable } from '../base/isReadable.ts';
 import type { Class } from '../base/namedClasses.ts';
 import { workerThreads } from '../base/nodeModules.ts';
-import { interceptNew, observeInstance } from '../base/patch.ts';
+import { interceptNew, observe, observeInstance } from '../base/patch.ts';
 import { dataProperty, getSymbolProperty } from '../base/properties.ts';
 import type { WorkerLaunch } from '../base/takeLaunch.ts';
 import type { Recorder } from '../recording/recorder.ts';
@@ -34,6 +34,11 @@ interface WorkerInternals {
   readonly threadId: number;
 }
 
+/** Saves looking for the port of a worker that still runs, at each message. */
+const endedWorkers = new WeakSet<object>();
+
+const isDisposed = (worker: object): boolean => getSymbolProperty(worker, 'kPublicPort') === null;
+
 export const workerSource: Feature = { name: 'workers', level: 'watch', start: installWorkerThreads };
 
 /**
@@ -43,6 +48,11 @@ export const workerSource: Feature = { name: 'workers', level: 'watch', start: i
  */
 function installWorkerThreads(tracer: Tracer): void {
   const construct = createConstructor(tracer);
+  observe('workers', workerThreads.Worker.prototype, 'postMessage', {
+    after: (worker, args) => endedWorkers.has(worker) && isDisposed(worker) && topicOf('postedToEndedWorker').publish(worker, args[0]),
+    raisesLimit: true,
+    needsFullDetail: true,
+  });
   interceptNew(workerThreads, 'Worker', (original, args, newTarget) => {
     // The options of a process that was attached to don't have the preload, so its workers can't inherit it.
     const worker = (tracer.isAttached ? Reflect.construct(original, args, newTarget) : construct(original, args, newTarget)) as Worker;
@@ -174,6 +184,7 @@ function recordWorker(
   observeInstance('workers', handle, 'onexit', {
     before(_handle, { 0: exitCode, 1: reason }) {
       const exitNs = recorder.now();
+      endedWorkers.add(worker);
       const code = Number(exitCode) || 0;
       guarded('workers', complete, id, exitNs, code);
       recorder.begin().threadExited(exitNs, id, code);

@@ -41,12 +41,32 @@ export const portMessages: Feature = {
         ports.follow(port1, defineEndpoint(recorder, 'messagePort', `${key}a`));
         ports.follow(port2, defineEndpoint(recorder, 'messagePort', `${key}b`));
       },
-      workerCreated: followWorkers(ports, recorder, sharedBuffersOf(tracer)),
+      ...recordWorkers(ports, tracer),
       ...recordPosts(ports, tracer),
       ...followCopies(ports, tracer),
     };
   },
 };
+
+/** A message to a worker that has ended is recorded as a send on the port that the worker had. */
+function recordWorkers(ports: Ports, tracer: Tracer): Listening {
+  const [{ recorder }, names, sites] = [tracer, namesOf(tracer), sendSitesOf(tracer)];
+  const follow = followWorkers(ports, recorder, sharedBuffersOf(tracer))!;
+  const endpoints = new WeakMap<object, number | undefined>();
+  return {
+    workerCreated(worker, options) {
+      follow(worker, options);
+      endpoints.set(worker, ports.endpointOf(getSymbolProperty(worker, 'kPublicPort') as object));
+    },
+    postedToEndedWorker(worker, message) {
+      const endpoint = endpoints.get(worker);
+      if (endpoint === undefined) return;
+      recorder.begin().send(recorder.now(), endpoint, 0, noPorts);
+      sites.record(sites.current('port'));
+      names?.record(names.orSender(nameInValue(message, names), endpoint), 0);
+    },
+  };
+}
 
 /** A send is recorded when the call has succeeded. The receiver can terminate a worker before that, so a worker first announces its message. */
 function recordPosts(ports: Ports, tracer: Tracer): Listening {
