@@ -4,43 +4,61 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { UncheckedReason } from '../../model/schedule/duplicationReport.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { commandsOf, endedAt, sentAt, threadOf } from '../attribution/commandFacts.ts';
+import { commandsOf, endedAt, hasFailed, sentAt, threadOf } from '../attribution/commandFacts.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { conflictOf } from '../databases/conflicts.ts';
-import type { CalledAccess } from '../databases/races/callers.ts';
-import { unitsOf } from '../databases/races/units.ts';
-import { accessesByCommand, hasChanged, isWrite } from '../databases/rowAccesses.ts';
+import { taskOfCommand } from '../databases/describeCommands.ts';
+import { accessesByCommand, hasChanged, isWrite, type RowAccess } from '../databases/rowAccesses.ts';
 import { readingOf } from '../databases/statements/readings.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { macrotaskOf } from '../steps/queues.ts';
-import { changesOf, findHarm, type Harm, hasFailed, isIdempotent, isRefusedOnlyLater, rivalOf } from './findHarm.ts';
-import { type Copy, copiesOf, type Trial, trialsOf, twinOf } from './trials.ts';
+import { isCalled } from './copyAccesses.ts';
+import { findHarm, type Harm, isFailure, isIdempotent, isRefusedOnlyLater } from './findHarm.ts';
+import { type Copy, copiesOf, rivalOf, type Trial, trialsOf, twinOf } from './trials.ts';
 
 export type Judgement =
   | { readonly verdict: 'race'; readonly harm: Harm }
   | { readonly verdict: 'same' }
   | { readonly verdict: 'not checked'; readonly reason: UncheckedReason };
 
-const givenUp = ['upload', 'stream', 'unanswered'] as const;
+const givenUp = ['crashed', 'upload', 'stream', 'unanswered'] as const;
 
 export const judgementsOf: (trace: Trace) => ReadonlyMap<Trial, Judgement> = oncePerTrace(
   (trace) => new Map(trialsOf(trace).map((trial) => [trial, judge(trace, trial)])),
 );
 
 function judge(trace: Trace, trial: Trial): Judgement {
-  const notChecked = (reason: UncheckedReason): Judgement => ({ verdict: 'not checked', reason });
-  const isWhole = trial.steps.has('completed') && copiesOf(trial).every(({ requests }) => requests.length > 0);
-  if (!isWhole) return notChecked(givenUp.find((step) => trial.steps.has(step)) ?? 'cut');
+  const harm = findHarm(trace, trial);
+  const reason = harm === undefined ? doubtSameness(trace, trial) : doubtHarm(trace, trial, harm);
+  if (reason !== undefined) return { verdict: 'not checked', reason };
+  return harm === undefined ? { verdict: 'same' } : { verdict: 'race', harm };
+}
 
-  const harm = findHarm(trial);
-  if (harm === undefined) {
-    const doubt = findDoubt(trace, trial);
-    return doubt === undefined ? { verdict: 'same' } : notChecked(doubt);
-  }
-  if (isDisturbed(trace, trial, harm.read ?? harm.write)) return notChecked('disturbed');
-  if (harm.kind === 'acceptedTwice' && isIdempotent(harm) && !hasCalledTwice(trial)) return notChecked('acceptedTwice');
-  // A status of 500 needs no read to be worse, as after a deadlock.
-  return harm.read !== undefined || harm.kind === 'failed' ? { verdict: 'race', harm } : notChecked('unexplained');
+function doubtHarm(trace: Trace, trial: Trial, harm: Harm): UncheckedReason | undefined {
+  const { kind, read, write, otherWrite } = harm;
+  if (isDisturbed(trace, trial, read ?? write)) return 'disturbed';
+  if (kind === 'acceptedTwice' && isIdempotent(harm) && !hasCalledTwice(trial)) return 'acceptedTwice';
+  // The error of a statement explains a failure too, as that of a deadlock does.
+  const isExplained = read !== undefined || (kind === 'failed' && hasFailed(trace, write.command));
+  if (!isExplained) return kind === 'lostUpdate' ? 'sameValue' : 'unexplained';
+  return isCalled(write) && isCalled(otherWrite) ? undefined : 'withoutLine';
+}
+
+function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined {
+  const { first, second, repetition } = trial;
+  const isWhole = trial.steps.has('completed') && copiesOf(trial).every(({ requests }) => requests.length > 0);
+  if (!isWhole) return givenUp.find((step) => trial.steps.has(step)) ?? 'cut';
+
+  const atOnce = [first, second];
+  if (atOnce.some(isFailure) && !isFailure(repetition)) return 'unexplained';
+  if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
+  if (atOnce.every(({ changes }) => changes.length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
+  if (hasCalledTwice(trial)) return 'calledTwice';
+
+  const repetitionNs = trace.spans.startNs.at(repetition.requests[0]);
+  if (atOnce.some(({ changes }) => changes.some(({ sentNs }) => sentNs > repetitionNs))) return 'lateWork';
+  const hasTriedWorstOrder = trial.steps.has('waited') || atOnce.every((copy) => hasOverlapped(trace, copy, rivalOf(trial, copy)));
+  return hasTriedWorstOrder ? undefined : 'noOverlap';
 }
 
 function hasCalledTwice({ first, second, repetition }: Trial): boolean {
@@ -48,49 +66,36 @@ function hasCalledTwice({ first, second, repetition }: Trial): boolean {
 }
 
 /** Whether other work has changed those rows during the trial, so that the repetition shows nothing about the two copies. */
-function isDisturbed(trace: Trace, trial: Trial, access: CalledAccess): boolean {
-  const own = commandsOfTrial(trial);
-  const others = commandsDuring(trace, trial).filter((command) => !own.has(command));
-  const changes = others.flatMap((command) => accessesByCommand(trace).get(command) ?? []).filter(hasChanged);
-  return changes.some((change) => conflictOf(access, change) !== 'none');
+function isDisturbed(trace: Trace, trial: Trial, access: RowAccess): boolean {
+  return changesOfOthers(trace, trial).some((change) => conflictOf(access, change) !== 'none');
 }
 
-function findDoubt(trace: Trace, trial: Trial): UncheckedReason | undefined {
-  const { first, second, repetition } = trial;
-  const atOnce = [first, second];
-  if (atOnce.some(hasFailed) && !atOnce.every(hasFailed) && !hasFailed(repetition)) return 'unexplained';
-  if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
-  if (atOnce.every((copy) => changesOf(copy).length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
-  if (hasCalledTwice(trial)) return 'calledTwice';
-
-  const repetitionNs = trace.spans.startNs.at(repetition.requests[0]);
-  if (atOnce.some((copy) => changesOf(copy).some(({ sentNs }) => sentNs > repetitionNs))) return 'lateWork';
-  const hasTriedWorstOrder = trial.steps.has('waited') || atOnce.every((copy) => hasOverlapped(trace, copy, rivalOf(trial, copy)));
-  return hasTriedWorstOrder ? undefined : 'noOverlap';
-}
-
-/** Whether the threads of a trial have sent a statement that was not understood, or a write whose request is unknown. */
+/** Whether the threads of a trial have sent a statement that was not understood, or a write that belongs to no copy and to no call. */
 function hasUnknownStatement(trace: Trace, trial: Trial): boolean {
-  const threads = new Set(copiesOf(trial).flatMap(({ requests }) => requests.map((request) => trace.spans.thread[request])));
-  const isUnknown = (command: Command): boolean => {
-    if (readingOf(trace, command) === 'not understood') return true;
-    return accessesByCommand(trace).get(command)?.some(hasChanged) === true && !commandsOfRequests(trace).has(command);
-  };
-  return commandsDuring(trace, trial).some((command) => threads.has(threadOf(trace, command)) && isUnknown(command));
+  const isOfThreads = (command: Command): boolean => trial.threads.has(threadOf(trace, command));
+  const isUnread = (command: Command): boolean => readingOf(trace, command) === 'not understood';
+  const hasStrayWrite = changesOfOthers(trace, trial).some(({ command }) => isOfThreads(command) && taskOfCommand(trace, command) < 0);
+  return hasStrayWrite || commandsDuring(trace, trial).filter(isOfThreads).some(isUnread);
+}
+
+function changesOfOthers(trace: Trace, trial: Trial): readonly RowAccess[] {
+  const own = new Set(copiesOf(trial).flatMap(({ accesses }) => accesses.map(({ command }) => command)));
+  const others = commandsDuring(trace, trial).filter((command) => !own.has(command));
+  return others.flatMap((command) => accessesByCommand(trace).get(command) ?? []).filter(hasChanged);
 }
 
 /** Whether the other copy has made the read before each change of this one too, or nothing could come between that read and the change. */
 function hasOverlapped(trace: Trace, copy: Copy, other: Copy): boolean {
-  return changesOf(copy).every((change) => {
+  return copy.changes.every((change) => {
     const read = copy.accesses.findLast((each) => !isWrite(each) && each.endedNs <= change.sentNs);
     const twin = read && twinOf(read, copy, other);
     if (read === undefined || twin === undefined) return true;
     // A held command has the time at which the program has written it, so only its end says when it has left.
-    return twin.sentNs < endedAt(trace, change.session.commit!) || isOneCallback(trace, read, change);
+    return twin.sentNs < endedAt(trace, change.session.commit ?? change.command) || isOneCallback(trace, read, change);
   });
 }
 
-function isOneCallback(trace: Trace, read: CalledAccess, change: CalledAccess): boolean {
+function isOneCallback(trace: Trace, read: RowAccess, change: RowAccess): boolean {
   const callbackAt = (ns: number): number => {
     const point = pointOfThread(trace, threadOf(trace, read.command), ns);
     return point === null ? -1 : macrotaskOf(trace, point.block);
@@ -103,11 +108,3 @@ function commandsDuring(trace: Trace, { startNs, endNs }: Trial): readonly Comma
   const countUntil = (ns: number): number => countBefore(all.length, (at) => sentAt(trace, all[at]) <= ns);
   return all.slice(countUntil(startNs), countUntil(endNs));
 }
-
-function commandsOfTrial(trial: Trial): ReadonlySet<Command> {
-  return new Set(copiesOf(trial).flatMap(({ accesses }) => accesses.map(({ command }) => command)));
-}
-
-const commandsOfRequests = oncePerTrace(
-  (trace): ReadonlySet<Command> => new Set(unitsOf(trace).accesses.flatMap(({ request, command }) => (request < 0 ? [] : command))),
-);

@@ -11,8 +11,9 @@ import { unitsOf } from '../databases/races/units.ts';
 import { hasChanged } from '../databases/rowAccesses.ts';
 import type { Finding } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
+import { isCalled } from './copyAccesses.ts';
 import { judgementsOf } from './judgeTrial.ts';
-import { copiesOf, requestOf, routeOf, trialsByRequest } from './trials.ts';
+import { copiesOf, requestOf, routeOf, trialAt, trialsByRequest } from './trials.ts';
 
 type Result = 'race' | 'same' | UncheckedReason;
 
@@ -42,7 +43,8 @@ export function judgeRoutes(trace: Trace, races: readonly Finding[]): readonly R
     if (trial === undefined) return 'cut';
     const judgement = judgementsOf(trace).get(trial)!;
     // A mock of another service has no part in the verdict on its caller.
-    const isOnlyCalled = step === 'nested' && !copiesOf(trial).some(({ accesses }) => accesses.some((each) => each.request === request));
+    const isOnlyCalled =
+      step === 'nested' && !copiesOf(trial).some(({ accesses }) => accesses.some((each) => isCalled(each) && each.request === request));
     if (isOnlyCalled) return 'onlyCalled';
     if (racing.has(routeOf(trace, trial))) return 'race';
     if (judgement.verdict === 'race') return 'withoutFinding';
@@ -71,8 +73,11 @@ export function judgeRoutes(trace: Trace, races: readonly Finding[]): readonly R
 /** Those of the trials in which the calls of a finding have run. */
 function routesOf(trace: Trace, { evidence }: Finding): readonly string[] {
   return evidence.flatMap(({ kind, index }) => {
-    const owner = kind === 'task' ? ownerAt(trace, index, trace.tasks.createdNs.at(index)) : null;
-    const trial = owner && trialsByRequest(trace).get(owner.span);
+    if (kind !== 'task') return [];
+    const createdNs = trace.tasks.createdNs.at(index);
+    const owner = ownerAt(trace, index, createdNs)?.span ?? -1;
+    const isOfRequest = owner >= 0 && trace.spans.kind[owner] === spanCode.request;
+    const trial = isOfRequest ? trialsByRequest(trace).get(owner) : trialAt(trace, trace.tasks.thread[index], createdNs);
     return trial ? routeOf(trace, trial) : [];
   });
 }

@@ -1,15 +1,16 @@
 // Reads the trials of `explore --duplicate` from a trace: the three copies of each request, with their statements.
 
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Observation } from '../../model/facts/observations.ts';
-import { type CopyName, copyNames, type TrialStep } from '../../model/schedule/trials.ts';
-import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { type CopyName, copyNames, type TrialStep, trialEndings } from '../../model/schedule/trials.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { findArrivedRequest } from '../activities/arrivedRequest.ts';
-import type { CalledAccess } from '../databases/races/callers.ts';
-import { unitsOf } from '../databases/races/units.ts';
+import { hasChanged, hasWritten, type RowAccess } from '../databases/rowAccesses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { findCopyAccesses, statementOf } from './copyAccesses.ts';
 
 export interface Copy {
   /** Its own request first, and then those that it has sent to other servers of the run. Empty if it has no record. */
@@ -17,44 +18,62 @@ export interface Copy {
   /** 0 without an answer. */
   readonly status: number;
   /** Those of all its requests, in the order of sending. */
-  readonly accesses: readonly CalledAccess[];
+  readonly accesses: readonly RowAccess[];
+  /** Those of them that have had an effect. */
+  readonly changes: readonly RowAccess[];
   /** How many requests that may write it has sent. */
   readonly callCount: number;
 }
 
 export interface Trial extends Readonly<Record<CopyName, Copy>> {
   readonly steps: ReadonlySet<TrialStep>;
+  readonly threads: ReadonlySet<ThreadIndex>;
   readonly startNs: number;
   readonly endNs: number;
+  /** The accesses whose request is unknown, and that are presumed to belong to a copy. */
+  readonly presumed: ReadonlySet<RowAccess>;
 }
 
 export const onlyRacesNote = 'Requests were repeated, so the results of tests mean nothing in this run, and only races were looked for.';
 
 type Step = Observation<'trialStep'>;
 
+/** Of the changes of a copy, only so many are compared. */
+const maxChanges = 64;
+
+/** In the order of their starts. */
 export const trialsOf: (trace: Trace) => readonly Trial[] = oncePerTrace((trace) => {
   const steps = observationsOf(trace, 'trialStep').filter(({ trial }) => trial !== '');
-  if (steps.length === 0) return [];
-  const accesses = Map.groupBy(unitsOf(trace).accesses, ({ request }) => request);
-
-  const readCopy = (own: readonly Step[]): Copy => {
-    const arrivals = (kind: TrialStep): readonly SpanIndex[] =>
-      own.filter(({ step }) => step === kind).flatMap((step) => requestOf(trace, step) ?? []);
-    const [request] = arrivals('copy');
-    const requests = request === undefined ? [] : [request, ...arrivals('nested')];
-    return {
-      requests,
-      status: request === undefined ? 0 : trace.spans.status[request],
-      accesses: requests.flatMap((each) => accesses.get(each) ?? []).sort((a, b) => a.sentNs - b.sentNs),
-      callCount: own.filter(({ step }) => step === 'called').length,
-    };
-  };
-  return Array.from(Map.groupBy(steps, ({ trial }) => trial).values(), (own) => {
-    const [first, second, repetition] = copyNames.map((name) => readCopy(own.filter(({ copy }) => copy === name)));
-    const times = own.map(({ timeNs }) => timeNs).sort((a, b) => a - b);
-    return { first, second, repetition, steps: new Set(own.map(({ step }) => step)), startNs: times[0], endNs: times.at(-1)! };
-  });
+  const trials = Array.from(Map.groupBy(steps, ({ trial }) => trial).values(), (own) => readTrial(trace, own));
+  return trials.sort((a, b) => a.startNs - b.startNs);
 });
+
+function readTrial(trace: Trace, steps: readonly Step[]): Trial {
+  const stepsOf = (name: CopyName, kind: TrialStep): readonly Step[] => steps.filter(({ copy, step }) => copy === name && step === kind);
+  const requests = copyNames.map((name) => {
+    const [own, nested] = (['copy', 'nested'] as const).map((kind) => stepsOf(name, kind).flatMap((step) => requestOf(trace, step) ?? []));
+    return own.length === 0 ? [] : [own[0], ...nested];
+  });
+  const threads = new Set(requests.flat().map((request) => trace.spans.thread[request]));
+  const startNs = steps.reduce((first, { timeNs }) => Math.min(first, timeNs), Infinity);
+  const endNs = steps.find(({ step }) => trialEndings.includes(step))?.timeNs ?? Infinity;
+  const { byCopy, presumed } = findCopyAccesses(trace, requests, threads, endNs);
+
+  // A test can wrap its requests in a transaction that it rolls back. Within it, they see each other's writes.
+  const blocks = byCopy.map((accesses) => new Set(accesses.map(({ session }) => session.block)));
+  const isInSharedBlock = ({ session: { block } }: RowAccess): boolean =>
+    block !== undefined && blocks.filter((each) => each.has(block)).length > 1;
+  const hasEffect = (access: RowAccess): boolean => hasChanged(access) || (hasWritten(access) && isInSharedBlock(access));
+
+  const [first, second, repetition] = copyNames.map((name, at) => ({
+    requests: requests[at],
+    status: requests[at].length === 0 ? 0 : trace.spans.status[requests[at][0]],
+    accesses: byCopy[at],
+    changes: byCopy[at].filter(hasEffect).slice(0, maxChanges),
+    callCount: stepsOf(name, 'called').length,
+  }));
+  return { first, second, repetition, steps: new Set(steps.map(({ step }) => step)), threads, startNs, endNs, presumed };
+}
 
 /** Undefined if the step is about no request, or that request has no activity. */
 export function requestOf(trace: Trace, { task, requestNs, timeNs }: Step): SpanIndex | undefined {
@@ -63,29 +82,42 @@ export function requestOf(trace: Trace, { task, requestNs, timeNs }: Step): Span
 }
 
 export function routeOf({ strings, spans }: Trace, { first }: Trial): string {
-  return strings[spans.name[first.requests[0]]];
+  return strings[spans.name[first.requests[0]]] ?? '';
 }
 
 export function copiesOf(trial: Trial): readonly Copy[] {
   return copyNames.map((name) => trial[name]);
 }
 
+export function rivalOf({ first, second }: Trial, copy: Copy): Copy {
+  return copy === first ? second : first;
+}
+
 export const trialsByRequest: (trace: Trace) => ReadonlyMap<SpanIndex, Trial> = oncePerTrace(
   (trace) => new Map(trialsOf(trace).flatMap((trial) => copiesOf(trial).flatMap(({ requests }) => requests.map((each) => [each, trial])))),
 );
 
-const byStatementOf = new WeakMap<Copy, ReadonlyMap<string, readonly CalledAccess[]>>();
+/** A thread runs one trial at a time. */
+export function trialAt(trace: Trace, thread: ThreadIndex, atNs: number): Trial | undefined {
+  const own = trialsByThread(trace).get(thread) ?? [];
+  const trial = own[countBefore(own.length, (at) => own[at].startNs <= atNs) - 1];
+  return trial !== undefined && atNs <= trial.endNs ? trial : undefined;
+}
+
+const trialsByThread = oncePerTrace((trace) => {
+  const trials = new Map<ThreadIndex, Trial[]>();
+  for (const trial of trialsOf(trace)) for (const thread of trial.threads) entryOf(trials, thread, () => []).push(trial);
+  return trials;
+});
+
+const byStatementOf = new WeakMap<Copy, ReadonlyMap<string, readonly RowAccess[]>>();
 
 /** The accesses of a copy that have the same statement as a given one, whatever their values. */
-export function alikeIn(copy: Copy, access: CalledAccess): readonly CalledAccess[] {
+export function alikeIn(copy: Copy, access: RowAccess): readonly RowAccess[] {
   return entryOf(byStatementOf, copy, () => Map.groupBy(copy.accesses, statementOf)).get(statementOf(access)) ?? [];
 }
 
 /** The access that another copy has made at the same point of its work. */
-export function twinOf(access: CalledAccess, own: Copy, other: Copy): CalledAccess | undefined {
+export function twinOf(access: RowAccess, own: Copy, other: Copy): RowAccess | undefined {
   return alikeIn(other, access)[alikeIn(own, access).indexOf(access)];
-}
-
-function statementOf({ table, content }: CalledAccess): string {
-  return `${table} ${content.shape}`;
 }

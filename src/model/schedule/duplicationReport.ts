@@ -14,7 +14,10 @@ interface Reason {
 
 export type UncheckedReason =
   | 'withoutFinding'
+  | 'withoutLine'
+  | 'crashed'
   | 'unexplained'
+  | 'sameValue'
   | 'calledTwice'
   | 'acceptedTwice'
   | 'disturbed'
@@ -40,8 +43,19 @@ const needless = ({ english }: TranslatableText): Reason => ({ text: english, ou
 /** The most telling first. */
 export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   withoutFinding: sign(translatableText('Two at once ended worse, but a comment silences the finding, or records are missing.')),
+  withoutLine: sign(
+    translatableText(
+      'Two at once ended worse, which is probably a race. The lines of its statements are unknown, as they are with callbacks.',
+    ),
+  ),
+  crashed: sign(translatableText('The program had an uncaught error during these requests.')),
   unexplained: sign(
     translatableText('Two at once ended worse, but no read of a database explains it. The cause can be a race in memory, or a rate limit.'),
+  ),
+  sameValue: sign(
+    translatableText(
+      'Two at once wrote the same value, and the repetition another one. That is a lost update, unless the value is a time.',
+    ),
   ),
   calledTwice: sign(translatableText('Two at once both called another server, and the repetition did not. Check whether that does harm.')),
   acceptedTwice: sign(
@@ -63,7 +77,7 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   tls: obstacle(translatableText('Requests with TLS are sent once. Serve plain HTTP for this run.')),
   http2: obstacle(translatableText('Requests with HTTP/2 are sent once.')),
   busy: obstacle(translatableText('It came while another request was repeated, and was sent once.')),
-  cut: obstacle(translatableText('The trace does not have all three requests, for example because the program ended.')),
+  cut: obstacle(translatableText('The trace does not have all three requests, as when the program or the client has stopped.')),
   noChange: obstacle(
     translatableText('It changed nothing in a recorded database. State in memory, files and other services is not compared.'),
   ),

@@ -34,8 +34,13 @@ export const trialSteps = [
   'busy',
   'stream',
   'unanswered',
+  'crashed',
+  'aborted',
 ] as const;
 export type TrialStep = (typeof trialSteps)[number];
+
+/** One of these is the last step of a trial, unless its process is killed. */
+export const trialEndings: readonly TrialStep[] = ['completed', 'upload', 'stream', 'unanswered', 'crashed', 'aborted'];
 
 /** The name of the diagnostics channel for a {@link TrialMessage}. */
 export const trialChannel = 'trace-concurrency:trial';
@@ -51,8 +56,8 @@ export interface TrialMessage {
   readonly target?: { readonly method: string; readonly url: string };
 }
 
-/** RFC 9110, section 9.2.1. */
-export const safeMethods: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE'];
+/** RFC 9110, section 9.2.1, and the registry of methods. */
+export const safeMethods: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE', 'PROPFIND', 'QUERY', 'REPORT', 'SEARCH'];
 
 /** All threads append to this file in the folder of the logs. Each line is a {@link RefusedConnection} as JSON. */
 export const refusalsFileName = 'refused.jsonl';

@@ -29,10 +29,11 @@ export function publish(message: TrialMessage): void {
   steps.publish(message);
 }
 
-export function markOutgoingRequests(): void {
+/** A context can outlive its trial, as when a test runner goes on from an error of a copy. Its requests are then ordinary ones. */
+export function markOutgoingRequests(isRunning: (trial: string) => boolean): void {
   const mark = (method: string, setHeader: (value: string) => void): void => {
     const sender = copyContext.getStore();
-    if (sender === undefined) return;
+    if (sender === undefined || !isRunning(sender.trial)) return;
     if (!safeMethods.includes(method)) publish({ step: 'called', ...sender });
     setHeader(`${sender.trial} ${sender.copy}`);
   };

@@ -3,12 +3,14 @@
 // The server's own port would not do: `cluster` passes its connections to any worker, and a server can stop listening during a trial.
 
 import type { Server } from 'node:http';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type AddressInfo, createServer, Socket } from 'node:net';
 import { type Copy, copyContext } from './copyContext.ts';
 
 /** A program can tell its clients apart by these, so a copy has those of the client's own connection. */
 const addressFields = ['remoteAddress', 'remoteFamily', 'localAddress', 'localPort'] as const;
 const loopback = '127.0.0.1';
+// Captured at startup, because a library for mocks replaces it.
+const { connect } = Socket.prototype;
 
 export class Entrance {
   #port: Promise<number> | undefined;
@@ -24,7 +26,9 @@ export class Entrance {
   /** Resolves when `server` has the connection, so that two requests that are written at once are also read at once. */
   async connect(server: Server, original: Socket, copy: Copy): Promise<Socket> {
     this.#port ??= this.#listen();
-    const client = connect({ host: loopback, port: await this.#port, noDelay: true });
+    const port = await this.#port;
+    const client = new Socket().setNoDelay();
+    Reflect.apply(connect, client, [port, loopback]);
     const accepted = await new Promise<Socket>((resolve, reject) => {
       this.#awaited.set(client, resolve);
       client.on('error', reject);

@@ -29,10 +29,12 @@ export class SentCopy {
   constructor({ method, url, rawHeaders, headers }: IncomingMessage, socket: Socket) {
     const isChunked = headers['transfer-encoding'] !== undefined;
     const framing = isChunked ? ['Transfer-Encoding', 'chunked'] : [];
+    // Only HTTP/1.0 allows a request without a host.
+    const host = headers.host === undefined ? ['Host', ''] : [];
     this.request = sendRequest({
       method,
       path: url,
-      headers: [...withoutConnectionHeaders(rawHeaders), ...framing, 'Connection', 'close'],
+      headers: [...withoutConnectionHeaders(rawHeaders), ...host, ...framing, 'Connection', 'close'],
       createConnection: () => socket,
       maxHeaderSize: maxKeptBytes,
     });

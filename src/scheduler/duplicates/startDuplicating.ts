@@ -2,16 +2,14 @@
 
 import type { IncomingHttpHeaders, IncomingMessage, Server, ServerResponse } from 'node:http';
 import { Server as NetServer, type Socket } from 'node:net';
-import { threadId } from 'node:worker_threads';
-import { safeMethods, type TrialStep } from '../../model/schedule/trials.ts';
+import { safeMethods } from '../../model/schedule/trials.ts';
 import { substitute } from '../../tracer/base/patch.ts';
 import { observeReads } from '../../tracer/sources/socketReads.ts';
 import type { Internals } from '../internals.ts';
 import { HeldWrites } from '../servers/heldWrites.ts';
-import { type Copy, copyContext, findSender, markOutgoingRequests, publish } from './copyContext.ts';
-import { Entrance } from './entrance.ts';
+import { markOutgoingRequests, publish } from './copyContext.ts';
 import { Meeting } from './meeting.ts';
-import { type Exchange, maxUploadBytes, Trial } from './trial.ts';
+import { Reception } from './reception.ts';
 
 export function startDuplicating(internals: Internals): void {
   const meeting = new Meeting();
@@ -24,9 +22,10 @@ export function startDuplicating(internals: Internals): void {
       return meeting.addConnection();
     },
   });
-  markOutgoingRequests();
 
   const reception = new Reception(meeting);
+  markOutgoingRequests((trial) => reception.isRunning(trial));
+  process.on('uncaughtExceptionMonitor', () => reception.noteCrash());
   substitute(
     NetServer.prototype,
     'emit',
@@ -48,74 +47,4 @@ function noteHttp2(headers: IncomingHttpHeaders | undefined): void {
   const method = headers?.[':method'];
   if (typeof method !== 'string' || safeMethods.includes(method)) return;
   publish({ step: 'http2', trial: '', target: { method, url: String(headers![':path']) } });
-}
-
-/** Decides what happens to each request. One trial runs at a time, so that only its own copies meet. */
-class Reception {
-  readonly #entrance = new Entrance();
-  readonly #meeting: Meeting;
-  #trialCount = 0;
-  /** That of this thread, or of another one whose copies have sent requests here. Empty if there is none. */
-  #runningTrial = '';
-  #guestCount = 0;
-
-  constructor(meeting: Meeting) {
-    this.#meeting = meeting;
-  }
-
-  receive(exchange: Exchange, deliver: () => unknown): unknown {
-    const { request, response } = exchange;
-    // A library can make up a request, as `fastify.inject` does, or emit one again.
-    if (!(request.socket?.readable && 'parser' in request.socket)) return deliver();
-
-    const copy = this.#entrance.copyOf(request.socket);
-    if (copy !== undefined) {
-      publish({ step: 'copy', ...copy, response });
-      response.once('close', () => copy.trial === this.#runningTrial && this.#meeting.noteAnswer(copy.copy));
-      return copyContext.run(copy, deliver);
-    }
-    const sender = findSender(request);
-    if (sender !== undefined) {
-      publish({ step: 'nested', ...sender, response });
-      this.#join(sender, response);
-      return copyContext.run(sender, deliver);
-    }
-
-    if (safeMethods.includes(request.method!)) return deliver();
-    const obstacle = this.#findObstacle(request);
-    if (obstacle === undefined) return this.#startTrial(exchange);
-    publish({ step: obstacle, trial: '', response });
-    return deliver();
-  }
-
-  #findObstacle({ socket, headers }: IncomingMessage): TrialStep | undefined {
-    if ('encrypted' in socket) return 'tls';
-    if (Number(headers['content-length']) > maxUploadBytes) return 'upload';
-    return this.#runningTrial === '' ? undefined : 'busy';
-  }
-
-  #startTrial(exchange: Exchange): true {
-    const id = `${process.pid}.${threadId}.${++this.#trialCount}`;
-    this.#runningTrial = id;
-    void new Trial(id, exchange, this.#entrance, this.#meeting).run().then(() => {
-      this.#runningTrial = '';
-    });
-    return true;
-  }
-
-  /** The copies of another thread meet here, for as long as one of their requests is open. */
-  #join({ trial, copy }: Copy, response: ServerResponse): void {
-    const isFree = this.#runningTrial === '';
-    const isOfGuests = this.#guestCount > 0 && trial === this.#runningTrial;
-    if (copy === 'repetition' || !(isFree || isOfGuests)) return;
-    if (isFree) this.#meeting.open(trial);
-    this.#runningTrial = trial;
-    this.#guestCount++;
-    response.once('close', () => {
-      this.#meeting.noteAnswer(copy);
-      if (--this.#guestCount > 0) return;
-      this.#meeting.close();
-      this.#runningTrial = '';
-    });
-  }
 }

@@ -8,7 +8,7 @@
 // The client gets one of these answers, so that its scenario goes on.
 
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
-import type { CopyName } from '../../model/schedule/trials.ts';
+import type { CopyName, TrialStep } from '../../model/schedule/trials.ts';
 import { publish } from './copyContext.ts';
 import type { Entrance } from './entrance.ts';
 import type { Meeting } from './meeting.ts';
@@ -33,26 +33,39 @@ export class Trial {
   /** The last one has the latest answer. */
   readonly #copies = new Set<SentCopy>();
   readonly #body: Buffer[] = [];
+  readonly #onEnd: () => void;
+  #stopWaiting: (ending: Ending) => void = () => {};
+  #isOver = false;
 
-  constructor(id: string, exchange: Exchange, entrance: Entrance, meeting: Meeting) {
+  constructor(id: string, exchange: Exchange, entrance: Entrance, meeting: Meeting, onEnd: () => void) {
+    this.#onEnd = onEnd;
     this.#id = id;
     this.#exchange = exchange;
     this.#entrance = entrance;
     this.#meeting = meeting;
   }
 
-  /** Resolves when the next trial can start. The answer to the client can take longer. It never rejects. */
+  /** Resolves when the client gets its answer. It never rejects. */
   async run(): Promise<void> {
     const { response } = this.#exchange;
     publish({ step: 'relayed', trial: this.#id, response });
+    response.once('close', () => this.end('aborted'));
     try {
-      const ending = (await this.#readBody()) ? await this.#sendThreeTimes() : await this.#passUploadOn();
-      publish({ step: ending, trial: this.#id });
-      this.#answerClient().catch(() => response.destroy());
+      this.end((await this.#readBody()) ? await this.#sendThreeTimes() : await this.#passUploadOn());
+      await this.#answerClient();
     } catch {
-      this.#meeting.close();
       response.destroy();
     }
+  }
+
+  /** Lets the next trial start, and sends no further copy. Only the first call counts. */
+  end(step: TrialStep): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    publish({ step, trial: this.#id });
+    this.#meeting.close();
+    this.#onEnd();
+    this.#stopWaiting('unanswered');
   }
 
   /** Resolves to whether the body is whole. */
@@ -83,11 +96,12 @@ export class Trial {
   }
 
   async #sendThreeTimes(): Promise<Ending> {
-    const atOnce = await this.#open(['first', 'second']);
-    this.#meeting.open(this.#id);
+    const atOnce = await this.#open(this.#isOver ? ['first'] : ['first', 'second']);
+    if (!this.#isOver) this.#meeting.open(this.#id);
     const ending = await this.#send(atOnce);
+    if (ending !== 'completed' || this.#isOver) return ending;
     this.#meeting.close();
-    return ending === 'completed' ? this.#send(await this.#open(['repetition'])) : ending;
+    return this.#send(await this.#open(['repetition']));
   }
 
   async #open(names: readonly CopyName[]): Promise<readonly SentCopy[]> {
@@ -103,6 +117,7 @@ export class Trial {
     for (const { request } of copies) request.end(body);
 
     const ending = await new Promise<Ending>((resolve) => {
+      this.#stopWaiting = resolve;
       const open = new Set(copies);
       for (const copy of copies)
         void copy.ending.then((own) => {

@@ -12,16 +12,20 @@ import { routeOf, type Trial } from '../../trials/trials.ts';
 export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual: TranslatableText): TranslatableText {
   const route = routeOf(trace, trial);
   const judgement = judgementsOf(trace).get(trial)!;
-  if (judgement.verdict !== 'race')
-    return translatableText('{0} has a race, although these two requests ended no worse than usual. {1}', route, usual);
+  if (judgement.verdict !== 'race') return translatableText('{0} has a race. {1}', route, usual);
   const { harm } = judgement;
   const cause = race.isFromTrial && harm.kind !== 'lostUpdate' ? describeCause(trace, harm) : usual;
-  return translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial, harm), cause);
+  const message = translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial, harm), cause);
+  const isPresumed = race.isFromTrial && trial.presumed.has(harm.write);
+  return isPresumed ? translatableText('{0} Only their time shows that these requests have sent them.', message) : message;
 }
 
 function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {
-  const atOnce = [first.status, second.status].sort((a, b) => a - b);
-  const statuses = [...atOnce, repetition.status].map(String);
+  const atOnce = [first.status, second.status].sort((a, b) => (a || Infinity) - (b || Infinity));
+  const statuses = [...atOnce, repetition.status].map((status) => (status === 0 ? translatableText('no answer') : String(status)));
+  if (repetition.requests.length === 0) return translatableText('At once: {0} and {1}.', ...statuses.slice(0, 2));
+  if (kind === 'leftTwice')
+    return translatableText('At once: {0} and {1}, and the rows of both stay. Afterwards: {2}, only its own.', ...statuses);
   if (kind === 'failed' || kind === 'acceptedTwice') return translatableText('At once: {0} and {1}. Afterwards: {2}.', ...statuses);
   if (kind === 'lostUpdate')
     return translatableText('At once: {0} and {1}, the same value twice. Afterwards: {2}, another value.', ...statuses);
@@ -36,6 +40,7 @@ function describeOutcomes({ first, second, repetition }: Trial, { kind, write, o
 function describeCause(trace: Trace, { read, write }: Harm): TranslatableText {
   const last = statementName(trace, write.command);
   if (read === undefined) return translatableText('The request that failed came as far as {0}.', last);
+  if (read === write) return translatableText('The condition of {0} did not see the row of the other request.', last);
   return translatableText(
     'Both requests passed {0} before either had written, and went on to {1}.',
     statementName(trace, read.command),

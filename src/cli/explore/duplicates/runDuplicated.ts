@@ -45,7 +45,7 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
   const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));
   const refused = [...new Map(command.refused.map((each) => [`${each.host} ${each.port}`, each])).values()];
   if (routes.length === 0 && run !== null && refused.length === 0) {
-    const problem = `expected the command to start an HTTP server in Node.js that gets a request, but it ended (${run.ended}) without one`;
+    const problem = `expected the command to start an HTTP server in Node.js that gets a request through a socket, which app.inject() does not use, but it ended (${run.ended}) without one`;
     const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
     const advice = hasFailedInCopy ? 'if it needs files outside this folder, add --in-place' : 'to start the server too, use --start';
     throw new HostError('INPUT_MISSING', `${problem}; ${advice}`);
