@@ -79,7 +79,9 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   busy: obstacle(translatableText('It came while another request was repeated, and was sent once.')),
   cut: obstacle(translatableText('The trace does not have all three requests, as when the program or the client has stopped.')),
   noChange: obstacle(
-    translatableText('It changed nothing in a recorded database. State in memory, files and other services is not compared.'),
+    translatableText(
+      'It changed nothing in a recorded database before its answer. State in memory, files and other services is not compared.',
+    ),
   ),
   writingGet: obstacle(translatableText('It writes to a database, but requests with this method are sent once.')),
   onlyCalled: needless(translatableText('Only the copies of other requests called it.')),

@@ -14,16 +14,31 @@ it('passes on streams, uploads, TLS and HTTP/2, and lists them as not checked', 
     chunks: '17000001',
     cut: 'fetch failed',
     meanwhile: [200, 200],
+    ordered: ['<1><2>', '111222'],
     http2: 1,
     tls: 1,
   });
-  expect(calls).toEqual({ echo: 3, events: 2, download: 2, upload: 1, chunks: 1, cut: 3, slow: 3, meanwhile: 1, http2: 1, tls: 1 });
+  expect(calls).toEqual({
+    echo: 3,
+    events: 2,
+    download: 2,
+    upload: 1,
+    chunks: 1,
+    cut: 3,
+    slow: 3,
+    meanwhile: 1,
+    ordered: 6,
+    abandoned: 2,
+    http2: 1,
+    tls: 1,
+  });
   expect(verdicts).toMatchObject({
     'POST /events': 'stream',
     'POST /download': 'stream',
     'POST /upload': 'upload',
     'POST /chunks': 'upload',
     'POST /meanwhile': 'busy',
+    'POST /abandoned': 'cut',
     'POST /http2': 'http2',
     'POST /tls': 'tls',
   });

@@ -15,6 +15,10 @@ it('accuses a route only if two requests at once end worse, and says why it has 
     'POST /lost-update': 'race',
     'POST /charged-twice': 'race',
     'POST /code-used-twice': 'race',
+    'POST /replaced': 'race',
+    'POST /in-test-transaction': 'race',
+    'POST /callbacks': 'withoutLine',
+    'POST /time-as-text': 'sameValue',
     'POST /other-status': 'same',
     'POST /plain-insert': 'same',
     'POST /no-await': 'same',
@@ -39,7 +43,9 @@ it('accuses a route only if two requests at once end worse, and says why it has 
     'POST /charged-twice has a race. At once: 200 and 200. Afterwards: 409.',
     'POST /code-used-twice has a race. At once: 200 and 200. Afterwards: 401.',
     'POST /fails-at-once has a race. At once: 201 and 500. Afterwards: 409.',
+    'POST /in-test-transaction has a race. At once: 201 and 201, two rows. Afterwards: 409.',
     'POST /lost-update has a race. At once: 200 and 200, the same value twice. Afterwards: 200, another value.',
+    'POST /replaced has a race. At once: 200 and 200, and the rows of both stay. Afterwards: 200, only its own.',
     'POST /two-rows has a race. At once: 201 and 201, two rows. Afterwards: 409.',
   ]);
   const { place, related } = report.findings.find(({ message }) => message.includes('/two-rows'));
@@ -91,4 +97,32 @@ it('gives a route with a race in a variable that verdict, unless a comment silen
   expect(stdout).toMatch(/a comment silences.*\n {2}POST \/silenced\n/s);
   expect(stdout).toContain('the results of tests mean nothing in this run');
   expect(code).toBe(1);
+});
+
+it('finds a race that ends in an uncaught error, and repeats the requests that the program sends from there on', async () => {
+  const cwd = makeProject({
+    'app.mjs': `import { createServer } from 'node:http';
+      import { DatabaseSync } from 'node:sqlite';
+      import { setTimeout as sleep } from 'node:timers/promises';
+      import { post } from './serve.mjs';
+      const db = new DatabaseSync(':memory:');
+      db.exec('CREATE TABLE members (mail text UNIQUE); CREATE TABLE notes (page int)');
+      const server = createServer(async ({ url }, response) => {
+        if (url === '/note') return response.end(String(db.prepare('INSERT INTO notes (page) VALUES (1)').run().changes));
+        if (db.prepare("SELECT mail FROM members WHERE mail = 'ann'").get()) return response.writeHead(409).end();
+        await sleep(5);
+        db.prepare("INSERT INTO members (mail) VALUES ('ann')").run();
+        response.writeHead(201).end();
+      });
+      const send = (path) => post('http://127.0.0.1:' + server.address().port + path);
+      // A test runner goes on with its next test.
+      process.on('uncaughtException', () => sleep(50).then(() => send('/note')).then(() => process.exit()));
+      server.listen(0, '127.0.0.1', () => send('/join').catch(() => {}));`,
+  });
+  const { routes, findings } = JSON.parse((await launchHere(cwd, ['explore', '--duplicate', '--json', 'app.mjs'])).stdout);
+  expect(routes).toEqual([
+    { name: 'POST /join', verdict: 'race' },
+    { name: 'POST /note', verdict: 'same' },
+  ]);
+  expect(findings).toMatchObject([{ message: expect.stringContaining('At once: 201 and no answer. Both'), place: { line: 11 } }]);
 });

@@ -24,6 +24,10 @@ let line = Promise.resolve();
 let attempts = 0;
 let seconds = Math.round(Date.now() / 1000);
 let visits = 0;
+let logins = 0;
+// As a library with callbacks, this runs the jobs of all requests from one timer.
+const jobs = [];
+setInterval(() => jobs.splice(0).map((job) => job()), 20).unref();
 
 async function join(table) {
   const known = db.prepare(`SELECT mail FROM ${table} WHERE mail = 'ann'`).get();
@@ -52,6 +56,22 @@ const routes = {
   async 'code-used-twice'() {
     if ((await court()).code !== 'secret') return 401;
     run('UPDATE courts SET code = ? WHERE id = 1', randomUUID());
+  },
+  async replaced() {
+    run('DELETE FROM bookings WHERE court = 1');
+    await pause();
+    run('INSERT INTO bookings (court) VALUES (1)');
+  },
+  'in-test-transaction': () => join('guests'),
+  callbacks: (_, response) =>
+    new Promise((resolve) => {
+      const known = get("SELECT mail FROM guests WHERE mail = 'ann'");
+      jobs.push(() => resolve(response.writeHead(known ? 409 : 200 + run("INSERT INTO guests (mail) VALUES ('ann')")).end()));
+    }),
+  async 'time-as-text'() {
+    const { id } = get('SELECT id, code FROM courts WHERE id = 1');
+    await pause();
+    run('UPDATE courts SET code = ? WHERE id = ?', ++logins > 2 ? 'at ten' : 'at nine', id);
   },
   'other-status': () => join('members').catch(() => 422),
   'plain-insert': async () => void run('INSERT INTO bookings (court) VALUES (1)'),
@@ -99,6 +119,8 @@ const url = await serve({ ...routes, reads: court, writes: routes['plain-insert'
 for (const name of Object.keys(routes)) {
   for (const table of ['guests', 'members', 'bookings', 'courts']) run(`DELETE FROM ${table}`);
   run("INSERT INTO courts VALUES (1, 2, 'open', 'secret', 0)");
+  if (name === 'in-test-transaction') db.exec('BEGIN');
   console.log(name, (await post(`${url}/${name}`)).status);
+  if (db.isTransaction) db.exec('ROLLBACK');
 }
 for (const name of ['reads', 'writes']) await fetch(`${url}/${name}`);

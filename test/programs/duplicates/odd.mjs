@@ -5,10 +5,13 @@ import { once } from 'node:events';
 import { request as send } from 'node:http';
 import { connect, createServer } from 'node:http2';
 import https from 'node:https';
+import { Socket } from 'node:net';
 import { cert, key } from './certificate.mjs';
 import { post, serve } from './serve.mjs';
 
 const calls = {};
+const turns = [];
+const leave = new AbortController();
 const count = (name) => {
   calls[name] = (calls[name] ?? 0) + 1;
   return calls[name];
@@ -32,6 +35,8 @@ const handlers = {
     return isReleased;
   },
   meanwhile: () => release(),
+  ordered: (request, response) => turns.push(request.headers['x-turn']) && response.end(`<${turns.at(-1)}>`),
+  abandoned: () => new Promise(() => leave.abort()),
 };
 const counted = Object.entries(handlers).map(([name, handle]) => [name, (...args) => count(name) && handle(...args)]);
 const url = await serve(Object.fromEntries(counted));
@@ -56,6 +61,16 @@ results.cut = await post(`${url}/cut`).catch(({ message }) => message);
 const slow = post(`${url}/slow`);
 await hasArrived;
 results.meanwhile = [(await post(`${url}/meanwhile`)).status, (await slow).status];
+
+// A library for mocks takes over all later connections.
+const { connect: connectSocket } = Socket.prototype;
+const pipelined = new Socket().connect(new URL(url).port, '127.0.0.1');
+Socket.prototype.connect = () => {};
+pipelined.write('POST /ordered HTTP/1.1\r\nHost: a\r\nX-Turn: 1\r\n\r\nPOST /ordered HTTP/1.0\r\nX-Turn: 2\r\n\r\n');
+results.ordered = [(await Array.fromAsync(pipelined)).join('').match(/<\d>/g).join(''), turns.join('')];
+Socket.prototype.connect = connectSocket;
+
+await post(`${url}/abandoned`, { signal: leave.signal }).catch(() => {});
 
 const server = createServer((_, response) => response.end(String(count('http2'))));
 await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -4,7 +4,7 @@ import { type TranslatableText, translatableText } from '../../../model/texts/tr
 import type { Trace } from '../../../model/trace/trace.ts';
 import { statementName } from '../../databases/describeCommands.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
-import type { Harm } from '../../trials/findHarm.ts';
+import { type Harm, isFailure } from '../../trials/findHarm.ts';
 import { judgementsOf } from '../../trials/judgeTrial.ts';
 import { routeOf, type Trial } from '../../trials/trials.ts';
 
@@ -23,7 +23,8 @@ export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual:
 function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {
   const atOnce = [first.status, second.status].sort((a, b) => (a || Infinity) - (b || Infinity));
   const statuses = [...atOnce, repetition.status].map((status) => (status === 0 ? translatableText('no answer') : String(status)));
-  if (repetition.requests.length === 0) return translatableText('At once: {0} and {1}.', ...statuses.slice(0, 2));
+  // The failure of a copy can have taken the repetition with it.
+  if (kind === 'failed' && isFailure(repetition)) return translatableText('At once: {0} and {1}.', ...statuses.slice(0, 2));
   if (kind === 'leftTwice')
     return translatableText('At once: {0} and {1}, and the rows of both stay. Afterwards: {2}, only its own.', ...statuses);
   if (kind === 'failed' || kind === 'acceptedTwice') return translatableText('At once: {0} and {1}. Afterwards: {2}.', ...statuses);
