@@ -17,7 +17,6 @@ it('accuses a route only if two requests at once end worse, and says why it has 
     'POST /code-used-twice': 'race',
     'POST /replaced': 'race',
     'POST /in-test-transaction': 'race',
-    'POST /callbacks': 'withoutLine',
     'POST /time-as-text': 'sameValue',
     'POST /other-status': 'same',
     'POST /plain-insert': 'same',
@@ -66,8 +65,9 @@ it('accuses a route only if two requests at once end worse, and says why it has 
 it('holds a write until the other copy has read, also behind a gateway, and takes a lock for a correct answer', async () => {
   const { verdicts, stderr } = await duplicate('counter.mjs');
   expect(verdicts).toMatchObject({ 'POST /late': 'race', 'POST /mutex': 'same', 'POST /gateway': 'race', 'POST /forwarded': 'race' });
+  expect(verdicts['POST /callbacks']).toBe('withoutLine');
   // Each handler has run three times, and each race has lost one of them.
-  expect(stderr).toContain('{"a":"2","c":"3","b":"2"}');
+  expect(stderr).toContain('{"a":"2","c":"3","b":"2",');
 });
 
 it('gives a route with a race in a variable that verdict, unless a comment silences the finding', async () => {

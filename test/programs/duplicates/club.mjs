@@ -25,9 +25,6 @@ let attempts = 0;
 let seconds = Math.round(Date.now() / 1000);
 let visits = 0;
 let logins = 0;
-// As a library with callbacks, this runs the jobs of all requests from one timer.
-const jobs = [];
-setInterval(() => jobs.splice(0).map((job) => job()), 20).unref();
 
 async function join(table) {
   const known = db.prepare(`SELECT mail FROM ${table} WHERE mail = 'ann'`).get();
@@ -38,8 +35,9 @@ async function join(table) {
 }
 
 async function takeSlot() {
-  const { slots } = await court();
-  run('UPDATE courts SET slots = ? WHERE id = 1', slots - 1);
+  const { slots } = db.prepare('SELECT slots FROM courts WHERE id = 1').get();
+  await pause();
+  db.prepare('UPDATE courts SET slots = ? WHERE id = 1').run(slots - 1);
 }
 
 async function close(effect, refusal) {
@@ -63,11 +61,6 @@ const routes = {
     run('INSERT INTO bookings (court) VALUES (1)');
   },
   'in-test-transaction': () => join('guests'),
-  callbacks: (_, response) =>
-    new Promise((resolve) => {
-      const known = get("SELECT mail FROM guests WHERE mail = 'ann'");
-      jobs.push(() => resolve(response.writeHead(known ? 409 : 200 + run("INSERT INTO guests (mail) VALUES ('ann')")).end()));
-    }),
   async 'time-as-text'() {
     const { id } = get('SELECT id, code FROM courts WHERE id = 1');
     await pause();

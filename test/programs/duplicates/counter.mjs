@@ -2,6 +2,7 @@
 
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import http from 'node:http';
 import { connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { post, serve } from './serve.mjs';
@@ -34,8 +35,19 @@ async function startService() {
     if (arrivals++ % 3 === 1) await sleep(40);
     await count(key);
   }
+  // No call of the program waits for these commands.
+  function redeem(response) {
+    const socket = connect(store.address().port, '127.0.0.1', () => socket.write(encode('GET', 'code')));
+    socket.once('data', (bytes) => {
+      if (!String(bytes).endsWith('\r\n0\r\n')) return socket.end(() => response.writeHead(401).end());
+      socket.once('data', () => socket.end(() => response.end())).write(encode('SET', 'code', `user${socket.localPort}`));
+    });
+  }
+  const plain = http.createServer((_, response) => redeem(response));
+  await once(plain.listen(0, '127.0.0.1').unref(), 'listening');
+
   let line = Promise.resolve();
-  return serve({
+  const service = await serve({
     late: () => countLate('a'),
     forwarded: () => countLate('b'),
     mutex() {
@@ -44,16 +56,17 @@ async function startService() {
     },
     values: (_, response) => response.end(JSON.stringify(Object.fromEntries(values))),
   });
+  return { service, callbacks: `http://127.0.0.1:${plain.address().port}/callbacks` };
 }
 
 if (process.send) {
   process.send(await serve({ gateway: async () => (await post(`${process.argv[2]}/forwarded`)).status }));
   process.on('message', () => {});
 } else {
-  const service = await startService();
+  const { service, callbacks } = await startService();
   const child = fork(import.meta.filename, [service]);
   const [gateway] = await once(child, 'message');
-  for (const url of [`${service}/late`, `${service}/mutex`, `${gateway}/gateway`]) await post(url);
+  for (const url of [`${service}/late`, `${service}/mutex`, `${gateway}/gateway`, callbacks]) await post(url);
   console.log(await (await fetch(`${service}/values`)).text());
   child.disconnect();
 }
