@@ -26,5 +26,5 @@ it('two searches that start in the same second get different files', () => {
   vi.setSystemTime(0);
   onTestFinished(() => void vi.useRealTimers());
   const cwd = makeFolder();
-  expect(prepareOutputPath('schedule', cwd, undefined, 'app.js')).not.toBe(prepareOutputPath(cwd, undefined, 'app.js'));
+  expect(prepareOutputPath('schedule', cwd, undefined, 'app.js')).not.toBe(prepareOutputPath('schedule', cwd, undefined, 'app.js'));
 });
