@@ -21,7 +21,7 @@ import { isCalled } from './copyAccesses.ts';
 import { alikeIn, type Copy, rivalOf, type Trial, twinOf } from './trials.ts';
 
 /**
- * - `failed`: a copy has had a status of 500 or more, or no answer, and the repetition has not failed for that reason.
+ * - `failed`: a copy has had the status 500, or no answer, and the repetition has not failed for that reason.
  * - `appliedTwice`: both have made a write that adds up, and the repetition has not.
  * - `leftTwice`: both have replaced rows, and the repetition has found those of both.
  * - `acceptedTwice`: both have succeeded and made a write, and the repetition was refused.
@@ -68,7 +68,7 @@ function explain(trace: Trace, trial: Trial, symptom: Symptom): Harm {
 }
 
 function findFailure(trace: Trace, trial: Trial): Harm | undefined {
-  for (const own of [trial.first, trial.second].filter(isFailure)) {
+  for (const own of [trial.first, trial.second].filter(isUnhandled)) {
     const other = rivalOf(trial, own);
     const refused = own.accesses.find(({ command }) => hasFailed(trace, command));
     const write = refused ?? own.accesses.at(-1);
@@ -124,6 +124,11 @@ function findSymptoms(trace: Trace, trial: Trial): readonly Symptom[] {
 /** Whether the second write has had the same values as the first one, apart from dates, and adds nothing. */
 export function isIdempotent({ write, otherWrite }: Pick<Harm, 'write' | 'otherWrite'>): boolean {
   return !addsUp(write) && write.content.inputs.every((hash, at) => isDateHash(hash) || otherWrite.content.inputs[at] === hash);
+}
+
+/** A program chooses the other statuses of failures, such as 503 for a lock that is taken. */
+function isUnhandled({ status }: Copy): boolean {
+  return status === 500 || status === 0;
 }
 
 export function isFailure({ status }: Copy): boolean {

@@ -54,6 +54,7 @@ function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined 
   if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
   if (atOnce.every(({ changes }) => changes.length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
   if (hasCalledTwice(trial)) return 'calledTwice';
+  if (atOnce.some((copy) => mayMissNewRow(trace, copy, rivalOf(trial, copy)))) return 'missedRow';
 
   const repetitionNs = trace.spans.startNs.at(repetition.requests[0]);
   if (atOnce.some(({ changes }) => changes.some(({ sentNs }) => sentNs > repetitionNs))) return 'lateWork';
@@ -63,6 +64,24 @@ function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined 
 
 function hasCalledTwice({ first, second, repetition }: Trial): boolean {
   return Math.min(first.callCount, second.callCount) > repetition.callCount;
+}
+
+/**
+ * Whether a copy has added a row or an item after a look at the same place that can have missed that of the other copy. Only the program
+ * knows if that breaks a rule, such as "one active row" or "each number once". Postgres can let two conditional inserts miss each other at
+ * any time, and no hold can force that.
+ */
+function mayMissNewRow(trace: Trace, copy: Copy, other: Copy): boolean {
+  const adds = ({ statement, command }: RowAccess): boolean =>
+    statement.verb === 'insert' || (command.service === 'Redis' && statement.relative.size > 0);
+  return copy.changes.filter(adds).some((added) => {
+    if (added.statement.isConditional && added.command.service === 'Postgres') return true;
+    const rival = other.changes.find((each) => each === twinOf(added, copy, other));
+    if (rival === undefined) return false;
+    const visibleNs = endedAt(trace, rival.session.commit ?? rival.command);
+    const looks = copy.accesses.filter((each) => each.endedNs <= added.sentNs && !adds(each) && conflictOf(each, rival) !== 'none');
+    return looks.length > 0 && looks.at(-1)!.sentNs < visibleNs;
+  });
 }
 
 /** Whether other work has changed those rows during the trial, so that the repetition shows nothing about the two copies. */

@@ -18,6 +18,7 @@ export type UncheckedReason =
   | 'crashed'
   | 'unexplained'
   | 'sameValue'
+  | 'missedRow'
   | 'calledTwice'
   | 'acceptedTwice'
   | 'disturbed'
@@ -44,9 +45,7 @@ const needless = ({ english }: TranslatableText): Reason => ({ text: english, ou
 export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   withoutFinding: sign(translatableText('Two at once ended worse, but a comment silences the finding, or records are missing.')),
   withoutLine: sign(
-    translatableText(
-      'Two at once ended worse, which is probably a race. The lines of its statements are unknown, as they are with callbacks.',
-    ),
+    translatableText('The statements differ at once, which can be a race. It is unknown which code has sent them, as with callbacks.'),
   ),
   crashed: sign(translatableText('The program had an uncaught error during these requests.')),
   unexplained: sign(
@@ -57,13 +56,18 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
       'Two at once wrote the same value, and the repetition another one. That is a lost update, unless the value is a time.',
     ),
   ),
+  missedRow: sign(
+    translatableText(
+      'A request adds a row after a look that can miss the row of the other one. That is a race if it breaks a rule, such as one active row.',
+    ),
+  ),
   calledTwice: sign(translatableText('Two at once both called another server, and the repetition did not. Check whether that does harm.')),
   acceptedTwice: sign(
     translatableText(
       'Two at once were both accepted, unlike the repetition, and made the same change. Check for other effects, such as a mail.',
     ),
   ),
-  disturbed: sign(translatableText('Two at once ended worse, but other work changed the same rows meanwhile.')),
+  disturbed: sign(translatableText('The statements differ at once, but other work wrote to the database meanwhile.')),
   unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request has sent it.')),
   lateWork: obstacle(translatableText('The request goes on writing long after its answer.')),
   noOverlap: obstacle(

@@ -18,6 +18,8 @@ it('accuses a route only if two requests at once end worse, and says why it has 
     'POST /replaced': 'race',
     'POST /in-test-transaction': 'race',
     'POST /time-as-text': 'sameValue',
+    'POST /one-active': 'missedRow',
+    'POST /asks-to-retry': 'unexplained',
     'POST /other-status': 'same',
     'POST /plain-insert': 'same',
     'POST /no-await': 'same',

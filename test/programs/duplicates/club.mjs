@@ -66,6 +66,15 @@ const routes = {
     await pause();
     run('UPDATE courts SET code = ? WHERE id = ?', ++logins > 2 ? 'at ten' : 'at nine', id);
   },
+  async 'one-active'() {
+    run('UPDATE bookings SET court = 0 WHERE court = 1');
+    await pause();
+    run('INSERT INTO bookings (court) VALUES (1)');
+  },
+  async 'asks-to-retry'() {
+    const { slots } = await court();
+    return run('UPDATE courts SET slots = ? WHERE id = 1 AND slots = ?', slots - 1, slots) === 1 ? 200 : 503;
+  },
   'other-status': () => join('members').catch(() => 422),
   'plain-insert': async () => void run('INSERT INTO bookings (court) VALUES (1)'),
   async 'no-await'() {
