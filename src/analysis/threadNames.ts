@@ -2,7 +2,16 @@
 
 import { clusterOf } from '../model/contract/cluster.ts';
 import { isSimulated } from '../model/stored/machine.ts';
-import { compareLabels, givenPortKey, labelCopies, labelNodes, ordinalOf, type Traits, workerDataKey } from '../model/texts/copyNames.ts';
+import {
+  compareLabels,
+  givenNameKey,
+  givenPortKey,
+  labelCopies,
+  labelNodes,
+  ordinalOf,
+  type Traits,
+  workerDataKey,
+} from '../model/texts/copyNames.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { machineNameOf, processLaneOf, programThreadOf, runOf } from '../model/trace/runs.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
@@ -21,6 +30,11 @@ export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
 
 /** Like {@link threadName} for the first thread of a node, without its title. In a cluster, a mere position reads `server (1st)`, because the program has its own ids. */
 export function nodeName(trace: ThreadTables, thread: ThreadIndex): string {
+  return outputNamesOf(trace).get(thread) ?? nameAfterTraits(trace, thread);
+}
+
+/** Like {@link nodeName}, but whatever its command is called in the output. Invariants can also use this name. */
+export function nameAfterTraits(trace: ThreadTables, thread: ThreadIndex): string {
   const { names, labeled, hasOrdinals } = namesOf(trace);
   const isNumbered = !hasOrdinals && !labeled.has(thread);
   return commandNamesOf(trace).get(thread) ?? (isNumbered ? names[thread] : ownNodeName(trace, thread));
@@ -158,10 +172,12 @@ export const aliasesOf: (trace: ThreadTables) => ReadonlyMap<ThreadIndex, string
   );
 });
 
-function traitsOf({ threads }: ThreadTables, copies: readonly ThreadIndex[]): readonly Traits[] {
-  return copies.map((thread) =>
-    Object.fromEntries(Object.entries(threads[thread].node?.traits ?? {}).filter(([key]) => !key.startsWith(givenPortKey))),
-  );
+function traitsOf(
+  { threads }: ThreadTables,
+  copies: readonly ThreadIndex[],
+  isWanted = (key: string): boolean => !key.startsWith(givenPortKey),
+): readonly Traits[] {
+  return copies.map((thread) => Object.fromEntries(Object.entries(threads[thread].node?.traits ?? {}).filter(([key]) => isWanted(key))));
 }
 
 function findCopies(
@@ -210,9 +226,20 @@ const namesOf = oncePerTrace((trace: ThreadTables) => {
 /** By first thread: its name after the port or address in a variable of its command, where that is the best label, as it is in the output. */
 const commandNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
   const named = findCopies(trace, (copies) => {
-    const labels = labelNodes(copies.map((thread) => trace.threads[thread].node?.traits ?? {}));
+    const labels = labelNodes(traitsOf(trace, copies, (key) => key !== givenNameKey));
     if (labels === null || labels.includes('') || labels.join() === labelNodes(traitsOf(trace, copies))?.join()) return null;
     return copies.map((thread, at) => `${plainName(trace, thread).replace(extension, '')} ${labels[at]}`);
+  });
+  return new Map(named.flatMap((copies) => [...copies]));
+});
+
+/** By first thread: the name of its command in the output, if that tells it from all other copies of its file. */
+const outputNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
+  const named = findCopies(trace, (copies) => {
+    const stem = plainName(trace, copies[0]).replace(extension, '');
+    const given = copies.map((thread) => trace.threads[thread].node?.traits[givenNameKey] ?? '');
+    // The other processes of a command have its name too.
+    return new Set(given).size === copies.length && given.every((name) => name.split(' ')[0] === stem) ? given : null;
   });
   return new Map(named.flatMap((copies) => [...copies]));
 });
@@ -222,7 +249,7 @@ const titlesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, st
   const { threads } = trace;
   const firsts = [...threads.keys()].filter((thread) => livesOf(trace)[thread].restarts === 0);
   const copies = Map.groupBy(firsts, (thread) => plainName(trace, thread));
-  const taken = new Set([...namesOf(trace).names, ...commandNamesOf(trace).values()]);
+  const taken = new Set([...namesOf(trace).names, ...commandNamesOf(trace).values(), ...outputNamesOf(trace).values()]);
   const titles = new Map<ThreadIndex, string>();
   for (const [title, [thread, other]] of Map.groupBy(firsts, (each) => threads[each].node?.title)) {
     if (!title || other !== undefined || taken.has(title)) continue;

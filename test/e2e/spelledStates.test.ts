@@ -7,9 +7,12 @@ import { graphOf } from '../../src/analysis/nodes/graphOf.ts';
 import { findLikelyValues } from '../../src/analysis/nodes/likelyValues.ts';
 import { pointCode } from '../../src/analysis/nodes/nodeGraph.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
+import { arrangeTrace } from '../../src/layout/diagram/arrange.ts';
+import { defaultDiagramOptions } from '../../src/layout/diagram/diagram.ts';
 import { optionsFor } from '../../src/model/trace/likelyValues.ts';
 import { labelOfMessage } from '../../src/model/trace/messageLabels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
+import { stateNotesOf } from '../../src/viewmodel/diagram/stateNotes.ts';
 import { recordedBytesOf } from '../support/recordedBytes.ts';
 import { record, recordSource } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
@@ -69,6 +72,68 @@ it('the workers of an ordinary server get no band', async () => {
   expect(graphOf(loadTrace(trace).trace).states).toEqual([]);
 });
 
+it('copies of a server that only answer a client get no band, and a word among the data of a reply is not its name', async () => {
+  const { trace, bytes } = await recorded('shop.cjs');
+  expect(graphOf(trace).states).toEqual([]);
+  expect(graphOf(trace).names.map(({ text }) => text)).toEqual(expect.arrayContaining(['200 for GET /sort', '200 for GET /order']));
+  expect(bytes).not.toContain('SHIPPED');
+});
+
+it('the side pane lists the changes of each field of a band, and not its first value', async () => {
+  const { trace } = await recorded('shop.cjs', 'linked');
+  const { stateChanges } = stateNotesOf(trace, arrangeTrace(trace, defaultDiagramOptions));
+  const ofOneNode = ['cold → warm', 'sortOrder asc → desc'];
+  expect(stateChanges.map(({ from, to }) => `${from} → ${to}`)).toEqual([...ofOneNode, ...ofOneNode]);
+});
+
+it('both answers of a vote are names, although the code compares only one', async () => {
+  const source = `const votes = [];
+    const decide = () => (votes.length === 0 ? 'Agree' : 'Refuse');
+    const server = require('node:http').createServer((_, response) => response.end(JSON.stringify({ vote: decide() })));
+    server.listen(0, '127.0.0.1', async () => {
+      for (const _ of [0, 1]) votes.push((await (await fetch('http://127.0.0.1:' + server.address().port)).json()).vote);
+      if (!votes.every((each) => each === 'Agree')) server.close();
+    });`;
+  const { names } = graphOf(loadTrace((await recordSource('votes.cjs', source)).trace).trace);
+  expect(names.filter(({ isReply }) => isReply).map(({ text }) => text)).toEqual(['Agree for GET /', 'Refuse for GET /']);
+});
+
+it('--node-state has the first values of an object that a constructor has been given', async () => {
+  const { trace } = await recorded('--node-state', 'role,term', 'stored.cjs');
+  expect([bandsOf(trace, 'role'), bandsOf(trace, 'term')]).toEqual([['follower candidate'], ['0 1']]);
+});
+
+it('a band changes no result of diff', async () => {
+  const [changed, unchanged] = await Promise.all(
+    ['changed', ''].map(
+      async (SWITCH) => (await record(['switched.cjs'], { node: process.execPath, cwd, env: { ...process.env, SWITCH } })).trace,
+    ),
+  );
+  expect([changed, unchanged].map((path) => bandsOf(loadTrace(path).trace, 'mode')[0])).toEqual(['idle busy', 'idle done']);
+  const resultOf = async (other: string): Promise<unknown> => {
+    const { code, stdout } = await run(process.execPath, [commandLine, 'diff', '--json', changed, other], { cwd });
+    return [code, /busy|done/.test(stdout)];
+  };
+  expect(await resultOf(unchanged)).toEqual([0, false]);
+});
+
+it('a band changes no result of --expect', async () => {
+  const starts = [0, 1].flatMap((id) => ['--start', `node ${join(cwd, 'greeting.cjs')} ${id}`]);
+  const codeOf = async (expected: string, SWITCH: string): Promise<unknown> => {
+    const args = ['explore', '--faults=all', '--no-timeline', '--runs=1', '--duration=1s', '--expect', expected, ...starts];
+    return (await run(process.execPath, [commandLine, ...args], { cwd: makeFolder(), env: { ...process.env, SWITCH } })).code;
+  };
+  for (const change of ['changed', ''])
+    expect([await codeOf('at most one greetings=9', change), await codeOf('at most one greetings=1', change)]).toEqual([0, 1]);
+});
+
+it('a cluster with a warning leads to its values too: those deep in a call, and the number that a node takes over', async () => {
+  const out = join(makeFolder(), 'run.ctrace');
+  const { stderr } = await run(process.execPath, [commandLine, 'run', '--out', out, 'calls.cjs'], { cwd });
+  expect(stderr).toContain('not-awaited');
+  expect(stderr).toMatch(/Values +trace-concurrency run --message-fields .?view.? --node-state .?lastView.? /);
+});
+
 it('the small numbers and the flags of messages are offered, with the band and the number that the nodes keep too', async () => {
   const offered = findLikelyValues((await recorded('peers.ts', 'variable', 'data')).trace);
   expect(offered.map(({ name }) => name)).toEqual(['count', 'isSure', 'x', 'count', 'isUp']);
@@ -101,6 +166,8 @@ it('workers are named by their ids, and the report leads to the numbers in their
 
 it.each([
   { lines: ['HOST=127.0.0.1 node named.cjs', 'HOST=127.0.0.2 node named.cjs'], names: /^named 127.0.0.1,named 127.0.0.2$/ },
+  { lines: ['PORT=4001 INDEX=0 node named.cjs', 'PORT=4002 INDEX=1 node named.cjs'], names: /^named 0,named 1$/ },
+  { lines: ['node named.cjs', 'node named.cjs 1', 'node named.cjs 2'], names: /^named,named 1,named 2$/ },
   { lines: ['node named.cjs 6000', 'node named.cjs 7000'], names: /^named :\d{5},named :\d{5}$/ },
 ])('a command has one name in the output and in the picture, and not that of its timeout: $lines', async ({ lines, names }) => {
   const out = join(makeFolder(), 'run.ctrace');
@@ -111,6 +178,13 @@ it.each([
   expect(inPicture.join()).toMatch(names);
   const inOutput = [...stdout.matchAll(/^(.*?) *\| listens$/gm)].map(([, name]) => name);
   expect(inOutput.sort()).toEqual(inPicture.toSorted());
+});
+
+it('a text in a variable can name a command in the output, but is not recorded', async () => {
+  const out = join(makeFolder(), 'run.ctrace');
+  const starts = ['A', 'B'].flatMap((end) => ['--start', `WHO=${planted}${end} node named.cjs`]);
+  expect((await run(process.execPath, [commandLine, 'run', '--out', out, ...starts], { cwd })).stdout).toContain(`named ${planted}A`);
+  expect(recordedBytesOf(out)).not.toContain(planted);
 });
 
 it('peers in one thread each have the band of their own object', async () => {

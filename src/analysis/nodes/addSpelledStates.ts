@@ -1,4 +1,4 @@
-// Adds the states that the source spells to the graph of nodes: those that several nodes have, and that change.
+// Adds the states that the source spells to the graph of nodes: those that change, and that nodes have which talk to each other.
 
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { entryOf } from '../../model/entryOf.ts';
@@ -16,6 +16,8 @@ import { spelledStateOf } from './parseState.ts';
 import { presumedPortsOf } from './presumedPorts.ts';
 
 type Change = Observation<'spelledState'>;
+/** By node: the other traced nodes with which it exchanges messages. */
+type Partners = ReadonlyMap<number, ReadonlySet<number>>;
 
 /** One object or variable that has a place, with its node. */
 interface Holder {
@@ -33,12 +35,12 @@ export function addSpelledStates(trace: Trace, draft: GraphDraft, nodeOf: Int32A
   const hasOwnStates = trace.threads.some(({ node }) => node?.annotations.some((each) => each.step === 'state' || each.id !== ''));
   if (all.length === 0 || hasOwnStates) return;
 
-  const peers = findPeers(draft);
+  const partners = findPartners(draft);
   const places = [...Map.groupBy(all, ({ owner, field }) => `${owner}.${field}`).values()]
     .filter((changes) => changes.every(({ step }) => step !== 'data'))
-    .map((changes) => findHolders(trace, changes, nodeOf, inner).filter(({ node }) => peers.has(node)))
+    .map((changes) => findHolders(trace, changes, nodeOf, inner).filter(({ node }) => partners.has(node)))
     .map((holders) => withoutLaunchers(trace, holders))
-    .filter(isBand)
+    .filter((holders) => isBand(holders) && haveTalked(holders, partners))
     .sort((a, b) => countNodes(b) - countNodes(a) || countTexts(b) - countTexts(a) || (fieldOf(a) < fieldOf(b) ? -1 : 1))
     .filter((place, at, sorted) => sorted.findIndex((other) => fieldOf(other) === fieldOf(place)) === at)
     .slice(0, maxPlaces);
@@ -53,7 +55,7 @@ const countTexts = (holders: readonly Holder[]): number =>
   new Set(holders.flatMap(({ changes }) => changes.flatMap(({ text }) => text || []))).size;
 
 function isBand(holders: readonly Holder[]): boolean {
-  return countNodes(holders) > 1 && holders.some(hasChanged) && countTexts(holders) > 1;
+  return holders.some(hasChanged) && countTexts(holders) > 1;
 }
 
 function hasChanged({ changes }: Holder): boolean {
@@ -66,16 +68,23 @@ function withoutLaunchers({ threads }: Trace, holders: readonly Holder[]): reado
   return holders.filter((holder) => !creators.has(holder.thread) || hasChanged(holder));
 }
 
-/** The nodes that exchange messages with other traced ones. The workers of an ordinary server don't. */
-function findPeers(draft: GraphDraft): ReadonlySet<number> {
+/** The copies of an ordinary server only answer their clients. */
+function haveTalked(holders: readonly Holder[], partners: Partners): boolean {
+  const nodes = new Set(holders.map(({ node }) => node));
+  return [...nodes].some((node) => [...partners.get(node)!].some((partner) => nodes.has(partner)));
+}
+
+function findPartners(draft: GraphDraft): Partners {
   const { from, to, name } = draft.messages;
   const isTraced = (node: number): boolean => draft.nodes[node]?.threads.length > 0;
-  const peers = new Set<number>();
+  const partners = new Map<number, Set<number>>();
   for (let message = 0; message < name.length; message++) {
     const [sender, receiver] = [from.at(message), to.at(message)];
-    if (sender !== receiver && isTraced(sender) && isTraced(receiver) && !draft.isAside(name.at(message))) peers.add(sender).add(receiver);
+    if (sender === receiver || !isTraced(sender) || !isTraced(receiver) || draft.isAside(name.at(message))) continue;
+    entryOf(partners, sender, () => new Set()).add(receiver);
+    entryOf(partners, receiver, () => new Set()).add(sender);
   }
-  return peers;
+  return partners;
 }
 
 /** In a thread with several peers, a holder belongs to the only port whose work has changed it. A node with several holders has none. */

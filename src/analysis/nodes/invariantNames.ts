@@ -6,7 +6,7 @@ import { isSimulated } from '../../model/stored/machine.ts';
 import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { aliasesOf, nodeName, numberedNamesOf, ownNodeName } from '../threadNames.ts';
+import { aliasesOf, nameAfterTraits, nodeName, numberedNamesOf, ownNodeName } from '../threadNames.ts';
 import { graphOf } from './graphOf.ts';
 import { type Lattice, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 
@@ -35,7 +35,7 @@ export function nameNodesFor(trace: Trace, lattice: Lattice, invariant: Invarian
   const shownOf = new Map([...numberOf].map(([shown, number]) => [number, shown]));
   const numbers = lattice.names.map((name) => numberOf.get(name)!);
   const ownNames = graphOf(trace).nodes.flatMap(({ threads }) =>
-    threads.slice(0, 1).map((first) => [first, ownNodeName(trace, first)] as const),
+    threads.slice(0, 1).flatMap((first) => [ownNodeName, nameAfterTraits].map((nameOf) => [first, nameOf(trace, first)] as const)),
   );
   const holderOf = new Map([...aliasesOf(trace), ...ownNames].map(([thread, alias]) => [alias, nodeName(trace, thread)]));
   for (const { name, label } of trace.threads.flatMap(({ node }) => node?.instances ?? [])) if (label) holderOf.set(name, label);

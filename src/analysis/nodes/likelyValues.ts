@@ -30,7 +30,7 @@ export function findLikelyValues(trace: Trace): readonly LikelyValue[] {
   const ofNodes = findValuesOfNodes(trace, numbers);
   // A number that the nodes also keep, as a term or a clock, says the most. An answer is often a flag.
   const kept = numbers.filter((name) => ofNodes.some((each) => isLike(each.name, name)));
-  const first = kept.length > 0 ? kept : numbers.slice(0, 1);
+  const first = kept.length > 0 ? kept : numbers.slice(0, maxLikely - 1);
   const ranked = trace.header.valueFields?.length ? [] : [...new Set([...first, ...flags.slice(0, 1), ...numbers, ...flags])];
   const likelyCount = kept.length + flags.length === 0 ? maxLikely : Math.min(maxLikely, first.length + Math.min(1, flags.length));
   const ofMessages = ranked

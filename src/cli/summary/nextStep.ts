@@ -61,14 +61,15 @@ export function findNextStep(trace: Trace, report: CheckReport, path: string, gi
   if (given === undefined || trace.header.hasVariables || report.uninstrumented) return undefined;
   if (report.profileOffer !== undefined && report.memoryGrowth === undefined)
     return { label: 'Profile', command: commandOf(['run', '--profile', ...given]) };
-  if (endsInPackage(trace, report)) return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
+  // An error or a leak needs an explanation. Otherwise, the diagram of a cluster comes first.
+  const hasFailed = report.memoryGrowth !== undefined || report.findings.some(({ severity }) => severity === 'error');
+  const shown = hasFailed ? [] : optionsFor(findLikelyValues(trace).filter(({ isLikely }) => isLikely));
+  if (shown.length === 0 && endsInPackage(trace, report)) return { label: 'Deeper', command: commandOf(['run', '--deep', ...given]) };
   const hasInstances = given.some((word) => word.startsWith('--instances'));
   if (!hasInstances && objectsSeemToExchange(trace))
     return { label: 'Nodes', command: commandOf(['run', '--instances', 'auto', ...given]) };
-  // A problem is explained by the values of variables, and a diagram by those of its messages and nodes.
-  const hasProblem = report.findings.some(({ severity }) => severity !== 'information');
-  const shown = hasProblem ? [] : optionsFor(findLikelyValues(trace).filter(({ isLikely }) => isLikely));
-  return { label: 'Values', command: commandOf(['run', ...(shown.length > 0 ? shown : ['--variables']), ...given]) };
+  if (shown.length > 0) return { label: 'Values', command: commandOf(['run', ...shown, ...given]) };
+  return { label: 'Variables', command: commandOf(['run', '--variables', ...given]) };
 }
 
 /** Whether the first problem is in a package, or at a call of one. Only `--deep` says what has allocated a growing heap. */

@@ -1,6 +1,7 @@
 // Names the commands of a cluster for their output, by the rules that name their processes in the trace.
 
-import { labelCopies, labelNodes, ordinalOf, portIn, subjectOf, type Traits, wordsOf } from '../../model/texts/copyNames.ts';
+import { outlineCommand } from '../../model/texts/commandOutline.ts';
+import { isRound, labelCopies, labelNodes, ordinalOf, portIn, subjectOf, type Traits, wordsOf } from '../../model/texts/copyNames.ts';
 import { maskText } from '../../model/texts/secrets.ts';
 import { type ResolvedCommand, resolveScript } from './resolveScript.ts';
 
@@ -11,8 +12,30 @@ const ofOthers = /peer|join|seed|next|leader|primary|master|connect|remote|targe
 export function nameCommands(lines: readonly string[], cwd?: string): readonly string[] {
   return nameCopies(
     lines.map((line) => (cwd === undefined ? asWritten(line) : resolveScript(line, cwd))),
-    (copies) => labelNodes(copies.map(traitsOf), copies.map(presumePort)),
+    (copies) => {
+      const labels = labelNodes(copies.map(traitsOf), copies.map(presumePort));
+      // A schedule has the names without `cwd`, so those stay as they are.
+      return labels && cwd !== undefined ? withoutFile(labels) : labels;
+    },
   );
+}
+
+/** `n1` for `n1/index.ts`. */
+function withoutFile(labels: readonly string[]): readonly string[] {
+  const folders = labels.map((label) => label.replace(/\/[^/]+\.[cm]?[jt]sx?$/, ''));
+  return new Set(folders).size === labels.length ? folders : labels;
+}
+
+/**
+ * For the contract of each command: its name, so that the trace can keep it. Its label must be an id, or a text that the trace has
+ * in its command anyway. For a position or a round number, the run may find a better label.
+ */
+export function recordedNamesOf(lines: readonly string[], cwd: string): readonly { readonly commandName?: string }[] {
+  return nameCommands(lines, cwd).map((name, at) => {
+    const label = name.split(' ')[1] ?? '';
+    const isPublic = /^(?:\d{1,3}|[A-Za-z])$/.test(label) || outlineCommand(['--start', lines[at]!])[1]!.includes(label);
+    return isPublic && !isRound(label) ? { commandName: name } : {};
+  });
 }
 
 /** The names after the shortest value that differs, whatever it means. Invariants can also use these. */

@@ -81,6 +81,8 @@ export async function startCluster(
   [file, args, own]: CommandLine,
 ): Promise<RunningProgram> {
   const { RunningCluster } = await import('../cluster/runCluster.ts');
+  const { recordedNamesOf } = await import('../cluster/nameCommands.ts');
+  const names = recordedNamesOf(cluster.starts, request.cwd);
   const [, , environment] = commandLine({ ...request, kind: 'command' });
   const traced = (words: readonly string[], base: NodeJS.ProcessEnv, more: Partial<LaunchContract>): NodeJS.ProcessEnv =>
     refusesPreload(words, contract.nodeOptions) ? base : programEnvironment(base, { ...contract, ...more });
@@ -94,7 +96,8 @@ export async function startCluster(
   const running = new RunningCluster(cluster, {
     folder: contract.folder,
     cwd: request.cwd,
-    environmentOf: (start, restarts) => traced(wordsOf(cluster.starts[start]!), environment, { start, ...(restarts > 0 && { restarts }) }),
+    environmentOf: (start, restarts) =>
+      traced(wordsOf(cluster.starts[start]!), environment, { start, ...names[start], ...(restarts > 0 && { restarts }) }),
     startClient: cluster.client.length === 0 ? null : startClient,
     output: request.onOutput ? { print: request.onOutput, backlog: () => null } : ownOutput(),
   });

@@ -89,6 +89,8 @@ export interface LaunchContract extends ChosenFields {
   readonly scheduler?: string;
   /** In a cluster: the position of the command that has started this process. */
   readonly start?: number;
+  /** The name of that command in the output, such as `server 2`. Absent if the trace may not have it. */
+  readonly commandName?: string;
   /** How often that command has been restarted. Absent for 0. */
   readonly restarts?: number;
   /** Set if the user's own Node.js is too old, and so strips no types. */

@@ -6,6 +6,9 @@ export type Traits = Readonly<Record<string, string>>;
 /** Starts the key of a port that a command of a cluster has got in a variable. */
 export const givenPortKey = 'given ';
 
+/** The key of the name that a command of a cluster has in the output. */
+export const givenNameKey: string = `${givenPortKey}name`;
+
 /** Starts the key of an id in the `workerData` of a worker. */
 export const workerDataKey = 'data ';
 

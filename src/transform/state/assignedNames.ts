@@ -9,7 +9,7 @@ export interface AssignedNames {
   readonly all: ReadonlySet<string>;
   /** Those that may get a text or a constant, the objects that have them, and those that get an object literal with one. */
   readonly maybeSpelled: ReadonlySet<string>;
-  /** Of `this` and of the variables of the file: the flags that a function sets, and the numbers that it counts up. */
+  /** Of `this` and of the variables of the file: the flags that a function sets, and the numbers that it counts up or takes from another object. */
   readonly flags: readonly string[];
   readonly counters: readonly string[];
 }
@@ -29,6 +29,7 @@ export function findAssignedNames({ tree, source }: Walk): AssignedNames {
     is(node, 'ObjectExpression') && node.properties.some((each) => is(each, 'ObjectProperty') && looksSpelled(each.value));
 
   const [all, maybeSpelled, flags, counters] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()];
+  const [numbers, taken] = [new Set<string>(), new Set<string>()];
   for (const { node, owner } of tree.all('AssignmentExpression', 'UpdateExpression')) {
     const target = targetOf(is(node, 'UpdateExpression') ? node.argument : node.left);
     if (target === undefined) continue;
@@ -38,14 +39,18 @@ export function findAssignedNames({ tree, source }: Walk): AssignedNames {
     all.add(name);
     if (isKept && value?.type === 'BooleanLiteral') flags.add(name);
     if (isKept && countsUp(node)) counters.add(name);
+    if (target.root === 'this' && is(value, 'NumericLiteral')) numbers.add(name);
+    if (owner !== undefined && target.keys.length > 0 && is(value, 'MemberExpression')) taken.add(name);
     if (value !== undefined && hasSpelledField(value)) maybeSpelled.add(name);
     if (value !== undefined && looksSpelled(value)) maybeSpelled.add(name).add(lastName({ ...target, keys: target.keys.slice(0, -1) }));
   }
   for (const { node } of tree.all('VariableDeclarator', 'ClassProperty', 'ClassPrivateProperty')) {
     const [key, value] = is(node, 'VariableDeclarator') ? [node.id, node.init] : [node.key, node.value];
     const name = keyOf(key).replace('#', '');
+    if (!is(node, 'VariableDeclarator') && is(value, 'NumericLiteral')) numbers.add(name);
     if (value && all.has(name) && (looksSpelled(value) || hasSpelledField(unwrap(value)))) maybeSpelled.add(name);
   }
+  for (const name of taken) if (numbers.has(name)) counters.add(name);
   return { all, maybeSpelled, flags: [...flags], counters: [...counters] };
 }
 

@@ -57,7 +57,9 @@ function planField(field: string, position: number, writes: readonly Write[], wa
     const planObject = (claim: StateClaim): void => plan(write, value!, '"result","field"', claim, lastName(write));
     const isStarted = started.some((other) => other === write || (!isDeclaration && isSameTarget(other, write)));
     const isHolder = assigned.some((other) => isSameTarget(other, { ...write, keys: [...keys, name] }));
-    if (isHolder && (isStarted || hasNameOfState(write, owner))) planObject(isDeclaration && scope !== program ? 'holder' : 'newHolder');
+    const isOfInstance = write.root === 'this' && isInConstructor(write);
+    if (isHolder && (isStarted || isOfInstance || hasNameOfState(write, owner)))
+      planObject(isDeclaration && scope !== program ? 'holder' : 'newHolder');
     else if (replaced.some((other) => isSameTarget(other, write))) planObject(isDeclaration ? 'whole' : 'nextWhole');
     else if (!isAssigned) {
       const mayBeCopy = hasTemplate || templatesOf(write).length > 0;

@@ -5,7 +5,7 @@ import { isMainThread, MessagePort, workerData } from 'node:worker_threads';
 import type { ChosenFields } from '../../../model/contract/chosenFields.ts';
 import type { LaunchContract } from '../../../model/contract/launch.ts';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
-import { givenPortKey, maxTraitLength, workerDataKey } from '../../../model/texts/copyNames.ts';
+import { givenNameKey, givenPortKey, maxTraitLength, workerDataKey } from '../../../model/texts/copyNames.ts';
 import { isSecret, maskCommand, maskText } from '../../../model/texts/secrets.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -41,6 +41,7 @@ function followTraits(recorder: Recorder, contract: LaunchContract): Traits | un
   };
   record('start', start?.toString());
   record('restarts', restarts?.toString());
+  if (recordsNames) record(givenNameKey, contract.commandName, maxEntryLength);
   const { argv, env } = process;
   for (const name of recordsNames && start !== undefined ? Object.keys(env) : [])
     if (portVariable.test(`${name}=${env[name]}`) && !isSecret(name)) record(givenPortKey + name, env[name]);

@@ -1,8 +1,9 @@
 // Finds the name in the first bytes of a message in JSON, or of a packet of Socket.IO.
 
 import { maxNameLength, type NodeState } from '../../../../model/trace/nodes.ts';
+import { type Field, noRank } from './fields.ts';
 import { type MessageNames, places, textsOfList } from './messageNames.ts';
-import type { KnownNames } from './nameTexts.ts';
+import { type KnownNames, keywordOf } from './nameTexts.ts';
 
 const quote = 0x22;
 const backslash = 0x5c;
@@ -26,12 +27,43 @@ export function endsJson(byte: number): boolean {
   return byte === closeBrace || byte === closeBracket;
 }
 
-/** `length`: of the part of `head` that is known. `start`: of the JSON. Empty if there is no name. */
-export function nameInJson(head: Uint8Array, start: number, length: number, names: MessageNames): string {
+/** `length`: of the part of `head` that is known. `start`: of the JSON. `limit`: of what may be searched for values to offer. Empty if there is no name. */
+export function nameInJson(head: Uint8Array, start: number, length: number, names: MessageNames, limit: number = length): string {
   if (start >= length || !startsJson(head[start]!)) return '';
-  if (head[start] === openBrace) return names.chosen(offerFields(head, start, length, names));
+  if (head[start] === openBrace) {
+    const name = names.chosen(offerFields(head, start, length, names));
+    if (names.isFirstNamed(name)) offerInnerData(head, start, limit, names);
+    return name;
+  }
   const first = isList(head, start, length) ? '' : quotedAt(head, start + 1, length);
   return names.chosen(nameOfCall(first, names.firstElements, 0, head, start, length, names));
+}
+
+/**
+ * The word that is all that a reply says, as in `{"vote":"Yes"}`. One in capitals may have numbers and flags beside it.
+ * Empty for any other object, which is data.
+ */
+export function answerInJson(head: Uint8Array, start: number, length: number, names: MessageNames): string {
+  let field: Field | undefined;
+  let text = '';
+  let fieldCount = 0;
+  let at = start + 1;
+  for (let keyStart = 0, keyEnd = 0; at < length && head[at] !== closeBrace; at++) {
+    if (startsJson(head[at]!)) return '';
+    if (head[at] !== quote) continue;
+    const from = at + 1;
+    at = endOfText(head, from, length);
+    if (head[skipSpaces(head, at + 1, length)] === colon) {
+      keyStart = from;
+      keyEnd = at;
+      fieldCount++;
+    } else if (field === undefined) {
+      field = names.fields.at(head, keyStart, keyEnd);
+      text = textOf(head, from, at);
+    } else return '';
+  }
+  if (at >= length || !field?.isPlain || field.rank !== noRank) return '';
+  return (fieldCount === 1 || keywordOf(text) === text) && names.isWord(field.key, text) ? text : '';
 }
 
 /** `first` if it can be a name. The fields of its arguments, as in `["vote",{…}]`, are read once, unless they are needed. */
@@ -76,6 +108,20 @@ function offerFields(head: Uint8Array, start: number, length: number, names: Mes
       break;
   }
   return isRpc ? answer : '';
+}
+
+/** At any depth, as `view` is in `{"params":{"signature":"…","data":{"view":1}}}`. */
+function offerInnerData(head: Uint8Array, start: number, length: number, names: MessageNames): void {
+  for (let at = start + 1; at < length; at++) {
+    if (head[at] !== quote) continue;
+    const keyStart = at + 1;
+    at = endOfText(head, keyStart, length);
+    const next = skipSpaces(head, at + 1, length);
+    if (next >= length || head[next] !== colon) continue;
+    const value = skipSpaces(head, next + 1, length);
+    if (head[value] !== quote && !startsJson(head[value]!))
+      names.offerData(names.fields.at(head, keyStart, at), scalarAt(head, value, length));
+  }
 }
 
 function isList(head: Uint8Array, start: number, length: number): boolean {

@@ -5,6 +5,7 @@ import type { RecordedOrigin } from '../../../../model/kinds/nameOrigins.ts';
 import { maskUrls } from '../../../../model/texts/secrets.ts';
 import { maxNameLength, maxSeenFields, type NodeState } from '../../../../model/trace/nodes.ts';
 import { Budget } from '../../../base/budget.ts';
+import { createObject } from '../../../base/intrinsics.ts';
 import { refuse } from '../../../base/refusals.ts';
 import type { Recorder } from '../../../recording/recorder.ts';
 import { type Field, Fields, noRank } from './fields.ts';
@@ -51,6 +52,8 @@ export class MessageNames {
   readonly #recorder: NameRecorder;
   readonly #topics = new KnownNames(null);
   readonly #words = new KnownNames(null);
+  /** The names of which one message has been searched for likely values. */
+  readonly #searched: Record<string, true> = createObject(null);
   readonly spelling: Spelling;
   readonly #valueFields: readonly string[];
   /** Reading an HTTP body takes about 3 µs, and most servers have only bodies without names. */
@@ -102,7 +105,12 @@ export class MessageNames {
 
   /** Whether {@link offer} needs the value. */
   reads(field: Field, place: number): boolean {
-    return field.isRead || field.isNew || (this.body !== undefined && place === places.top && this.word === '');
+    return field.isRead || field.isNew || this.#mayBeCase(place);
+  }
+
+  /** Whether the value of a field may tell the requests of one route apart. */
+  #mayBeCase(place: number): boolean {
+    return this.body !== undefined && this.body !== 'answer' && place === places.top && this.word === '';
   }
 
   /**
@@ -115,6 +123,18 @@ export class MessageNames {
     if (!isIdentifier(text, 0) || (this.body !== 'answer' && !isKeyword)) return false;
     const isCompared = (): boolean => spelling.userCompares?.(text) === true || (key !== '' && spelling.userCompares?.(key) === true);
     return ((this.body === 'answer' && isKeyword) || isCompared()) && spelling.userSpells(text) && this.#words.add(text);
+  }
+
+  /** True once for each name. */
+  isFirstNamed(name: string): boolean {
+    if (name === '' || this.#searched[name] || !this.#recorder.hasFullDetail) return false;
+    this.#searched[name] = true;
+    return true;
+  }
+
+  /** Only for the list of likely values. The value is not recorded. */
+  offerData(field: Field, value: unknown): void {
+    if (field.mayBeOffered && value !== undefined && this.spelling.userSpells(field.key)) this.#recordData(field, value);
   }
 
   /** Offers a number of a text message, whose field the tracer has named. */
@@ -138,7 +158,7 @@ export class MessageNames {
       }
     }
     if (typeof value !== 'string') return false;
-    const mayBeWord = this.body !== undefined && this.word === '' && place === places.top && field.rank === noRank && field.isPlain;
+    const mayBeWord = this.#mayBeCase(place) && field.rank === noRank && field.isPlain;
     if (mayBeWord && this.isWord(field.key, value)) this.word = value;
     const isKnown = field.names.has(value);
     const own = field.isEnvelope && field.rank === noRank && value === keywordOf(value) ? weakRank : field.rank;

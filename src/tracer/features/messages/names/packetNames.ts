@@ -3,7 +3,7 @@
 import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { layerOfRequest, nameInEngineIo } from './engineIoNames.ts';
 import { announcesForm, nameInForm } from './formNames.ts';
-import { nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
+import { answerInJson, nameInJson, nameInSocketIo, startsJson, textOf } from './jsonNames.ts';
 import type { MessageNames } from './messageNames.ts';
 import { keywordOf } from './nameTexts.ts';
 import { offerNumbers } from './textNumbers.ts';
@@ -102,7 +102,11 @@ export function nameInHttp(data: unknown, step: number, names: MessageNames): st
   // A response starts with `HTTP/1.1 2` if it has succeeded. Any other one is named by its status.
   const isResponse = head[0] === 0x48 && head[1] === 0x54;
   if (names.readsForms && (!isResponse || head[9] === 0x32)) names.body = isResponse ? 'answer' : 'request';
-  if (head[start] === 0x7b || isCall(head, start, end)) return nameInJson(head, start, end, names) || names.word;
+  if (head[start] === 0x7b || isCall(head, start, end)) {
+    const name = nameInJson(head, start, end, names, length);
+    if (name === '' && names.body === 'answer') names.word = answerInJson(head, start, end, names);
+    return name || names.word;
+  }
   const text = isResponse && names.body ? bareTextOf(head, start, end) : '';
   if (text !== '' && names.isWord('', text)) names.word = text;
   return names.word;
