@@ -18,6 +18,7 @@ import { type DuplicationContract, refusalsFileName } from '../model/schedule/tr
 import { isInPackage } from '../model/userCode.ts';
 import { watchTool, withoutCaches } from './children/watchTool.ts';
 import { Clocks } from './clocks.ts';
+import { shareCompiledCode } from './compileCache.ts';
 import { startDuplicating } from './duplicates/startDuplicating.ts';
 import { guardNetwork } from './guard/guardNetwork.ts';
 import { type Internals, loadInternals } from './internals.ts';
@@ -46,6 +47,7 @@ function joinRun(folder: string): void {
   if (contract.duplication !== undefined) confine(folder, contract.duplication);
   if (onlyStartsTests()) return;
   const internals = loadInternalsOrExit(folder);
+  if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
   const run = { folder, contract, inheritance, internals, project: new Project(contract.root) };
   if (contract.duplication === undefined) prepareScheduling(run);

@@ -130,6 +130,8 @@ export class ScheduledCommand {
     const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own } };
     this.#hasRun = true;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
+    // The tracer has a cache of its own.
+    const sharesCode = trace === undefined && debuggedThread === null;
     let output = '';
     const streams = { stdout: '', stderr: '' };
     const onOutput: OutputListener = (text, stream) => {
@@ -143,6 +145,7 @@ export class ScheduledCommand {
         {
           root,
           scheduler: this.#request.scheduler,
+          compileCache: sharesCode ? join(this.#slots.folder, 'compiled') : undefined,
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,

@@ -51,6 +51,8 @@ export interface SchedulerContract {
   readonly debuggedRoot?: string | undefined;
   /** If it is set, the threads log their writes to real files. */
   readonly folders?: WritableFolders;
+  /** The folder in which the runs of a search share their compiled code. */
+  readonly compileCache?: string | undefined;
   readonly plan: Plan;
   /** If it is set, nothing is scheduled, and servers get copies of their requests. Only `explore --duplicate` sets it. */
   readonly duplication?: DuplicationContract | undefined;
