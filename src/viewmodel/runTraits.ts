@@ -3,6 +3,7 @@
 import { hasSerialWrites } from '../analysis/databases/races/serialWrites.ts';
 import { openingOf } from '../analysis/declared.ts';
 import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
+import { doPeersOutnumberClients } from '../analysis/nodes/peerRequests.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
@@ -12,7 +13,8 @@ type Traits = Pick<Overview, 'hasActivities' | 'opensInMessages' | 'hasSerialWri
 
 /** O(spans + messages + commands). A program that has declared its view gets that one. */
 export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
-  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || hasRequestsFromOutside(trace));
+  const servesClients = hasRequestsFromOutside(trace) && !doPeersOutnumberClients(trace);
+  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || servesClients);
   const hasRequests = countActivities(trace.spans).request > 0;
   return {
     ...(hasActivities && { hasActivities }),

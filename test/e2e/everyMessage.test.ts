@@ -12,7 +12,9 @@ import { byEffort } from '../support/thorough.ts';
 import { record, recordSource } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
-const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
+/** The main thread kills the process upon a message of `postMessageToThread`, before that call has returned. */
+const seedsOfEarlyKills = [88, 91];
+const seeds = [...new Set([...Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at), ...seedsOfEarlyKills])];
 
 it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', async (each) => {
   const [folder, pairs] = [realpathSync(makeFolder()), generatePairs(each)];

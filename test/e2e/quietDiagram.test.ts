@@ -1,5 +1,6 @@
 // What the Messages view says where it draws no arrow: of empty replies, of a silence, and of an addon with sockets.
 
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -73,6 +74,8 @@ describe('a ring that has dropped its token', () => {
 });
 
 describe.runIf(process.platform === 'linux')('a copy of the native addon', () => {
+  let lastFile: string;
+
   /** The addon of the tracer, which is loaded and never called. */
   async function recordWith(change: (binary: string) => string): Promise<Trace> {
     const addon = join(makeFolder(), 'queue.node');
@@ -83,7 +86,8 @@ describe.runIf(process.platform === 'linux')('a copy of the native addon', () =>
         process.dlopen({ exports: {} }, ${JSON.stringify(addon)});
         new Worker(__filename).on('message', () => {}).postMessage({ type: 'hello' });
       }`;
-    return loadTrace((await recordSource('app.cjs', source, ['--level=full'])).trace).trace;
+    lastFile = (await recordSource('app.cjs', source, ['--level=full'])).trace;
+    return loadTrace(lastFile).trace;
   }
 
   async function verdictsOf(trace: Trace) {
@@ -109,6 +113,8 @@ describe.runIf(process.platform === 'linux')('a copy of the native addon', () =>
       order: [false, true],
       pair: 'No order is known',
     });
+    const info = execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), 'info', lastFile], { encoding: 'utf8' });
+    expect(info).toContain('Messages may be missing: the addon queue.node');
   });
 
   it('without sockets changes nothing', async () => {

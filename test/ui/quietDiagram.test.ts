@@ -23,7 +23,7 @@ async function openMessagesOf(program: string) {
 
 it('a button counts the empty replies, shows them, and hides them again', async () => {
   const page = await openMessagesOf('emptyReplies');
-  const button = page.getByRole('button', { name: 'Empty replies (10)' });
+  const button = page.getByRole('button', { name: 'Acknowledgements (10)' });
   const shownCount = async (): Promise<number> => Number(/\d+/.exec(await page.getByRole('tab', { name: 'Messages' }).innerText()));
   await button.waitFor();
   const atFirst = await shownCount();

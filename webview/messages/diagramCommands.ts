@@ -105,7 +105,7 @@ export function createDiagramTools(
   return { bar, actions, reveal, stopPlaying: player.stop };
 }
 
-/** It is there only if the run has empty acknowledgements, and says how many. */
+/** It is there only if the run has acknowledgements, and says how many. */
 function createAcknowledgementButton(control: DiagramControl): HTMLElement {
   const namesNow = () => control.store.get().diagram?.names.filter(({ isAcknowledgement }) => isAcknowledgement) ?? [];
   const isPressed = (): boolean => namesNow().every(({ isHidden }) => !isHidden);
@@ -114,13 +114,13 @@ function createAcknowledgementButton(control: DiagramControl): HTMLElement {
     const others = control.store.get().options.toggled.filter((key) => !keys.includes(key));
     void control.reload({ toggled: isPressed() ? others : [...others, ...keys] });
   };
-  const own = button({ class: 'outlined', hidden: true, title: t('Show or hide the replies that have no content') }, toggle);
+  const own = button({ class: 'outlined', hidden: true, title: t('Show or hide the replies that only acknowledge a request') }, toggle);
   control.store.subscribe(({ diagram }, before) => {
     if (diagram === before.diagram) return;
     const count = namesNow().reduce((sum, each) => sum + each.count, 0);
     own.hidden = count === 0;
     own.ariaPressed = String(isPressed());
-    own.textContent = t('Empty replies ({0})', formatCount(count));
+    own.textContent = t('Acknowledgements ({0})', formatCount(count));
   });
   return own;
 }

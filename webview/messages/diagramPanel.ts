@@ -82,7 +82,9 @@ function runSections(
       element('p', { class: 'dim' }, t('Nodes that are only data, which plain functions take and return, need annotations.')),
     ];
   const count = countShownMessages(names);
-  const summary = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.length, 'node', 'nodes'));
+  const lost = names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.lost), 0);
+  const lead = t('{0} among {1}', translateCount(count, 'message', 'messages'), translateCount(nodes.length, 'node', 'nodes'));
+  const summary = lost === 0 ? lead : t('{0}, {1} not delivered', lead, formatCount(lost));
   const findings = story?.findings.filter(({ rule }) => rule !== 'invariant-violated') ?? [];
   const others = story && { ...story, findings, findingCount: story.findingCount - (story.findings.length - findings.length) };
   return [

@@ -14,10 +14,17 @@ export function rangeOfWhole({ axis, toX, hasFolds }: Diagram, span: number): Ex
 
 /** A small run as a whole. Otherwise a violation or failure with what led to it, or the first news with what followed. */
 export function openingRange(diagram: Diagram, span: number): Extent {
-  const { violations, startX, fromX } = diagram;
+  const { violations } = diagram;
   const violation = violations.find(({ isOnlyPossible }) => !isOnlyPossible) ?? violations.at(0);
-  const part = violation === undefined ? rangeAround(startX, span, startX === fromX ? 0 : 0.22) : rangeAround(violation.x, span, 0.75);
+  const part = violation === undefined ? rangeOfNews(diagram, span) : rangeAround(violation.x, span, 0.75);
   return rangeOfWhole(diagram, span) ?? part;
+}
+
+/** The columns shrink if that brings the outcome of a fault into view, with room for its label. */
+function rangeOfNews({ startX, outcomeX = startX, fromX }: Diagram, span: number): Extent {
+  const needed = (outcomeX - startX) / 0.65;
+  if (needed > span && needed <= span * scales.narrower) return rangeAround(startX, needed, 0.15);
+  return rangeAround(startX, span, startX === fromX ? 0 : 0.22);
 }
 
 export function rangeAround(x: number, span: number, fraction: number): Extent {

@@ -28,7 +28,9 @@ import { addSpelledStates } from './addSpelledStates.ts';
 import { GraphDraft } from './graphDraft.ts';
 import { createPeers, isLost } from './missingEnds.ts';
 import { createNames } from './nameMessages.ts';
-import { fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
+import { acceptDetail, fateCode, type NodeGraph, pointCode } from './nodeGraph.ts';
+
+const ofConnections: ReadonlySet<number> = new Set([transportCode.tcp, transportCode.unix]);
 
 /** O(events + points log points), once per trace. */
 export const graphOf: (trace: Trace) => NodeGraph = oncePerTrace((trace) => buildGraph(trace, false));
@@ -182,7 +184,7 @@ function addEndingCalls(trace: Trace, draft: GraphDraft, nodeOf: Int32Array): Re
  */
 function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares: readonly boolean[]): readonly EventIndex[] {
   const { into, from, fromThread } = findCrossThreadEdges(trace);
-  const { kind, timeNs } = trace.events;
+  const { kind, detail, timeNs } = trace.events;
   const joins: EventIndex[] = [];
   for (const [edge, event] of into.entries()) {
     const [source, target] = [fromThread[edge], threadOfEvent(trace, event)];
@@ -191,6 +193,9 @@ function addLinks(trace: Trace, draft: GraphDraft, nodeOf: Int32Array, declares:
     else if (kind[event] === eventCode.start) {
       const spawn = draft.addPoint(nodeOf[source], pointCode.spawn, from[edge], timeNs.at(from[edge]), nodeOf[target]);
       draft.addPoint(nodeOf[target], pointCode.start, event, timeNs.at(event), -1, spawn);
+    } else if (kind[event] === eventCode.wake && kind[from[edge]] === eventCode.create && ofConnections.has(detail[event])) {
+      const connect = draft.addPoint(nodeOf[source], pointCode.link, from[edge], timeNs.at(from[edge]));
+      draft.addPoint(nodeOf[target], pointCode.link, event, timeNs.at(event), acceptDetail, connect);
     } else if (kind[event] !== eventCode.receive || declares[source] || declares[target])
       draft.addLink(nodeOf[source], from[edge], timeNs.at(from[edge]), nodeOf[target], event, timeNs.at(event));
   }

@@ -13,7 +13,9 @@ import { requestNameIn } from '../../model/wire/responses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { threadFile } from '../threadNames.ts';
 import type { GraphDraft } from './graphDraft.ts';
+import { nameOfUnanswered } from './servedRequests.ts';
 import { findServiceMessages } from './serviceMessages.ts';
+import { findToolMessages } from './toolMessages.ts';
 
 /** Those of Node.js itself. */
 export const internalTransports: ReadonlySet<number> = new Set([
@@ -32,12 +34,14 @@ const isHttp = (transport: number): boolean => transport === transportCode.http 
 export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex) => number {
   const { messages, strings } = trace;
   const [isBackground, upgrades] = [findBackground(trace), findUpgrades(trace)];
-  const bodies = findFirstBodies(trace);
+  const [bodies, isOfTool] = [findFirstBodies(trace), findToolMessages(trace)];
   const { commands, isWithBroker } = findServiceMessages(trace);
   const known = new Map<number, number>();
   return (row) => {
     const [name, transport, status] = [messages.name[row], messages.transport[row], messages.status[row]];
-    if (isOfLoader(trace, row)) return draft.asideOf('loader');
+    if (isOfLoader(trace, row) || isOfTool(row)) return draft.asideOf('loader');
+    const unanswered = nameOfUnanswered(trace, row);
+    if (unanswered !== '') return draft.nameOf(shortHttpName(unanswered), false);
     if (transport === transportCode.atomics && isUserSource(trace, trace.events.source[messages.send[row]] ?? 0))
       return draft.nameOf('Atomics.notify', false);
     if (internalTransports.has(transport) || (!hasOwnName(trace, row) && isBackground(row))) return draft.asideOf('background');
@@ -46,8 +50,9 @@ export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex
       const isReply = messages.send[row] < 0;
       return draft.nameOf(`${commands.get(row)}${isReply ? ' reply' : ''}`, isReply, isWithBroker(row));
     }
-    if (name === 0 && isWithBroker(row) && !isRefusal(trace, row)) return draft.asideOf('background');
-    if (name === 0) return isRefusal(trace, row) ? draft.nameOf('connect', false) : 0;
+    // The function that has tried to connect is no name of a message, because nothing was sent.
+    if (!hasOwnName(trace, row) && isRefusal(trace, row)) return draft.nameOf('connect', false);
+    if (name === 0) return isWithBroker(row) ? draft.asideOf('background') : 0;
     // A handshake that does not arrive shows that a node is down.
     if (nameOrigins[messages.origin[row]] === 'handshake' && unmatchedReasons[messages.reason[row]] !== 'closed')
       return draft.asideOf('handshake');

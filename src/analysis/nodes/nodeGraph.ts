@@ -27,6 +27,8 @@ export const pointCode = {
   /** An end of any other edge that is no message, such as the creation of an instance. */
   link: 13,
 } as const;
+/** The detail of the link at which a server accepts a connection. Its cause is the call of `connect`. */
+export const acceptDetail = 1;
 export type PointKind = keyof typeof pointCode;
 export const pointKinds = Object.keys(pointCode) as readonly PointKind[];
 
@@ -132,7 +134,7 @@ export interface NodeGraph {
   /** Each is a list of groups of nodes. Empty when all can reach each other again. */
   readonly partitions: readonly (readonly (readonly number[])[])[];
   readonly hasOwnTime: boolean;
-  /** The indexes of the names whose messages are empty, and only acknowledge their requests. */
+  /** The indexes of the names whose messages only acknowledge their requests. */
   readonly acknowledgements?: readonly number[];
   /** Whether an addon may have sent messages that have no records. */
   readonly hasUnseenSockets?: boolean;

@@ -8,7 +8,7 @@ import { levelInJson } from '../../model/deprecatedNames.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
-import { missingTexts } from '../../report/missing.ts';
+import { describeAddons, missingTexts } from '../../report/missing.ts';
 import { holdsValuesText } from '../../report/valueTexts.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
@@ -31,7 +31,7 @@ function info(parsed: ParsedOptions): void {
   const summary = trace === undefined ? summarize(totals) : summarizeTrace(trace, totals);
   const text = parsed.flags.has('json')
     ? summaryJson({ format, ...infoFields(path, totals, summary) })
-    : infoLines(format, totals, summary).join('\n');
+    : infoLines(format, totals, summary, trace === undefined ? [] : describeAddons(trace)).join('\n');
   process.stdout.write(`${text}\n`);
 }
 
@@ -82,7 +82,7 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
   };
 }
 
-function infoLines(format: number, totals: RunTotals, summary: Summary): readonly string[] {
+function infoLines(format: number, totals: RunTotals, summary: Summary, addonTexts: readonly string[]): readonly string[] {
   const { header } = totals;
   const style = styleFor(process.stdout);
   return [
@@ -93,7 +93,7 @@ function infoLines(format: number, totals: RunTotals, summary: Summary): readonl
     ...(header.hasVariables ? [holdsValuesText] : []),
     ...unmeasuredTexts(totals).map(printable),
     ...summaryLines(summary, style),
-    ...missingSection(missingTexts(totals), style),
+    ...missingSection([...missingTexts(totals), ...addonTexts], style),
   ];
 }
 

@@ -92,6 +92,9 @@ export function arrange(
       cutX: chosen.nodes.map((node) => placed.x[cut[node]] ?? placed.fromX),
     };
   });
+  const startX =
+    placed.x[openingPoint(graph, chosen.shown)] ?? placed.x[faults[0]] ?? change?.fromX ?? placed.x[chosen.afterStartUp] ?? placed.fromX;
+  const outcome = startX === placed.x[faults[0]] ? highlights.find(({ fromX }) => fromX > startX) : undefined;
   const diagram: Diagram = {
     axis: options.axis,
     nodes,
@@ -100,8 +103,8 @@ export function arrange(
     names,
     fromX: placed.fromX,
     toX: placed.toX,
-    startX:
-      placed.x[openingPoint(graph, chosen.shown)] ?? placed.x[faults[0]] ?? change?.fromX ?? placed.x[chosen.afterStartUp] ?? placed.fromX,
+    startX,
+    ...(outcome && { outcomeX: outcome.fromX }),
     content: contentOf(chosen, placed),
     fromNs,
     toNs,

@@ -17,7 +17,7 @@ const asideTexts: Readonly<Record<Aside, string>> = {
   loader: translatable('messages of the loader'),
 };
 
-/** What is no step of an algorithm is hidden at first, unless there is nothing else. The messages of a loader and empty acknowledgements always are. O(messages). */
+/** What is no step of an algorithm is hidden at first, unless there is nothing else. The messages of a loader and acknowledgements always are. O(messages). */
 export function chooseNames({ messages, names, acknowledgements = [] }: NodeGraph, toggled: readonly string[]): readonly DiagramName[] {
   const [counts, lost] = [names.map(() => 0), names.map(() => 0)];
   for (let message = 0; message < messages.count; message++) {

@@ -71,6 +71,8 @@ export interface Diagram extends Extent {
   readonly names: readonly DiagramName[];
   /** Of the mark that the program has chosen, else of the first fault, else of the first change of the leader, else of the first thing after the start-up that is not routine. */
   readonly startX: number;
+  /** Where the next highlight starts, such as the new leader after a crash. */
+  readonly outcomeX?: number;
   /** From the first to the last thing that is drawn. */
   readonly content: Extent;
   readonly fromNs: Nanoseconds;
@@ -150,10 +152,10 @@ export interface Dot {
 
 /**
  * An arrow that is no message. `start`, `end`: of a thread. `indirect`: an order between two events that comes from something that is not
- * shown, and that no other arrows give.
+ * shown, and that no other arrows give. `connect`: such an order from the opening of a connection to its acceptance.
  */
 export interface Link extends Extent {
-  readonly kind: 'start' | 'end' | 'indirect';
+  readonly kind: 'start' | 'end' | 'indirect' | 'connect';
   readonly fromRow: number;
   readonly toRow: number;
   /** Points. */

@@ -28,9 +28,10 @@ export function linkShapes(link: Link, frame: Frame, order: Order | null, route:
   const { kind, fromX, toX, fromRow, toRow, cause, effect } = link;
   const points = route([pixelOf(frame, fromX), middleOf(frame, fromRow), pixelOf(frame, toX), middleOf(frame, toRow)], link);
   const width = cause === order?.point || effect === order?.point ? 2.4 : 1.4;
-  const ink = kind === 'indirect' ? 'accent' : 'dim';
+  const isIndirect = kind === 'indirect' || kind === 'connect';
+  const ink = isIndirect ? 'accent' : 'dim';
   const line: Shape = { kind: 'line', points, ink, width, dash: 'dotted' };
-  return kind === 'indirect'
+  return isIndirect
     ? signed('indirect', line, { kind: 'line', points: headOf(points), ink, width: 1.2 })
     : signed('life', line, { kind: 'polygon', points: headOf(points), ink });
 }

@@ -17,7 +17,9 @@ export function drawDiagram(diagram: Diagram, slice: DiagramSlice, frame: Frame,
     ...slice,
     dots,
     // They explain clocks and orders. Without these, they would only bring back what the user has hidden.
-    links: slice.links.filter((link) => isVisible(link) && (link.kind !== 'indirect' || frame.hasClocks || order !== null)),
+    links: slice.links.filter(
+      (link) => isVisible(link) && (link.kind === 'start' || link.kind === 'end' || frame.hasClocks || order !== null),
+    ),
     bands: slice.bands.filter(isVisible),
     folds: slice.folds.filter(isVisible),
     partitions: slice.partitions.filter(isVisible),

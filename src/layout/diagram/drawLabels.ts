@@ -19,6 +19,8 @@ const labelOffset = 16;
 const repeatDistance = 260;
 /** A rarer name is repeated wherever it has room. */
 const maxRareCount = 30;
+/** A band of such a width has its whole label centered below it. */
+const [minShortBand, maxShortBand] = [6, 40];
 const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;
@@ -113,8 +115,12 @@ function addBandLabels(room: LabelRoom, endX: number, { bands, dots, arrows }: D
     (a, b) => Number(b.isDown) - Number(a.isDown) || Number(a.hue === grayHue) - Number(b.hue === grayHue),
   )) {
     const { x, width } = boxOf(frame, band, 0, 0);
-    if (width < 16 || band.text === '') continue;
     const y = middleOf(frame, band.row);
+    // The color of a short band shows to which state a wider label belongs.
+    const isShort = band.hue !== grayHue && width >= minShortBand && width < maxShortBand && band.toX < Math.min(frame.toX, endX);
+    const value = band.text.split(' · ')[0];
+    if (isShort && room.add(value, 'foreground', [[x + (width - textWidth(value)) / 2, y + labelOffset]], true)) continue;
+    if (width < 16 || band.text === '') continue;
     const inside = (byRow.get(band.row) ?? []).map((dot) => pixelOf(frame, dot.x)).filter((at) => at > x && at < x + width);
     const edges = [x, ...inside, Math.min(x + width, frame.width)];
     const free = edges.find((from, at) => from < x + repeatDistance && edges[at + 1] - from >= textWidth(band.text) + 16);
@@ -135,7 +141,7 @@ function addLinkLabels(room: LabelRoom, { links }: DiagramSlice, frame: Frame): 
   for (const { kind, fromX, toX, fromRow, toRow } of links.filter((link) => link.kind !== 'end')) {
     const part = 1 / (2 * Math.max(1, Math.abs(toRow - fromRow)));
     const place = [pixelOf(frame, fromX + (toX - fromX) * part) + 5, middleOf(frame, fromRow + (toRow - fromRow) * part)] as const;
-    room.add(kind === 'start' ? t('start') : t('indirect'), kind === 'start' ? 'dim' : 'accent', [place]);
+    room.add(kind === 'start' ? t('start') : kind === 'connect' ? 'connect' : t('indirect'), kind === 'start' ? 'dim' : 'accent', [place]);
   }
 }
 

@@ -4,7 +4,7 @@
 // messages and through nodes without a row. Wherever this adds an order, an indirect arrow joins the two events, so that each clock
 // follows from the picture by the textbook rule.
 
-import { pointCode } from '../../analysis/nodes/nodeGraph.ts';
+import { acceptDetail, pointCode } from '../../analysis/nodes/nodeGraph.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import type { Arrangement } from './arrange.ts';
 import type { Link } from './diagram.ts';
@@ -20,15 +20,39 @@ export const edgesOf: (arrangement: Arrangement) => readonly Edge[] = oncePerTra
   const { count, node, kind, cause } = arrangement.graph.points;
   const edges: Edge[] = [];
   const eventsOfRow = arrangement.nodes.map((): number[] => []);
+  const connects = findConnects(arrangement);
   walkEvents(arrangement, count, (effect, entries) => {
     if (kind[effect] !== pointCode.receive && hasArrow(arrangement, effect))
       edges.push({ kind: kind[effect] === pointCode.start ? 'start' : 'end', cause: cause[effect], effect });
-    for (let row = 0; row < entries.length; row++)
-      if (entries[row] % 2 === 0) edges.push({ kind: 'indirect', cause: eventsOfRow[row][entries[row] / 2 - 1], effect });
+    for (let row = 0; row < entries.length; row++) {
+      if (entries[row] % 2 !== 0) continue;
+      const last = eventsOfRow[row][entries[row] / 2 - 1];
+      edges.push({ kind: connects.has(`${last} ${effect}`) ? 'connect' : 'indirect', cause: last, effect });
+    }
     eventsOfRow[arrangement.rowOf[node[effect]]].push(effect);
   });
   return edges;
 });
+
+/** For each connection, the last event before its `connect` and the first one after its acceptance. O(points). */
+function findConnects(arrangement: Arrangement): ReadonlySet<string> {
+  const { points, nodes } = arrangement.graph;
+  const connects = new Set<string>();
+  /** By link: the last event of its node. */
+  const eventBefore = new Map<number, number>();
+  const [lastEvents, waiting] = [nodes.map(() => -1), nodes.map((): number[] => [])];
+  for (let point = 0; point < points.count; point++) {
+    const own = points.node[point];
+    if (points.kind[point] === pointCode.link) {
+      eventBefore.set(point, lastEvents[own]);
+      if (points.detail[point] === acceptDetail) waiting[own].push(eventBefore.get(points.cause[point]) ?? -1);
+    } else if (isEvent(arrangement, point)) {
+      lastEvents[own] = point;
+      while (waiting[own].length > 0) connects.add(`${waiting[own].pop()} ${point}`);
+    }
+  }
+  return connects;
+}
 
 /** The clocks of these events, by row. O(points × rows). */
 export function clocksOf(arrangement: Arrangement, points: readonly number[]): ReadonlyMap<number, readonly number[]> {

@@ -230,6 +230,8 @@ export interface Thread {
   readonly lastLoop?: SourceIndex;
   /** Set if it has passed a `SharedArrayBuffer` to another thread. */
   readonly hasSentSharedMemory?: boolean;
+  /** Set if it has loaded files, and none of them was instrumented. */
+  readonly hasOnlyPackages?: boolean;
   readonly lost: number;
   /** This and the next two are read through `analysis/coverage.ts`. */
   readonly level: TraceLevel;

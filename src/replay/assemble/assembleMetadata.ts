@@ -59,6 +59,8 @@ export interface ThreadPart {
   readonly replay: ThreadReplay;
   /** End time for slices that are still running. */
   readonly endNs: number;
+  /** Its end, if others have seen that after its last record, as for a thread that is killed. */
+  readonly goneNs: number | undefined;
   /** Index of the thread's process. */
   readonly process: number;
   /** Indexes in a merged trace; otherwise 0. */
@@ -225,6 +227,7 @@ function describeParts({
     return {
       replay,
       endNs: replay.ended === null && !seenToEnd.has(thread) && live ? durationNs : ranUntilNs,
+      goneNs: !live && known[thread].damage === null && ends[thread] > replay.state.nowNs ? ends[thread] : undefined,
       process: processOf[thread],
       run,
       machine,
@@ -257,6 +260,7 @@ function describeThreads(
     ...(endsInCallback(replay, ends[thread]) && { busySinceNs: replay.state.nowNs }),
     ...(lastLoopOf(replay) > 0 && { lastLoop: lastLoopOf(replay) }),
     ...(replay.sharing.hasSent && { hasSentSharedMemory: true }),
+    ...(replay.node.hasInstrumentedFile === false && !replay.gaps.hasAny && { hasOnlyPackages: true }),
     lost: replay.ended?.lost ?? 0,
     level: replay.levels.level,
     complete: parts[thread].complete,

@@ -33,6 +33,7 @@ export function pairMessages(
       clockErrorNs: header.clockErrorNs,
       ...(replay.node.simulated !== '' && { stamps: replay.node.stamps }),
       endedNs: replay.state.nowNs,
+      goneNs: metadata.parts[thread].goneNs,
       gaps: replay.gaps.list,
     }),
   );

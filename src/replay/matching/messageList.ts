@@ -120,7 +120,7 @@ function joinNames(transport: Transport, known: string, own: SendName | undefine
 export function undeliveredReason(receiver: ThreadEndpoint, timeNs: number): UnmatchedReason {
   const { of, index } = receiver;
   if (of.endpoints[index].closedNs !== null) return 'closed';
-  if (!of.complete) return 'lost';
+  if (!of.complete) return timeNs > (of.goneNs ?? Number.POSITIVE_INFINITY) ? 'closed' : 'lost';
   return of.endedNs < timeNs ? 'closed' : 'inFlight';
 }
 

@@ -109,6 +109,8 @@ export interface ThreadMessages {
   readonly stamps?: readonly { readonly timeNs: number; readonly ageNs: number }[];
   /** Time of its last record. */
   readonly endedNs: number;
+  /** See `ThreadPart.goneNs`. */
+  readonly goneNs?: number | undefined;
   readonly endpoints: readonly MessageEndpoint[];
   readonly operations: MessageOperations;
   readonly links?: readonly RecordedLink[];

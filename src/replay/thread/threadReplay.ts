@@ -15,6 +15,7 @@ import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
 import type { TimeBound } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
 import { isAlarm } from '../../model/vocabulary.ts';
+import { encodePeerThread } from '../../model/wire/nodePorts.ts';
 import { RecordReader } from '../../model/wire/readRecords.ts';
 import { type Checkpoint, type Records, unknownAwaited } from '../../model/wire/records.ts';
 import { sequels } from '../../model/wire/responses.ts';
@@ -274,7 +275,9 @@ export class ThreadReplay implements Records {
     const announced = this.messages.endAhead();
     if (announced === undefined) return;
     if (!announced.isTimed) this.timeBounds.push([this.state.events.length, 'earliest']);
-    this.send(this.#terminatedAfterNs ?? this.state.nowNs, announced.endpoint, 0, []);
+    // Of the calls of `postMessageToThread`, only those to the main thread are announced.
+    const code = this.messages.transportOf(announced.endpoint) === transportCode.workerMessage ? encodePeerThread(0) : 0;
+    this.send(this.#terminatedAfterNs ?? this.state.nowNs, announced.endpoint, code, []);
     this.messages.forgetLastSend();
     this.state.events.assignTo(this.eventRanges);
   }

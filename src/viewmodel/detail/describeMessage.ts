@@ -1,13 +1,14 @@
 // Describes a message: sender, receiver, latency, and why an endpoint is unknown.
 
 import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
+import { handlerOfRequest } from '../../analysis/nodes/servedRequests.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { type NameOrigin, nameOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../../model/trace/messageLabels.ts';
 import { uncertaintyOfEvents } from '../../model/trace/runs.ts';
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import { boundOf, hasLatency, hasRealTimes } from '../../model/trace/timeBounds.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -59,7 +60,9 @@ export function describeMessage(index: TraceIndex, message: MessageIndex): Descr
 
 /** The code that has received a message; null if that is unknown. */
 export function sourceOfReceive(index: TraceIndex, message: MessageIndex): SourceLocation | null {
-  return sourceOrTask(index.trace, ownSourceOf(index.trace, index.trace.messages.receive[message]), receivingTask(index, message));
+  const { trace } = index;
+  const source = sourceOrTask(trace, ownSourceOf(trace, trace.messages.receive[message]), receivingTask(index, message));
+  return source ?? sourceLocation(trace, handlerOfRequest(trace, message));
 }
 
 /** Why the send or the receive of a message is unknown; empty if both are known. */

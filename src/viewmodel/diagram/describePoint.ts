@@ -86,13 +86,16 @@ export function describePoint(index: TraceIndex, arrangement: Arrangement, point
 /** `past`: see `Order`. */
 function describeClock(arrangement: Arrangement, past: readonly number[], folded: number): readonly string[] {
   const isPast = (point: number): boolean => point <= past[arrangement.rowOf[arrangement.graph.points.node[point]]];
-  const isIndirect = edgesOf(arrangement).some(({ kind, effect }) => kind === 'indirect' && isPast(effect));
+  const follows = (wanted: string): boolean => edgesOf(arrangement).some(({ kind, effect }) => kind === wanted && isPast(effect));
   return [
     ...(arrangement.graph.hasUnseenSockets
       ? [t('No order is known for the other events, because the messages of an addon are not recorded.')]
       : []),
     ...(folded > 0 ? [t('This clock also counts the events within the folds before it: {0}.', formatCount(folded))] : []),
-    ...(isIndirect
+    ...(follows('connect')
+      ? [t('It also follows the arrows marked "connect": a node that accepts a connection knows that the other one has opened it.')]
+      : []),
+    ...(follows('indirect')
       ? [t('It also follows the arrows marked "indirect", which stand for hidden messages or other steps that are not shown.')]
       : []),
   ];

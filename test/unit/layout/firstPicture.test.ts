@@ -191,6 +191,19 @@ describe('a run with states', () => {
     ...routine(),
   ];
   const noAbort: Invariant = { name: 'noAbort', holds: (nodes) => nodes.c?.role !== 'aborted' };
+  it('opens on a fault together with the leader that follows it', () => {
+    const down = { step: 'down', node: 'a' };
+    const steps = [
+      ...run.slice(0, 303),
+      down,
+      ...routine()
+        .slice(0, 24)
+        .map((each) => ({ ...each, id: `x${each.id}`, node: each.node === 'a' ? 'c' : 'b' })),
+      role('b', 'leader'),
+    ];
+    expect(statesInView(traceOfAnnotations(steps), 12).texts).toEqual(['leader']);
+  });
+
   function statesInView(trace: Trace, span = 20) {
     const { diagram } = diagramOf(trace);
     const range = openingRange(diagram, span);

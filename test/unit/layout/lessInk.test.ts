@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { arrange } from '../../../src/layout/diagram/arrange.ts';
+import { findBroadcasts } from '../../../src/layout/diagram/broadcasts.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
 import { drawDiagram } from '../../../src/layout/diagram/drawDiagram.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
@@ -51,6 +52,19 @@ describe('equal rounds', () => {
   it('stay if they are few, or follow each other without a pause', () => {
     expect([pictureOf(beats(3)).folds, pictureOf(beats(9), 0).folds]).toEqual([[], []]);
   });
+});
+
+it('a broadcast keeps one label if that of another node arrives in between', () => {
+  const send = (node: string, to: string) => ({ step: 'send', node, to, id: node + to, text: 'commit' });
+  const steps = [send('b', 'a'), send('a', 'b'), { step: 'receive', node: 'a', id: 'ba' }, send('a', 'c')];
+  const arrangement = arrange(graphOf(traceOfAnnotations(steps)), defaultDiagramOptions);
+  const firstSends = findBroadcasts(arrangement.diagram, sliceDiagram(arrangement, { fromX: -1, toX: 100 }, 100));
+  expect([firstSends.size, new Set(firstSends.values()).size]).toEqual([3, 2]);
+});
+
+it('a short state has its whole label', () => {
+  const messages = Array.from({ length: 30 }, (_, at) => `m${at} b`);
+  expect(pictureOf(['=idle', ...messages, '=critical', '=idle', ...messages], 0).labels).toContain('critical');
 });
 
 it('a broadcast has one label, and the next one has its own', () => {

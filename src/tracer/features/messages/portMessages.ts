@@ -14,7 +14,7 @@ import { namesOf } from './names/naming.ts';
 import { nameInValue } from './names/valueNames.ts';
 import { asyncIdOf, Ports } from './ports.ts';
 import { sendSitesOf } from './sendSites.ts';
-import { describeThreadMessage } from './threadMessages.ts';
+import { describeThreadMessage, isForMainThread } from './threadMessages.ts';
 import { transferredPorts } from './transferList.ts';
 import { followOwnStdio, followParent, followWorkers } from './workerPorts.ts';
 import { isStdioPort, recordStdio } from './workerStdio.ts';
@@ -75,7 +75,8 @@ function recordPosts(ports: Ports, tracer: Tracer): Listening {
   const broadcasts = new WeakMap<object, number>();
   const endpointOf = (sender: object, isBroadcast: boolean): number | undefined =>
     isBroadcast ? broadcasts.get(sender) : (ports.endpointOf(sender) ?? ports.recognize(sender));
-  const isAnnounced = (endpoint: number): boolean => !workerThreads.isMainThread && !ports.isThreadChannel(endpoint);
+  const isAnnounced = (endpoint: number, value: unknown): boolean =>
+    !workerThreads.isMainThread && (!ports.isThreadChannel(endpoint) || isForMainThread(value));
   /** Both return the message of the program. */
   const recordOfPort = (endpoint: number, timeNs: number, { 0: value, 1: transferList }: readonly unknown[]): unknown => {
     const code = ports.isThreadChannel(endpoint) ? describeThreadMessage(value, ports, recorder) : 0;
@@ -106,10 +107,11 @@ function recordPosts(ports: Ports, tracer: Tracer): Listening {
       broadcasts.set(channel, endpoint);
       ports.watchReceives(port, endpoint);
     },
-    posting(sender, isBroadcast, message) {
+    posting(sender, isBroadcast, value) {
       const endpoint = endpointOf(sender, isBroadcast);
       if (endpoint === undefined) return isStdioPort(sender);
-      if (!isAnnounced(endpoint)) return true;
+      if (!isAnnounced(endpoint, value)) return true;
+      const message = ports.isThreadChannel(endpoint) ? dataProperty(value, 'value') : value;
       if (names === undefined) recorder.announceMessage(endpoint, '');
       else guarded('messages', () => names.announce(names.orSender(nameInValue(message, names), endpoint), endpoint));
       sites.record(sites.current('port'), true);
@@ -118,9 +120,9 @@ function recordPosts(ports: Ports, tracer: Tracer): Listening {
     posted(sender, isBroadcast, args, calledNs, isSent) {
       const endpoint = endpointOf(sender, isBroadcast);
       if (endpoint === undefined) return isSent && recordStdio(sender, calledNs, args[0], recorder);
-      if (!isSent) return isAnnounced(endpoint) && recorder.announceMessage(0, '');
+      if (!isSent) return isAnnounced(endpoint, args[0]) && recorder.announceMessage(0, '');
       const message = (isBroadcast ? recordOfBroadcast : recordOfPort)(endpoint, calledNs, args);
-      if (isAnnounced(endpoint)) return true;
+      if (isAnnounced(endpoint, args[0])) return true;
       sites.record(sites.current('port'));
       return names?.record(names.orSender(nameInValue(message, names), endpoint), 0);
     },

@@ -17,6 +17,11 @@ export function followNewWorker(threadId: number, newPorts: readonly object[], p
   if (port !== undefined) ports.followThreadChannel(port, defineEndpoint(recorder, 'workerMessage', `${threadId}mp`));
 }
 
+/** Whether it is a message of the program, which the main thread handles and does not relay. */
+export function isForMainThread(message: unknown): boolean {
+  return dataProperty(message, 'type') === 'sendMessageToWorker' && dataProperty(message, 'destination') === 0;
+}
+
 /**
  * Returns the code that the `send` record contains instead of a size. If the message registers a nested worker with the main
  * thread, it is about to transfer a port of that worker. This port is recorded from now on.
