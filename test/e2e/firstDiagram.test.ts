@@ -102,7 +102,7 @@ it('the worker that a package starts for itself is no node, and a worker of the 
 it('the order that a connection gives is marked, and a refused one is named after no function', async () => {
   const trace = await traceOf({
     'main.cjs': `const net = require('node:net');
-      const server = net.createServer((socket) => socket.end('{"type":"welcome"}\\n', () => server.close()));
+      const server = net.createServer((socket) => server.close() && socket.end('{"type":"welcome"}\\n'));
       server.listen(0, '127.0.0.1', () => require('node:child_process').fork(__dirname + '/peer.cjs', [server.address().port]));`,
     'peer.cjs': `const net = require('node:net');
       function reconnect() { net.connect(process.argv[2], '127.0.0.1').on('error', () => {}); }

@@ -10,7 +10,7 @@ import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { traceOfAnnotations } from '../../support/nodeRuns.ts';
 
 /** A round is like `beat b c`: the node `a` sends that name to these nodes. `!c` is dropped, and `=leader` is a state of `a`. */
-function pictureOf(rounds: readonly string[], pauseUs = 100_000) {
+function pictureOf(rounds: readonly string[], pauseUs = 100_000, columnWidth = 100) {
   let nowUs = 0;
   const annotations = rounds.flatMap((round, at) => {
     const [text, ...peers] = round.split(' ');
@@ -26,7 +26,7 @@ function pictureOf(rounds: readonly string[], pauseUs = 100_000) {
   const arrangement = arrange(graphOf(traceOfAnnotations(annotations)), defaultDiagramOptions);
   const { diagram } = arrangement;
   const slice = sliceDiagram(arrangement, diagram, 1e6);
-  const frame = { fromX: 0, toX: diagram.toX, left: 50, width: 50 + 100 * diagram.toX, rowHeight: 100, rows: diagram.nodes.length };
+  const frame = { fromX: 0, toX: diagram.toX, left: 50, width: 50 + columnWidth * diagram.toX, rowHeight: 100, rows: diagram.nodes.length };
   const labels = drawDiagram(diagram, slice, frame, null).flatMap((shape) => (shape.kind === 'text' ? shape.text : []));
   return { labels, folds: slice.folds.map(({ count, rounds, text }) => `${count} ${text} in ${rounds}`), arrows: slice.arrows.length };
 }
@@ -64,7 +64,7 @@ it('a broadcast keeps one label if that of another node arrives in between', () 
 
 it('a short state has its whole label', () => {
   const messages = Array.from({ length: 30 }, (_, at) => `m${at} b`);
-  expect(pictureOf(['=idle', ...messages, '=critical', '=idle', ...messages], 0).labels).toContain('critical');
+  expect(pictureOf(['=idle', ...messages, '=critical', '=idle', ...messages], 0, 14).labels).toContain('critical');
 });
 
 it('a broadcast has one label, and the next one has its own', () => {
