@@ -4,6 +4,7 @@ import { connect, type TimelineClient } from '../src/protocol/channel.ts';
 import type { FirstAnswers } from '../src/protocol/firstAnswers.ts';
 import { forwardSource } from '../src/protocol/forward.ts';
 import { traceStartTag } from '../src/protocol/pageElements.ts';
+import { parseStory } from '../src/protocol/storedStory.ts';
 import { replaceChildren } from './dom/element.ts';
 import { takeFirstAnswers, unpackTrace } from './embeddedTrace.ts';
 import { createPageHost, documentParsed, linkedView } from './host/pageHost.ts';
@@ -73,7 +74,9 @@ async function open(root: HTMLElement, first: FirstAnswers | null): Promise<void
   }
   const sending = sendTrace();
   if (first === null) await sending;
-  const source = forwardSource((call) => sending.then(({ client }) => call(client)));
+  const story = parseStory(takeText('story'));
+  const ofWorker = forwardSource((call) => sending.then(({ client }) => call(client)));
+  const source = { ...ofWorker, storedStory: async () => story };
   const host = createPageHost(() => [pageStart(), traceStartTag, packed, '</script>']);
   // All requests are sent at once, and the view is built while the worker reads the trace.
   const showing = startView(root, source, host, first).then((view) => {

@@ -9,7 +9,7 @@ export const timePrefix: RegExp = /^\d{4}-\d\d-\d\dT\d\d-\d\d-\d\d-/;
 
 const temporaryName = /(?:^|\.)ctrace-tmp-[\w-]{6,}$/;
 /** Only earlier releases write `json` and `words`. */
-const cacheEntryName = /^[a-z\d]{23,}\.(?:code|texts|json|words)(?:\.\d+-\d+)?$/;
+const cacheEntryName = /^[a-z\d]{23,}\.(?:code|texts|story|json|words)(?:\.\d+-\d+)?$/;
 /** VS Code names the storage of an extension after its id. */
 const extensionStorageName = 'trace-concurrency.trace-concurrency';
 /** The product's folder in the cache of the user. A clone of this project has the same name, so the name alone proves nothing. */

@@ -15,6 +15,11 @@ export function firstAnswersElement(height: ViewHeight, json: string): string {
   return jsonElement(`data-first-answers="${height}"`, json);
 }
 
+/** The `RunStory` of the trace, as the page would compute it. */
+export function storyElement(json: string): string {
+  return jsonElement('id="story"', json);
+}
+
 /** No text in the JSON can end the element. */
 function jsonElement(attribute: string, json: string): string {
   return `<script type="application/json" ${attribute}>${json.replaceAll('<', '\\u003c')}</script>\n`;

@@ -123,6 +123,8 @@ export interface TimelineSource extends SteppingSource {
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
   runStory(): Promise<RunStory>;
+  /** The story from an earlier reading of the same trace, or null. It comes at once, so its rows may not be loaded yet. */
+  storedStory(): Promise<RunStory | null>;
   /** A story that has only the findings. Null if there are none, or if the trace is small or live. */
   earlyStory(): Promise<RunStory | null>;
   /** What is still there at a moment. That of the end is a part of the story. */
@@ -211,6 +213,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   siteTimings: [],
   findings: [],
   runStory: [],
+  storedStory: [],
   earlyStory: [],
   leftAt: [isNumber],
   histories: [text(), isIndex],

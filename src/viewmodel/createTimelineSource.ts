@@ -114,6 +114,7 @@ export function createTimelineSource(
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => (await analyst.analyze('findings')).findings.list(),
     runStory: async () => (await analyst.analyze('story')).story.ofRun,
+    storedStory: async () => null,
     earlyStory: async () => null,
     leftAt: async (atNs) => leftListOf(current().index.trace, atNs),
     histories: async (file, line) => historiesAtLine(current().index.trace, (at) => at.line === line && at.file === file),

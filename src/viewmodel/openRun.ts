@@ -44,6 +44,22 @@ export function openRun(run: RecordedRun, pause: Pause, maxRecords: number = max
   return () => createRunSource(ranges, load, pause);
 }
 
+/** The trace that a view of the last excerpt ends up with. It takes the same turns, because they decide the indexes of its rows. */
+export function openAtOnce(whole: RecordedRun): OpenTrace {
+  const { trace, origin, run, replay } = replayFirstPart(whole, divideRun(whole, maxLoadedRecords).at(-1)!);
+  if (!origin.isPartial) return new OpenTrace(trace, origin);
+  replay.reserve();
+  for (const share of turnsOf(run)) replay.replayTo(share);
+  return new OpenTrace(replay.finish(), { ...origin, isPartial: false, damage: whole.damage });
+}
+
+/** The share of the records that is replayed after each turn. */
+function* turnsOf(run: RecordedRun): Generator<number, void> {
+  const records = countRecords(run);
+  const turn = Math.max(recordsPerTurn, run.threads.length * minTurnRecordsPerThread);
+  for (let done = firstRecords; done < records; done += turn) yield done / records;
+}
+
 interface OpenedPart extends FirstPart {
   readonly open: OpenTrace;
 }
@@ -51,13 +67,11 @@ interface OpenedPart extends FirstPart {
 function loadTrace(whole: RecordedRun, { open, origin, run, replay }: OpenedPart, pause: Pause): LoadedTrace {
   const loaded: LoadedTrace = { trace: open, complete: origin.isPartial ? loadRest() : null, views: 0 };
   async function loadRest(): Promise<void> {
-    const records = countRecords(run);
-    const turn = Math.max(recordsPerTurn, run.threads.length * minTurnRecordsPerThread);
-    for (let done = firstRecords; done < records; done += turn) {
+    for (const share of turnsOf(run)) {
       await pause();
       if (loaded.views === 0) return;
       replay.reserve();
-      replay.replayTo(done / records);
+      replay.replayTo(share);
     }
     await pause();
     loaded.trace = new OpenTrace(replay.finish(), { ...origin, isPartial: false, damage: whole.damage });

@@ -9,6 +9,7 @@ import type { OwnLanes } from '../state/ownLanes.ts';
 import type { RowControl } from '../state/rowControl.ts';
 import type { SelectControl } from '../state/selecting.ts';
 import type { ShowTargets } from '../state/showTargets.ts';
+import type { StoredStory } from '../state/storedStory.ts';
 import type { Store, ViewState } from '../state/viewState.ts';
 import type { Announcer } from './announcer.ts';
 import type { LinkActions } from './phrases.ts';
@@ -26,6 +27,7 @@ export interface ViewContext {
   readonly showTargets: ShowTargets;
   /** Call it after each change of the trace. `live`: more changes may follow. `replacedThreads`: as in the overview. */
   readonly loadStory: (live: boolean, replacedThreads?: number) => void;
+  readonly storedStory: StoredStory;
   readonly announcer: Announcer;
   /** For links to items and source locations. */
   readonly links: LinkActions;

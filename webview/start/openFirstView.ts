@@ -36,7 +36,7 @@ export function openFirstView(parts: ViewParts, views: ViewSwitch, saved: SavedV
   };
   const apply = (): void => {
     const mayMove = mayShowFinding && !hasInput() && isUntouched();
-    const findings = mayMove ? (store.get().story?.findings ?? []) : [];
+    const findings = mayMove && !context.storedStory.isEarly() ? (store.get().story?.findings ?? []) : [];
     const finding = openingFinding(findings);
     const isFindingInMessages = finding?.rule === 'invariant-violated' || trace.overview.isSimulated;
     const view = firstViewOf({

@@ -13,6 +13,7 @@ import { createOwnLanes } from '../state/ownLanes.ts';
 import { createRowControl, type RowControl } from '../state/rowControl.ts';
 import { createSelectControl, type SelectControl } from '../state/selecting.ts';
 import { createShowTargets } from '../state/showTargets.ts';
+import { createStoredStory } from '../state/storedStory.ts';
 import { createStoryLoader } from '../state/storyLoader.ts';
 import { createStore, type ViewState } from '../state/viewState.ts';
 import type { LiveUpdates } from './live/followLiveTrace.ts';
@@ -36,6 +37,7 @@ export function createViewContext(
   const selecting = queueSelecting(immediateSelecting, () => live.updates);
   const rowControl = queueRowControl(immediateRowControl, () => live.updates);
   const enqueue = <Result>(work: () => Promise<Result>): Promise<Result> => live.updates?.enqueue(work) ?? work();
+  const storedStory = createStoredStory(store, source);
   return {
     source,
     host,
@@ -57,9 +59,10 @@ export function createViewContext(
     ownLanes: createOwnLanes({ store, source, navigation, rowControl, selecting }),
     showTargets: createShowTargets(source, immediateSelecting, enqueue, (visitedFinding) => store.update({ visitedFinding })),
     loadStory: createStoryLoader(store, source, onError),
+    storedStory,
     announcer,
     links: {
-      select: (selection) => void selecting.select(selection, { reveal: 'zoom' }).catch(onError),
+      select: (selection) => storedStory.withRows(() => void selecting.select(selection, { reveal: 'zoom' }).catch(onError)),
       reveal: (location) => void host.revealSource(location).then((message) => message !== null && announcer.showToast(message), onError),
     },
     copy: (text) => void host.copy(text).then(() => announcer.showToast(t('Copied')), onError),

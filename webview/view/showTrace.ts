@@ -51,10 +51,8 @@ export function showOpenedTrace(parts: ViewParts, opened: OpenedView): void {
   if (savedView === null) navigation.frameSteps();
   // Requests the first tile right away instead of waiting for the next frame.
   area.tiles.setViewport(area.lanes.viewport());
-  showFullTrace(parts).then(() => {
-    timings.indexed();
-    context.loadStory(host.live !== null);
-  }, onError);
+  const hasStory = context.storedStory.show(showFullTrace(parts).then(() => timings.indexed()));
+  hasStory.then((isShown) => isShown || context.loadStory(host.live !== null), onError);
   if (savedView?.selection) void selecting.select(savedView.selection, { reveal: 'no' }).catch(onError);
   if (host.live !== null) startLiveUpdates(parts, host.live);
 }

@@ -8,6 +8,7 @@ import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { endOfRun } from '../../model/trace/excerpt.ts';
 import { traceStartTag } from '../../protocol/pageElements.ts';
 import { firstFrameElements } from './firstFrame.ts';
+import { storyElementOf } from './storyElement.ts';
 
 /** The placeholders in the page. */
 const firstFramePlaceholder = '<!--first frame-->';
@@ -19,7 +20,7 @@ const maxRecords = 50_000_000;
 /** Yields the page at `template` with a trace; of a very long run, with its end. For errors, see {@link htmlParts} and {@link packRun}. */
 export function standalonePage(template: string, run: RecordedRun): AsyncGenerator<Uint8Array, void> {
   const end = endOfRun(run, maxRecords);
-  return htmlParts(template, packRun(end), firstFrameElements(end));
+  return htmlParts(template, packRun(end), firstFrameElements(end) + storyElementOf(end));
 }
 
 /**

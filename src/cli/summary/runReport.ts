@@ -12,7 +12,7 @@ import { isStop } from '../../model/contract/launch.ts';
 import { levelInJson } from '../../model/deprecatedNames.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
-import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import { endOfRun, endWithAtLeast, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
@@ -31,10 +31,9 @@ import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 import { summaryJson } from './summaryJson.ts';
 
-/** Takes about a second. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
-const maxRecords = 1_000_000;
-/** Less than {@link maxRecords}, because a long run also takes time to pack. */
-const maxEndRecords = 500_000;
+/** Takes about two seconds. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
+const maxWholeRecords = 2_000_000;
+const minEndRecords = 1_000_000;
 const maxFindings = 5;
 /** Lines of a terminal for the error of the program, the rest of this report and the prompt. */
 const otherLines = 17;
@@ -57,8 +56,10 @@ export function reportRun(
   stream: NodeJS.WriteStream,
   options?: ParsedOptions,
 ): void {
-  const [maxWhole, maxEnd] = options?.flags.has('deep') ? [maxLoadedRecords, maxLoadedRecords] : [maxRecords, maxEndRecords];
-  const choosePart = (run: RecordedRun): RecordedRun => (countRecords(run) <= maxWhole ? run : endOfRun(run, maxEnd));
+  const choosePart = (run: RecordedRun): RecordedRun => {
+    const isWhole = options?.flags.has('deep') || countRecords(run) <= maxWholeRecords;
+    return endOfRun(isWhole ? run : endWithAtLeast(run, minEndRecords), maxLoadedRecords);
+  };
   const { trace, damage } = loadTrace(result.trace, choosePart);
   const report = createCheckReport(trace, damage, { isBrief: true });
   const { header } = trace;

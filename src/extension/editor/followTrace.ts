@@ -9,6 +9,7 @@ import type { LiveSource } from '../../protocol/liveSource.ts';
 import type { TimelineSource } from '../../protocol/timelineSource.ts';
 import { openRun } from '../../viewmodel/openRun.ts';
 import { FollowedRun } from './followRun.ts';
+import { findStoryFile, type StoryReader, withStoredStory } from './storyCache.ts';
 
 /** Creates a source for one view. Views don't share sources, because each has its own rows. */
 export type CreateSource = () => TimelineSource | LiveSource;
@@ -25,6 +26,7 @@ const pause = (): Promise<void> => new Promise((resume) => setImmediate(resume))
  * @param onOpen - called once the trace can be read, and again when views have to be opened again, because another part of a long run is
  * loaded. `live`: the created sources are {@link LiveSource}s
  * @param onError - called if the trace can't be read
+ * @param reader - without it, no story is stored
  * @returns a function that stops reading
  */
 export function followTrace(
@@ -32,9 +34,10 @@ export function followTrace(
   onOpen: OnOpen,
   onError: (error: unknown) => void,
   maxRecords: number = maxLiveRecords,
+  reader: StoryReader | null = null,
 ): () => void {
   const folder = runFolderOf(file);
-  const onFile = (): void => openFinished(file, onOpen, onError);
+  const onFile = (): void => openFinished(file, onOpen, onError, reader);
   if (existsSync(file) || !existsSync(join(folder, manifestFileName))) {
     onFile();
     return () => undefined;
@@ -43,9 +46,12 @@ export function followTrace(
   return () => run.stop();
 }
 
-function openFinished(file: string, onOpen: OnOpen, onError: (error: unknown) => void): void {
+function openFinished(file: string, onOpen: OnOpen, onError: (error: unknown) => void, reader: StoryReader | null): void {
   try {
-    onOpen(openRun(readRecordedRun(file), pause), false);
+    const run = readRecordedRun(file);
+    const open = openRun(run, pause);
+    const storyFile = reader && findStoryFile(file, run, reader);
+    onOpen(storyFile === null ? open : () => withStoredStory(open(), storyFile), false);
   } catch (error) {
     onError(error);
   }

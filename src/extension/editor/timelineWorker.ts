@@ -17,12 +17,17 @@ import { setInvariants } from '../../viewmodel/openTrace.ts';
 import { serve } from '../../viewmodel/serve.ts';
 import type { displayLanguage } from '../displayLanguage.ts';
 import { type CreateSource, followTrace } from './followTrace.ts';
+import type { StoryReader } from './storyCache.ts';
 import type { FromWorker, InvariantsFile, ToWorker } from './workerMessages.ts';
 
 const { texts, language } = workerData as ReturnType<typeof displayLanguage>;
 setLocale(texts, language, editorWording);
 
+let storyReader: StoryReader | null = { code: __filename, language };
+
 function useInvariants(file: InvariantsFile): void {
+  // Their code, and all that it imports, can change at any time.
+  storyReader = null;
   let loaded: readonly Invariant[] | undefined;
   setInvariants((trace) => {
     if (file.isNamed || hasStates(trace)) loaded ??= loadOrExplain(file);
@@ -66,7 +71,7 @@ async function read(from: (ToWorker & { kind: 'read' })['from']): Promise<void> 
       createSource = async () => create();
       post({ kind: 'read', live });
     };
-    stopFollowing = followTrace(from.path, onOpen, postError);
+    stopFollowing = followTrace(from.path, onOpen, postError, undefined, storyReader);
     return;
   }
   const open = await openBytes(from.bytes, pause);

@@ -82,6 +82,20 @@ export function endOfRun(run: RecordedRun, maxRecords: number): RecordedRun {
   return excerptOf(run, divideRun(run, maxRecords).at(-1)!);
 }
 
+/**
+ * Returns the shortest end of a run whose time covers at least `minRecords` records, or the run itself if it has no more. Unlike in
+ * {@link endOfRun}, a section counts only if all of it is in that time, because nothing before that time is searched.
+ */
+export function endWithAtLeast(run: RecordedRun, minRecords: number): RecordedRun {
+  const latestFirst = run.threads.flatMap(sectionsOf).sort((a, b) => b.fromNs - a.fromNs);
+  let records = 0;
+  for (const { fromNs, records: own } of latestFirst) {
+    records += own;
+    if (records >= minRecords) return excerptOf(run, { fromNs, toNs: Infinity });
+  }
+  return run;
+}
+
 /** Duration of the whole run, also if only an excerpt of it is loaded. */
 export function runDuration({ durationNs, excerpt }: { readonly durationNs: number; readonly excerpt: RunExcerpt | null }): number {
   return excerpt?.runNs ?? durationNs;

@@ -4,6 +4,7 @@ import type { NumberedFinding } from '../../../src/protocol/runStory.ts';
 import type { TimelineSource } from '../../../src/protocol/timelineSource.ts';
 import type { ViewHost } from '../../host/host.ts';
 import type { RowControl } from '../../state/rowControl.ts';
+import type { StoredStory } from '../../state/storedStory.ts';
 import type { Store, ViewState } from '../../state/viewState.ts';
 import type { LinkActions } from '../phrases.ts';
 import type { LeftActions } from './leftList.ts';
@@ -26,11 +27,12 @@ interface Dependencies {
   readonly source: TimelineSource;
   readonly host: ViewHost;
   readonly rowControl: RowControl;
+  readonly storedStory: StoredStory;
   readonly copy: (text: string) => void;
   readonly onError: (error: unknown) => void;
 }
 
-export function createStoryActions({ store, links, source, host, rowControl, copy, onError }: Dependencies): StoryActions {
+export function createStoryActions({ store, links, source, host, rowControl, storedStory, copy, onError }: Dependencies): StoryActions {
   return {
     ...links,
     histories: (file, line) => source.histories(file, line),
@@ -42,7 +44,7 @@ export function createStoryActions({ store, links, source, host, rowControl, cop
       store.update({ visitedFinding: id });
       const select = (): void => links.select(evidence[position]);
       if (subject === undefined) return select();
-      rowControl.setSubject(subject).then(select, onError);
+      storedStory.withRows(() => void rowControl.setSubject(subject).then(select, onError));
     },
     highlight: (highlightedAction) => store.update({ highlightedAction }),
   };
