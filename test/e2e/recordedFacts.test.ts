@@ -85,7 +85,7 @@ const inOtherTests = {
   'e2e/inProgressAtError.test.ts': ['moduleRead'],
   'e2e/cli/sharedValues.test.ts': ['valueLeftOut'],
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
-  'e2e/projects/deep.test.ts': ['packagesRecorded', 'liveAllocation'],
+  'e2e/projects/deep.test.ts': ['packagesRecorded', 'packagePartlyRecorded', 'liveAllocation'],
   'e2e/spelledStates.test.ts': ['spelledState', 'changingData', 'messageData'],
   'e2e/beneath.test.ts': ['timerSet'],
   'e2e/dataRaces.test.ts': ['memoryStep', 'memoryRange', 'memoryDoubt'],

@@ -125,3 +125,12 @@ it('a view that follows the trace is shown after the first frame', async () => {
   const shared = await openChanged((html) => html + viewElement(view));
   await expect(shared.getByRole('treeitem', { name: 'crawlPage', expanded: false }).waitFor()).resolves.toBeUndefined();
 });
+
+it('shows the findings before the worker answers, and follows a click on one afterwards', async () => {
+  const page = await openHeld();
+  const finding = page.locator('li.finding').last();
+  await finding.locator('.link').first().click();
+  expect(await page.locator('[data-page=selection] .headline').count()).toBe(0);
+  await release(page);
+  await page.locator('[data-page=selection] .headline').waitFor({ state: 'attached' });
+});

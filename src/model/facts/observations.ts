@@ -548,6 +548,8 @@ const rows = {
   changingData: { flags: 'text', counters: 'text' },
   /** A message has had a flag or a small whole number in this field. The value is not recorded. */
   messageData: { name: 'text', isFlag: 'flag' },
+  /** With `--deep`, a file of this package runs without probes. */
+  packagePartlyRecorded: { name: 'text' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

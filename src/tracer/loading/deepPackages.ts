@@ -1,7 +1,10 @@
 // The packages that get probes with `--deep`: those that the user's files import, and those that these import in turn.
 //
+// Most files of the latter only compute, and cost most of the time. So such a file gets probes only if it waits, emits or listens.
 // They stay packages, unlike those of `--include`. So a stack or a finding still leads to the user's line.
 
+import { fileURLToPath } from 'node:url';
+import { attempt } from '../../model/attempt.ts';
 import { innermostPackageOf } from '../../model/packageName.ts';
 import { testRunners } from '../../model/testRunners.ts';
 import { isInPackage } from '../../model/userCode.ts';
@@ -16,7 +19,17 @@ const tools: ReadonlySet<string> = new Set([
   ...['typescript', 'ts-node', 'ts-jest', 'tsx', 'jiti', 'esbuild', '@babel', '@swc', '@swc-node', 'vite', 'rollup', 'webpack'],
 ]);
 
+/** The words of the language and the platform for that, outside of comment lines. */
+const concurrency =
+  /^(?![ \t]*(?:\*|\/\/)).*?(?:\b(?:await|async)\s|\b(?:Promise|nextTick|setImmediate|setTimeout|queueMicrotask)\b|\.(?:then|emit|on|once)\()/m;
+
 const deepPackages = new Set<string>();
+/** Those of them that the user's files import. */
+const directPackages = new Set<string>();
+/** For the files of the others, by path or URL. */
+const decisions = new Map<string, boolean>();
+const partlyRecorded = new Set<string>();
+let onPartlyRecorded: (name: string) => void = () => {};
 
 export function packagesImportedBy(source: string): readonly string[] {
   return Array.from(source.matchAll(specifier), ([, name]) => name!);
@@ -24,11 +37,36 @@ export function packagesImportedBy(source: string): readonly string[] {
 
 /** To be called for each file with probes, before its imports are loaded. It reads the file, because a test runner rewrites imports. */
 export function addDeepPackages(path: string): void {
-  for (const name of packagesImportedBy(readSource(path) ?? ''))
-    if (!tools.has(name) && !tools.has(name.split('/')[0]!)) deepPackages.add(name);
+  addImports(readSource(path) ?? '', !isInPackage(path));
+}
+
+function addImports(source: string, isOfUser: boolean): void {
+  for (const name of packagesImportedBy(source)) {
+    if (tools.has(name) || tools.has(name.split('/')[0]!)) continue;
+    deepPackages.add(name);
+    if (isOfUser) directPackages.add(name);
+  }
+}
+
+/** The listener gets the name of each package once, when the first of its files runs without probes. */
+export function watchPartlyRecorded(listener: (name: string) => void): void {
+  onPartlyRecorded = listener;
 }
 
 /** `path` can be a URL. */
 export function getsProbes(path: string): boolean {
-  return !isInPackage(path) || (deepPackages.size > 0 && deepPackages.has(innermostPackageOf(path) ?? ''));
+  if (!isInPackage(path)) return true;
+  const name = deepPackages.size === 0 ? '' : (innermostPackageOf(path) ?? '');
+  if (!deepPackages.has(name)) return false;
+  if (!decisions.has(path) && !directPackages.has(name)) decisions.set(path, isConcurrent(path, name));
+  return decisions.get(path) ?? true;
+}
+
+function isConcurrent(path: string, name: string): boolean {
+  const source = readSource(path.startsWith('file:') ? (attempt(() => fileURLToPath(path)) ?? path) : path);
+  if (source === undefined || concurrency.test(source)) return true;
+  addImports(source, false);
+  if (!partlyRecorded.has(name)) onPartlyRecorded(name);
+  partlyRecorded.add(name);
+  return false;
 }

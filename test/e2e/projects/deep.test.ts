@@ -149,6 +149,33 @@ it('why names a default value, an old value, and the last of a chain of callback
   expect(await why('last')).toMatch(/step\(3, [^)]*\) ran last = 3/);
 });
 
+it('gives probes only to the concurrent files of an indirect package, and why leads to the others', async () => {
+  const cwd = writeFiles(realpathSync(makeFolder()), {
+    'node_modules/sums/index.js': "exports.double = require('./double.js'); exports.later = async (value) => value;",
+    'node_modules/sums/double.js': 'module.exports = function double(value) { const twice = value * 2; return twice; };',
+    'node_modules/kit/index.js': `const sums = require('sums');
+      exports.price = (units) => { const base = units + 1; const total = sums.double(base); return total; };`,
+    'app.mjs': "import kit from 'kit'; const price = kit.price(2); console.log('price', price);",
+  });
+  const run = async (...options) => {
+    await runCliHere(cwd, 'run', '--quiet', '--deep', '--out', 'a.ctrace', ...options, 'app.mjs');
+    const files = valueLogOf(loadTrace(`${cwd}/a.ctrace`).trace).files.map(pathInPackage);
+    return { files, answer: JSON.parse((await runCliHere(cwd, 'why', '--json', 'a.ctrace', '--output', 'price')).stdout) };
+  };
+
+  const usual = await run();
+  expect(usual.files).toEqual(expect.arrayContaining(['kit/index.js', 'sums/index.js']));
+  expect(usual.files).not.toContain('sums/double.js');
+  expect(usual.answer.limit).toEqual({
+    message: expect.stringContaining('a file of the package sums that has no probes'),
+    option: expect.stringMatching(/^--include .*sums/),
+  });
+
+  const included = await run('--include', 'node_modules/sums');
+  expect(included.answer.limit).toBeUndefined();
+  expect(included.answer.origins.map(({ place }) => place?.file)).toContainEqual(expect.stringMatching(/double.js$/));
+});
+
 describe('why after --deep', () => {
   let cwd = '';
   const why = async (...args) => JSON.parse((await runCliHere(cwd, 'why', '--json', ...args)).stdout).origins;

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { countRecords, type RecordedRun, type RecordedThread } from '../../../src/model/stored/recordedRun.ts';
 import type { Frame } from '../../../src/model/stored/segment.ts';
-import { divideRun, excerptOf } from '../../../src/model/trace/excerpt.ts';
+import { divideRun, endWithAtLeast, excerptOf } from '../../../src/model/trace/excerpt.ts';
 import { testManifest } from '../../support/recordStream.ts';
 
 /** A thread with sections of ten records each, in two frames, that start at these times. */
@@ -70,4 +70,10 @@ describe('excerptOf', () => {
     expect(excerptOf(run, { fromNs: 30, toNs: 50 }).manifest.ended).toBeUndefined();
     expect(excerptOf(run, { fromNs: 50, toNs: Infinity }).manifest).toMatchObject({ ended: { code: 0 }, excerpt: { toNs: 100 } });
   });
+});
+
+it('the end with at least 20 records covers their whole time, also if a section of another thread has only just ended', () => {
+  const run = runOf([threadOf([0, 30, 60, 90]), threadOf([0], 98)]);
+  expect(endWithAtLeast(run, 20).manifest.excerpt).toMatchObject({ fromNs: 60, toNs: 100 });
+  expect(endWithAtLeast(run, 51)).toBe(run);
 });

@@ -3,6 +3,7 @@
 import { innermostPackageOf } from '../../../model/packageName.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
+import { observationsOf } from '../../observations.ts';
 import { packageOf } from '../../values/packages.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
 import type { Anomaly } from '../anomalies/anomaly.ts';
@@ -34,9 +35,11 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
     for (let node: SliceNode | undefined = step.node; node; node = node.parent) files.add(log.spotOf(node.row).file);
     return { files: files.size < log.files.length ? [...files] : [], packageName: '', message };
   }
-  if (step.node.distance > maxPackageDistance) return undefined;
-  if (step.type === 'result' || step.type === 'effects') return packageLimit(log, step.from);
-  if (step.type !== 'argument') return undefined;
+  const isNear = step.node.distance <= maxPackageDistance;
+  // Within recorded packages, a chain is longer.
+  if (step.type === 'result' || step.type === 'effects')
+    return isNear || isPartlyRecorded(log, packageOf(log, step.from)) ? packageLimit(log, step.from) : undefined;
+  if (step.type !== 'argument' || !isNear) return undefined;
   // A callback gets its arguments from the call to which it was handed.
   const handed = handedOutOf(log).get(`ƒ ${log.functionOf(log.rows.frame[step.node.row]).name}`) ?? step.from;
   const call = log
@@ -47,7 +50,14 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
 
 function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
   const packageName = packageOf(log, call);
-  const message = translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
-  const isRecorded = log.files.some((file) => innermostPackageOf(file) === packageName);
+  const isPartly = isPartlyRecorded(log, packageName);
+  const message = isPartly
+    ? translatableText('The chain ends in a file of the package {0} that has no probes, at {1}.', packageName, at(log, call))
+    : translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
+  const isRecorded = !isPartly && log.files.some((file) => innermostPackageOf(file) === packageName);
   return packageName === '' || isRecorded ? undefined : { files: [log.spotOf(call).file], packageName, message };
+}
+
+function isPartlyRecorded({ trace }: ValueLog, packageName: string): boolean {
+  return observationsOf(trace, 'packagePartlyRecorded').some(({ name }) => name === packageName);
 }

@@ -1,6 +1,7 @@
 // Records the version of the tracer, which code counts as the user's, and whether any of it was instrumented.
 
 import { isInPackage } from '../../../model/userCode.ts';
+import { watchPartlyRecorded } from '../../loading/deepPackages.ts';
 import type { Feature } from '../../sources/feature.ts';
 
 /** scripts/build.mjs replaces this name by the version in package.json. */
@@ -10,6 +11,7 @@ export const runFacts: Feature = {
   name: 'the facts of the run',
   level: 'watch',
   start({ recorder, contract: { includedPaths = [], recordsNames, isDeep }, isAttached }) {
+    if (isDeep) watchPartlyRecorded((name) => recorder.observe('packagePartlyRecorded', 0, { name }));
     let hasInstrumented: boolean | undefined;
     let files = 0;
     const record = (): void => {
