@@ -22,6 +22,7 @@ import { shareCompiledCode } from './compileCache.ts';
 import { startDuplicating } from './duplicates/startDuplicating.ts';
 import { guardNetwork } from './guard/guardNetwork.ts';
 import { type Internals, loadInternals } from './internals.ts';
+import { keepRunner, logUses } from './keepRunner.ts';
 import { openLimitLog } from './limitLog.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { addEvaluatedFile } from './lockstep/loadedCode.ts';
@@ -103,6 +104,7 @@ function prepareScheduling(run: Run): void {
   let isStarted = false;
   const start = (entry: string): void => {
     isStarted = true;
+    if (contract.keepsRunner) logUses(internals, folder);
     const native = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
     // A schedule is the same on all platforms, except those that an earlier release has stored on Windows, which name a thread by backslashes.
     const identity = threadName(native, 1) in contract.plan.delays ? native : native.replaceAll(sep, '/');
@@ -118,6 +120,7 @@ function prepareScheduling(run: Run): void {
   const isStartedByUser = process.env[startedByUserVariable] !== undefined;
   watchServers(internals, folder, () => isStarted || isStartedByUser);
   if (isInTool && folders) watchTool(internals, { ...inheritance, folder, folders }, () => isStarted);
+  if (isInTool && contract.keepsRunner) keepRunner(folder);
   const thread: Thread = { ...run, parent, clocks: new Clocks(internals), scripts };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');

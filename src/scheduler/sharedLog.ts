@@ -6,6 +6,13 @@ import type { Internals } from './internals.ts';
 
 // Captured at startup, because the program may replace it.
 const { stringify } = JSON;
+/** The lines that each open log has written. */
+const written: Set<string>[] = [];
+
+/** For a process that takes part in another run, whose logs are empty. */
+export function forgetLogged(): void {
+  for (const logged of written) logged.clear();
+}
 
 /**
  * The returned function writes at once, so that a killed process loses nothing, and logs each entry only once.
@@ -15,6 +22,7 @@ export function openSharedLog<Entry>({ binding }: Internals, path: string): (ent
   const files = binding('fs');
   const writeFile = (files.writeFileUtf8 as Method).bind(files);
   const logged = new Set<string>();
+  written.push(logged);
   return (entry) => {
     const line = `${stringify(entry)}\n`;
     if (logged.has(line)) return;

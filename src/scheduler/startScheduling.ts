@@ -140,6 +140,8 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
     resumeImmediates: timers.runImmediates,
     afterStep() {
       steps.running = undefined;
+      // A quick test runner kills the process before the next decision.
+      logWaitingLines?.();
     },
   });
 }

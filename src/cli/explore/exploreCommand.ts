@@ -9,6 +9,7 @@ import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
 import { findRowConflicts } from './findRowConflicts.ts';
 import { findVariables } from './findVariables.ts';
+import { KeptRuns } from './keptRuns.ts';
 import { reportSeenOutcomes } from './reportOutcomes.ts';
 import {
   type ExploreRequest,
@@ -33,7 +34,8 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   const session = openSession(request, installation);
   const { command, path } = session;
   let restoreFile: (() => void) | undefined;
-  const exploration: Exploration = new Exploration(createRunner(session), {
+  const keptRuns = new KeptRuns(command, () => exploration.usualErrors);
+  const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
     ...request,
     jobs: () => jobsOf(request, command.servers.all.length > 0),
     isTimeUp: startClock(request.searchMs ?? Number.POSITIVE_INFINITY),
@@ -48,7 +50,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     version: 1,
     ...verdict,
     ...(isFinal && describeOutcomes(exploration, session)),
-    doubts: [...exploration.doubts, ...command.limits.doubts],
+    doubts: [...exploration.doubts, ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []), ...command.limits.doubts],
     realFiles: command.limits.realFiles,
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
@@ -79,7 +81,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
   }
 }
 
-function createRunner(session: Session): Runner {
+function createRunner(session: Session, keptRuns: KeptRuns): Runner {
   const { command, deadlocks } = session;
   let isFirst = true;
   return {
@@ -88,7 +90,7 @@ function createRunner(session: Session): Runner {
     findVariables: (run) => findVariables(command, run),
     findRowConflicts: (run) => findRowConflicts(command, run),
     async run(plan, usesSourceMaps) {
-      if (!isFirst) return deadlocks.judge(await command.run(plan, usesSourceMaps));
+      if (!isFirst) return deadlocks.judge(await keptRuns.run(plan, usesSourceMaps));
       isFirst = false;
       return deadlocks.judge(await runFirst(() => command.run(plan, usesSourceMaps), session));
     },

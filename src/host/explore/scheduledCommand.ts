@@ -4,6 +4,7 @@ import { realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
@@ -16,6 +17,7 @@ import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
 import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { limitsOfCommand } from './findProgram.ts';
+import { canKeepRunner, KeptRunner } from './keptRunner.ts';
 import { killLeftovers } from './leftovers.ts';
 import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs, readSharedLog } from './runLogs.ts';
@@ -24,11 +26,17 @@ import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { SeenServers, type ServerListener } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
-interface RunOptions extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'duplication'>> {
+interface RunOptions
+  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'duplication' | 'keepsRunner'>> {
   readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
   readonly trace?: string | undefined;
+}
+
+export interface CommandRun extends ScheduledRun {
+  /** Whether the main process of its test runner has served an earlier run. */
+  readonly hasKeptRunner?: true;
 }
 
 /** A traced run is slower, and takes real time for its timers. */
@@ -48,6 +56,9 @@ export class ScheduledCommand {
   readonly #slots: Slots;
   /** The real paths of the folders to which the tracer writes. */
   readonly #tracerFolders: string[] = [];
+  readonly #keptSlots = new Map<Slot, Slot>();
+  /** By a kept slot. */
+  readonly #runners = new Map<Slot, KeptRunner>();
   #hasRun = false;
   #traceCount = 0;
 
@@ -62,6 +73,11 @@ export class ScheduledCommand {
   /** All three methods throw a HostError if the command can't be run, and the reason of the signal if it is aborted. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
     return this.#start(plan, [], { usesSourceMaps });
+  }
+
+  /** As {@link run}, but the main process of Vitest stays for the next such call, where that is safe. */
+  runKeepingRunner(plan: Plan, usesSourceMaps: boolean): Promise<CommandRun> {
+    return this.#start(plan, [], { usesSourceMaps, keepsRunner: canKeepRunner(this.#request) });
   }
 
   /** Runs in a chosen order, and records that in the file `trace`. The values of the tracer tell what each step has used. */
@@ -106,20 +122,20 @@ export class ScheduledCommand {
 
   /** Deletes the copies when all runs have ended. */
   dispose(): Promise<void> {
-    return this.#slots.dispose();
+    return this.#slots.dispose(() => Promise.all([...this.#runners.values()].map((runner) => runner.end())));
   }
 
-  #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
+  #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
     const { reset, signal } = this.#request;
     return this.#slots.use(async (slot) => {
       await this.servers.told;
       signal.throwIfAborted();
       if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
-      return this.#runInSlot(slot, plan, recorded, options);
+      return this.#runInSlot(options.keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, options);
     });
   }
 
-  async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<ScheduledRun> {
+  async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
     const { marks = [], debuggedThread = null, usesSourceMaps = true, trace, variablesIn = this.#request.variablesIn } = options;
     const root = slot.copy?.root ?? this.#slots.cwd;
     // With --in-place, the user has asked for writes to the project.
@@ -132,6 +148,7 @@ export class ScheduledCommand {
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     // The tracer has a cache of its own.
     const sharesCode = trace === undefined && debuggedThread === null;
+    const hasKeptRunner = this.#runners.get(slot)?.isPaused;
     let output = '';
     const streams = { stdout: '', stderr: '' };
     const onOutput: OutputListener = (text, stream) => {
@@ -146,6 +163,7 @@ export class ScheduledCommand {
           root,
           scheduler: this.#request.scheduler,
           compileCache: sharesCode ? join(this.#slots.folder, 'compiled') : undefined,
+          keepsRunner: options.keepsRunner === true,
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,
@@ -160,8 +178,9 @@ export class ScheduledCommand {
       );
       const request = { ...this.#requestIn(slot, plan !== null), onOutput, variablesIn };
       if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
+      const runner = options.keepsRunner ? this.#runnerIn(slot) : { run: runLimited };
       const ended = await (trace === undefined
-        ? runLimited({ ...request, line: commandLine(request), limitMs: this.limitMs })
+        ? runner.run({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record({ ...request, ...(isChosen && { tracksAccesses: true, isDeep: true }) }, trace));
       const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless } = readLogs(
         slot.logs,
@@ -173,6 +192,7 @@ export class ScheduledCommand {
         output: withOwnPaths(output),
         streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
         ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
+        ...(hasKeptRunner && { hasKeptRunner }),
         schedule: { seed: plan?.seed ?? 0, threads },
         touches,
         uncontrolled: [...uncontrolled],
@@ -183,8 +203,18 @@ export class ScheduledCommand {
       this.servers.addRun(slot.logs);
       this.refused.push(...readSharedLog<RefusedConnection>(join(slot.logs, refusalsFileName)));
       // A debugger has helper processes among them.
-      if (debuggedThread === null) killLeftovers(slot.logs);
+      if (debuggedThread === null && !this.#runners.get(slot)?.isPaused) killLeftovers(slot.logs);
     }
+  }
+
+  /** The same copy with other logs, so that a paused runner is no leftover of the fresh runs in that copy. */
+  #keptSlotIn(slot: Slot): Slot {
+    return entryOf(this.#keptSlots, slot, () => ({ ...slot, logs: `${slot.logs}-kept` }));
+  }
+
+  #runnerIn(slot: Slot): KeptRunner {
+    if (!this.#runners.get(slot)?.isPaused) this.#runners.set(slot, new KeptRunner(slot.logs));
+    return this.#runners.get(slot)!;
   }
 
   #requestIn(slot: Slot, isScheduled: boolean): CommandRequest {

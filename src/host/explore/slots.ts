@@ -82,9 +82,10 @@ export class Slots {
     return { ...this.#request, command: command.map(redirect) as [string, ...string[]], cwd, environment };
   }
 
-  /** Deletes the copies when all runs have ended. */
-  async dispose(): Promise<void> {
+  /** Deletes the copies when all runs have ended, and after `vacate` has ended what is left of them. */
+  async dispose(vacate?: () => Promise<unknown>): Promise<void> {
     await Promise.allSettled(this.#pending);
+    await vacate?.();
     removeOwn(this.folder);
     this.#releaseGuard();
   }

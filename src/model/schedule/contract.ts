@@ -53,6 +53,8 @@ export interface SchedulerContract {
   readonly folders?: WritableFolders;
   /** The folder in which the runs of a search share their compiled code. */
   readonly compileCache?: string | undefined;
+  /** Whether the main process of Vitest may pause after the run, instead of exiting. */
+  readonly keepsRunner?: boolean;
   readonly plan: Plan;
   /** If it is set, nothing is scheduled, and servers get copies of their requests. Only `explore --duplicate` sets it. */
   readonly duplication?: DuplicationContract | undefined;
