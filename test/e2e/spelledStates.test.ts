@@ -1,5 +1,6 @@
 // What a diagram shows without an option: the states, cases and answers that the source spells, and nothing else of the program's data.
 
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
@@ -206,4 +207,19 @@ it('peers in one thread each have the band of their own object', async () => {
     peers[0].call();`;
   const { trace } = await recordSource('ports.mjs', source);
   expect(bandsOf(loadTrace(trace).trace, 'turn').toSorted()).toEqual(['idle agreed', 'idle agreed', 'idle refused']);
+});
+
+it('an invariant still finds the copies of a command by their ports and their numbers, although their ids start at 0', async () => {
+  const folder = makeFolder();
+  const source = `const state = { id: Number(process.env.INDEX) };
+    require('node:diagnostics_channel').channel('trace-concurrency').publish({ state });`;
+  writeFileSync(join(folder, 'main.cjs'), source);
+  const starts = [0, 1].flatMap((index) => ['--start', `PORT=400${index + 1} INDEX=${index} node main.cjs`]);
+  await run(process.execPath, [commandLine, 'run', '--out', 'a.ctrace', ...starts], { cwd: folder });
+  const { trace } = loadTrace(join(folder, 'a.ctrace'));
+  expect(graphOf(trace).nodes.map(({ name }) => name)).toEqual(['main 0', 'main 1']);
+
+  const isNeverFirst = (name) => ({ name, holds: (nodes) => nodes[name]?.id !== 0 });
+  const results = checkInvariants({ ...trace, invariants: ['main 4001', 'main 1', 'main 0', 'main 2'].map(isNeverFirst) });
+  expect(results.map(({ result }) => result)).toEqual(['violated', 'violated', 'violated', 'holds']);
 });

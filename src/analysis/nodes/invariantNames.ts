@@ -46,8 +46,12 @@ export function nameNodesFor(trace: Trace, lattice: Lattice, invariant: Invarian
   const aliases = numbers.map((number, at) => [...(numberOf.has(number) ? [] : [number]), ...(aliasOf.get(lattice.names[at]) ?? [])]);
   const asShown = { lattice: { ...lattice, aliases } };
   const disputed = [...shownOf].filter(([number, shown]) => number !== shown && numberOf.has(number));
-  // The nodes of `--start` and of a simulation have had their present names in every release.
-  const hadNumbers = clusterOf(trace.header.command) === null && !isSimulated(trace.header) && shownOf.size === numberOf.size;
+  // The nodes of `--start` and of a simulation have had their present names in every release, unless they have those of the output.
+  const hasOutputNames = graphOf(trace).nodes.some(
+    ({ threads: [first] }) => first >= 0 && nameAfterTraits(trace, first) !== nodeName(trace, first),
+  );
+  const isRenamed = clusterOf(trace.header.command) === null || hasOutputNames;
+  const hadNumbers = isRenamed && !isSimulated(trace.header) && shownOf.size === numberOf.size;
   if (disputed.length === 0 || !hadNumbers) return asShown;
   const read = findNamesRead(asShown.lattice, invariant);
   const renamed = disputed.find(([number]) => read.has(number));
