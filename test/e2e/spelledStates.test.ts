@@ -14,6 +14,7 @@ import { optionsFor } from '../../src/model/trace/likelyValues.ts';
 import { labelOfMessage } from '../../src/model/trace/messageLabels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { stateNotesOf } from '../../src/viewmodel/diagram/stateNotes.ts';
+import { freePort } from '../support/freePort.ts';
 import { recordedBytesOf } from '../support/recordedBytes.ts';
 import { record, recordSource } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';
@@ -211,15 +212,16 @@ it('peers in one thread each have the band of their own object', async () => {
 
 it('an invariant still finds the copies of a command by their ports and their numbers, although their ids start at 0', async () => {
   const folder = makeFolder();
-  const source = `const state = { id: Number(process.env.INDEX) };
-    require('node:diagnostics_channel').channel('trace-concurrency').publish({ state });`;
+  const ports = [await freePort(), await freePort()];
+  const source = `const server = require('node:net').createServer().listen(process.env.PORT, '127.0.0.1', () => server.close());
+    require('node:diagnostics_channel').channel('trace-concurrency').publish({ state: { port: Number(process.env.PORT) } });`;
   writeFileSync(join(folder, 'main.cjs'), source);
-  const starts = [0, 1].flatMap((index) => ['--start', `PORT=400${index + 1} INDEX=${index} node main.cjs`]);
+  const starts = ports.flatMap((port, index) => ['--start', `PORT=${port} INDEX=${index} node main.cjs`]);
   await run(process.execPath, [commandLine, 'run', '--out', 'a.ctrace', ...starts], { cwd: folder });
   const { trace } = loadTrace(join(folder, 'a.ctrace'));
   expect(graphOf(trace).nodes.map(({ name }) => name)).toEqual(['main 0', 'main 1']);
 
-  const isNeverFirst = (name) => ({ name, holds: (nodes) => nodes[name]?.id !== 0 });
-  const results = checkInvariants({ ...trace, invariants: ['main 4001', 'main 1', 'main 0', 'main 2'].map(isNeverFirst) });
+  const isNeverFirst = (name) => ({ name, holds: (nodes) => nodes[name]?.port !== ports[0] });
+  const results = checkInvariants({ ...trace, invariants: [`main ${ports[0]}`, 'main 1', 'main 0', 'main 2'].map(isNeverFirst) });
   expect(results.map(({ result }) => result)).toEqual(['violated', 'violated', 'violated', 'holds']);
 });
