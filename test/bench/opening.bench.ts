@@ -78,6 +78,7 @@ interface Opened {
   readonly firstFrameMs: number;
   readonly sharpMs: number;
   readonly indexedMs: number;
+  readonly findingsMs: number;
   readonly storyMs: number;
   readonly workerMb: number;
   readonly pageMb: number;
@@ -88,12 +89,14 @@ export async function measureOpening(timeline: TimelinePage): Promise<Opened> {
   await timeline.ask('search', 'order', 100);
   const { sinceOpeningMs } = await timeline.ask('statistics', null);
   const storyMs = (await timeline.ask('runStory')).sinceOpeningMs;
+  const findingsMs = await timeline.findingsMs();
   const { page, worker } = await timeline.memory();
   await timeline.close();
   return {
     firstFrameMs: timeline.firstFrameMs,
     sharpMs: timeline.firstSharpMs,
     indexedMs: sinceOpeningMs,
+    findingsMs,
     storyMs,
     workerMb: worker / 1e6,
     pageMb: page / 1e6,
@@ -107,7 +110,8 @@ function openingResults(opened: readonly Opened[], { page, exportMs }: Exported)
     createResult(name('first frame'), 'ms', of('firstFrameMs'), { target: targets.firstFrameMs, note }),
     createResult(name('first sharp frame'), 'ms', of('sharpMs'), { note: 'with a tile from the worker' }),
     createResult(name('indexed'), 'ms', of('indexedMs'), { target: targets.indexedMs, note: 'until search and statistics have responded' }),
-    createResult(name('findings and story'), 'ms', of('storyMs')),
+    createResult(name('findings shown'), 'ms', of('findingsMs')),
+    createResult(name('findings and story'), 'ms', of('storyMs'), { note: 'computed again by the worker' }),
     createResult(name('memory of the worker'), 'MB', of('workerMb'), { target: targets.workerMb }),
     createResult(name('memory of the page'), 'MB', of('pageMb'), { target: 150 }),
     createResult(name('export'), 'ms', [exportMs]),

@@ -77,6 +77,7 @@ function loading({ builds, folder, browser, baseMix }: Setup): Rounds {
       'first frame': opened.firstFrameMs,
       'first sharp frame': opened.sharpMs,
       indexed: opened.indexedMs,
+      'findings shown': opened.findingsMs,
       'findings and story': opened.storyMs,
       'memory of the worker': opened.workerMb,
       'memory of the page': opened.pageMb,

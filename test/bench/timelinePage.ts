@@ -20,6 +20,8 @@ export interface TimelinePage {
   readonly firstFrameMs: number;
   /** The same until they have their full resolution. */
   readonly firstSharpMs: number;
+  /** The same until a finding is listed. The trace must have one. */
+  findingsMs(): Promise<number>;
   /** Calls a method of the timeline source in the worker. `sinceOpeningMs`: from the start of the navigation until the response. */
   ask(method: string, ...parameters: readonly unknown[]): Promise<{ readonly tookMs: number; readonly sinceOpeningMs: number }>;
   /** Measures frames while `work` runs. */
@@ -54,6 +56,7 @@ export async function openTimeline(browser: Browser, file: string, slowdown = 1)
   const context = await browser.newContext({ viewport: pageSize, deviceScaleFactor, reducedMotion: 'reduce' });
   const page = await context.newPage();
   await page.addInitScript(watchFrames);
+  await page.addInitScript(watchFindings);
   await throttlePage(page, slowdown);
   const session = await context.newCDPSession(page);
   const workerIds: string[] = [];
@@ -75,13 +78,14 @@ export async function openTimeline(browser: Browser, file: string, slowdown = 1)
   await page.goto(pathToFileURL(file).href);
   const firstFrameMs = await page.evaluate(waitForFirstFrame);
   // Only then does the worker have the trace.
-  const firstSharpMs = await page.evaluate(waitForFirstSharp);
+  const firstSharpMs = await page.evaluate(waitForMark, 'bench sharp');
   const openedAtMs = await page.evaluate(() => performance.timeOrigin);
   const worker = page.workers()[0];
   return {
     page,
     firstFrameMs,
     firstSharpMs,
+    findingsMs: () => page.evaluate(waitForMark, 'bench findings'),
     async ask(method, ...parameters) {
       const { fromMs, toMs } = await worker.evaluate(askWorker, { method, parameters });
       return { tookMs: toMs - fromMs, sinceOpeningMs: toMs - openedAtMs };
@@ -117,10 +121,10 @@ async function waitForFirstFrame(): Promise<number> {
   }
 }
 
-/** Runs in the page, after {@link watchFrames}. */
-async function waitForFirstSharp(): Promise<number> {
+/** Runs in the page, after {@link watchFrames} and {@link watchFindings}. */
+async function waitForMark(name: string): Promise<number> {
   for (;;) {
-    const [mark] = performance.getEntriesByName('bench sharp');
+    const [mark] = performance.getEntriesByName(name);
     if (mark !== undefined) return mark.startTime;
     await new Promise((later) => setTimeout(later, 5));
   }
@@ -148,6 +152,16 @@ function askWorker(request: {
     };
     scope.dispatchEvent(new MessageEvent('message', { data: { id, ...request } }));
   });
+}
+
+/** Runs in the page before its own scripts. */
+function watchFindings(): void {
+  const observer = new MutationObserver(() => {
+    if (document.querySelector('.finding') === null) return;
+    performance.mark('bench findings');
+    observer.disconnect();
+  });
+  observer.observe(document, { childList: true, subtree: true });
 }
 
 /** Runs in the page before its own scripts. Measures the script time of each frame and the intervals between frames. */
