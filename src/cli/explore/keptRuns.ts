@@ -1,10 +1,10 @@
 // Runs schedules with a kept test runner, and lets a failure count only once it has replayed in a fresh one.
 
 import { classifyRun } from '../../explore/run.ts';
-import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { CommandRun, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Plan } from '../../model/schedule/contract.ts';
-import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 
 type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay'>;
@@ -14,6 +14,7 @@ export class KeptRuns {
   readonly #usualErrors: () => readonly string[];
   /** By the signature of a failure: whether a fresh runner has repeated it. */
   readonly #confirmations = new Map<string, Promise<boolean>>();
+  readonly #replayed = new WeakSet<Schedule>();
   #hasDroppedFailure = false;
 
   constructor(command: Command, usualErrors: () => readonly string[]) {
@@ -27,14 +28,24 @@ export class KeptRuns {
     return [translatableText('A run has failed in a reused Vitest process, but not in a new one, so that failure was not counted.')];
   }
 
+  run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
+    return this.#preferKept((isKept) => this.#command[isKept ? 'runKeepingRunner' : 'run'](plan, usesSourceMaps));
+  }
+
+  /** The first replay of a schedule has a fresh runner, as the user's will. Further ones only rule out chance. */
+  replay(schedule: Schedule): Promise<ScheduledRun> {
+    if (this.#replayed.has(schedule)) return this.#preferKept((keepsRunner) => this.#command.replay(schedule, { keepsRunner }));
+    this.#replayed.add(schedule);
+    return this.#command.replay(schedule);
+  }
+
   /** After a failure that a fresh runner has not repeated, each run gets a fresh one. */
-  async run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
-    if (this.#hasDroppedFailure) return this.#command.run(plan, usesSourceMaps);
-    const run = await this.#command.runKeepingRunner(plan, usesSourceMaps);
+  async #preferKept(start: (keepsRunner: boolean) => Promise<CommandRun>): Promise<ScheduledRun> {
+    const run = await start(!this.#hasDroppedFailure);
     if (!run.hasKeptRunner || (await this.#counts(run))) return run;
 
     this.#hasDroppedFailure = true;
-    return this.#command.run(plan, usesSourceMaps);
+    return start(false);
   }
 
   async #counts(run: ScheduledRun): Promise<boolean> {

@@ -77,7 +77,7 @@ export class ScheduledCommand {
 
   /** As {@link run}, but the main process of Vitest stays for the next such call, where that is safe. */
   runKeepingRunner(plan: Plan, usesSourceMaps: boolean): Promise<CommandRun> {
-    return this.#start(plan, [], { usesSourceMaps, keepsRunner: canKeepRunner(this.#request) });
+    return this.#start(plan, [], { usesSourceMaps, keepsRunner: true });
   }
 
   /** Runs in a chosen order, and records that in the file `trace`. The values of the tracer tell what each step has used. */
@@ -85,7 +85,7 @@ export class ScheduledCommand {
     return this.#start({ seed, delays: {}, choices }, [], { trace, variablesIn: [], isPaced: false });
   }
 
-  replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<ScheduledRun> {
+  replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<CommandRun> {
     return this.#start({ seed, delays: Object.fromEntries(threads.map(({ name, delays }) => [name, delays])) }, threads, options);
   }
 
@@ -127,11 +127,12 @@ export class ScheduledCommand {
 
   #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
     const { reset, signal } = this.#request;
+    const keepsRunner = options.keepsRunner === true && canKeepRunner(this.#request);
     return this.#slots.use(async (slot) => {
       await this.servers.told;
       signal.throwIfAborted();
       if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
-      return this.#runInSlot(options.keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, options);
+      return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, { ...options, keepsRunner });
     });
   }
 

@@ -29,3 +29,15 @@ it('replays neither a run that has passed nor a failure of a fresh runner', asyn
   expect(await runTwice({ hasKeptRunner: true }, {})).toEqual([[0, 0], 'kept kept', 0]);
   expect(await runTwice({ ended: 1 }, {})).toEqual([[1, 1], 'kept kept', 0]);
 });
+
+it('gives the first replay of each schedule a fresh runner', async () => {
+  const kept: unknown[] = [];
+  const replay = async (_: unknown, options?: { keepsRunner?: boolean }): Promise<CommandRun> => {
+    kept.push(options?.keepsRunner === true);
+    return { ended: 0 } as CommandRun;
+  };
+  const runs = new KeptRuns({ replay, run: expect.unreachable, runKeepingRunner: expect.unreachable } as never, () => []);
+  const [failing, passing] = [0, 1].map((seed) => ({ seed, threads: [] }));
+  for (const schedule of [failing, passing, failing, passing]) await runs.replay(schedule);
+  expect(kept).toEqual([false, false, true, true]);
+});
