@@ -126,7 +126,7 @@ it('a datagram to a process that was killed has found a closed receiver', async 
   expect(unmatchedReasons[messages.reason[messages.count - 1]]).toBe('closed');
 });
 
-it('replies that all have one name are hidden among peers, and stay if they go to a client', async () => {
+it('replies with one name stay visible, because their contents can differ', async () => {
   const trace = await traceOf({
     'main.cjs': `const { fork } = require('node:child_process');
       const { once } = require('node:events');
@@ -147,7 +147,7 @@ it('replies that all have one name are hidden among peers, and stay if they go t
   });
   const replies = diagramOf(trace).names.filter(({ isReply }) => isReply);
   expect(replies.map(({ text, isHidden }) => [text, isHidden])).toEqual([
-    ['result for prepare', true],
+    ['result for prepare', false],
     ['result for order', false],
   ]);
 });

@@ -7,8 +7,7 @@
 //     200, and then "leader"      the receiver changes its state upon it
 //     200 ✕                       a fault of a simulation has hit it
 //
-// Replies with content say no more if all replies of the run have one answer, such as the `result` of JSON-RPC, whatever was asked.
-// Those to a client stay, because they are what it has asked for.
+// A reply with content is never one. Its name does not say whether it agrees: a yes and a no of JSON-RPC are both `result`.
 
 import { nameOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { MessageIndex } from '../../model/trace/indexes.ts';
@@ -20,8 +19,8 @@ import { type NodeGraph, pointCode } from './nodeGraph.ts';
 
 /** Returns indexes in `names`. O(points + messages). */
 export function findAcknowledgements(trace: Trace, graph: NodeGraph): readonly number[] {
-  const [isEmpty, isUniform] = [findEmptyAnswers(trace), findUniformAnswers(trace, graph)];
-  if (isEmpty === null && isUniform === null) return [];
+  const isEmpty = findEmptyAnswers(trace);
+  if (isEmpty === null) return [];
 
   const { messages, names } = graph;
   const telling = findNamesBeforeChanges(graph);
@@ -31,25 +30,11 @@ export function findAcknowledgements(trace: Trace, graph: NodeGraph): readonly n
     const [name, row] = [messages.name[message], messages.row[message]];
     if (!names[name].isReply) continue;
     used.add(name);
-    if (row < 0 || !(isEmpty?.(row) || isUniform?.(message))) telling.add(name);
+    if (row < 0 || !isEmpty(row)) telling.add(name);
   }
 
   const answersByRequest = Map.groupBy(used, (name) => requestNameIn(names[name].text));
   return [...answersByRequest.values()].flatMap(([name, ...others]) => (others.length > 0 || telling.has(name) ? [] : name));
-}
-
-/** The function says whether a reply goes to a node that gives this answer itself. Null unless several requests have got only one answer. */
-function findUniformAnswers(trace: Trace, { messages, names }: NodeGraph): ((message: number) => boolean) | null {
-  const [answers, requests, repliers] = [new Set<string>(), new Set<string>(), new Set<number>()];
-  for (let message = 0; message < messages.count; message++) {
-    const { text, isReply } = names[messages.name[message]];
-    if (!isReply) continue;
-    if (nameOrigins[trace.messages.origin[messages.row[message]]] !== 'content' || messages.values[message] >= 0) return null;
-    answers.add(text.split(' for ')[0]);
-    requests.add(requestNameIn(text));
-    repliers.add(messages.from[message]);
-  }
-  return answers.size === 1 && requests.size > 1 ? (message) => repliers.has(messages.to[message]) : null;
 }
 
 /** The function says whether a message is a success without content. Null if the trace has none. */
