@@ -1,15 +1,44 @@
-// The pictures of the how-tos: the first screen of each run, before any click.
+// The pictures of the how-tos: the first screen of each run, or the dialog that its guide is about.
 
-import { recordGuide, recordTutorial } from './recordings.mjs';
+import { recordFlight, recordGuide, recordMachines, recordTutorial } from './recordings.mjs';
 import { openTimeline, takeScreenshot } from './timelinePage.mjs';
 
+const width = 1200;
+const recordTests = (name, file, variables) => recordGuide(name, ['--', process.execPath, '--test', file], variables);
+
 function firstScreen(record, height = 260) {
-  return async (browser) => takeScreenshot(await openTimeline(browser, await record(), { width: 1200, height }));
+  return async (browser) => takeScreenshot(await openTimeline(browser, await record(), { width, height }));
+}
+
+async function showMachines(browser) {
+  const page = await openTimeline(browser, await recordMachines(), { width, height: 300 });
+  await page.locator('.timeline').press('t');
+  return takeScreenshot(page);
+}
+
+async function showExport(browser) {
+  const page = await openTimeline(browser, recordGuide('slow', ['cart.mjs']), { width, height: 380 });
+  await page.locator('.timeline').press('Shift+E');
+  return takeScreenshot(page);
+}
+
+async function showComparison(browser) {
+  const page = await openTimeline(browser, recordTests('pass', 'account.test.mjs'), { width, height: 520 });
+  await page.getByRole('button', { name: 'Compare…' }).click();
+  await page.locator('dialog input[type=file]').setInputFiles(recordTests('fail', 'account.test.mjs', { CHECK_MS: '150' }));
+  await page.locator('.comparison li').first().waitFor();
+  return takeScreenshot(page);
 }
 
 export const guidePictures = {
-  'docs/how-to/hang': firstScreen(() => recordGuide('hang', 'bank.mjs')),
+  'docs/how-to/diff': showComparison,
+  'docs/how-to/exit': firstScreen(() => recordGuide('exit', ['save.mjs'])),
+  'docs/how-to/export': showExport,
+  'docs/how-to/hang': firstScreen(() => recordGuide('hang', ['bank.mjs'])),
+  'docs/how-to/machines': showMachines,
+  'docs/how-to/memory': firstScreen(() => recordGuide('memory', ['--level', 'full', 'prices.mjs']), 320),
+  'docs/how-to/production': firstScreen(recordFlight, 320),
   'docs/how-to/race': firstScreen(() => recordTutorial('send-each-request-twice', 'users.ctrace')),
-  'docs/how-to/slow': firstScreen(() => recordGuide('slow', 'cart.mjs'), 380),
-  'docs/how-to/test': firstScreen(() => recordGuide('test', '--', process.execPath, '--test', 'cart.test.mjs')),
+  'docs/how-to/slow': firstScreen(() => recordGuide('slow', ['cart.mjs']), 380),
+  'docs/how-to/test': firstScreen(() => recordTests('test', 'cart.test.mjs')),
 };

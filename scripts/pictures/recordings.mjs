@@ -1,12 +1,15 @@
 // Records the programs of the pictures, each at most once, and exports their traces.
 
-import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { createInterface } from 'node:readline';
 import { follow, stepsOf, tutorialsFolder } from '../../test/support/tutorials.ts';
 
 const folder = resolve('build/pictures');
+const guides = join(import.meta.dirname, 'guides');
 
 export function deleteRecordings() {
   rmSync(folder, { recursive: true, force: true });
@@ -22,12 +25,35 @@ export function recordSample() {
 }
 
 /** Runs a command among the programs of `guides`. It may fail, as they have bugs. Returns the path of the trace. */
-export function recordGuide(name, ...command) {
+export function recordGuide(name, command, variables = {}) {
   const trace = join(folder, `guide-${name}.ctrace`);
   mkdirSync(folder, { recursive: true });
   const args = [resolve('dist/cli.cjs'), 'run', '--quiet', '--out', trace, ...command];
-  if (!existsSync(trace)) spawnSync(process.execPath, args, { cwd: join(import.meta.dirname, 'guides') });
+  if (!existsSync(trace)) spawnSync(process.execPath, args, { cwd: guides, env: { ...process.env, ...variables } });
   return trace;
+}
+
+/** Returns the path of the trace that the flight recorder saves after a slow request. */
+export function recordFlight() {
+  const traces = join(folder, 'flight');
+  const options = `--level watch --save-on slow-request=500ms --traces ${JSON.stringify(traces)}`;
+  const env = { ...process.env, TRACE_CONCURRENCY_OPTIONS: options, LINGER_MS: '5000' };
+  if (!existsSync(traces)) execFileSync(process.execPath, ['--require', resolve('dist/register.cjs'), 'cart.mjs'], { cwd: guides, env });
+  const saved = readdirSync(traces).find((name) => name.endsWith('.ctrace'));
+  return join(traces, saved);
+}
+
+/** Records a server and its client in two runs. Returns the path of the merged trace. */
+export async function recordMachines() {
+  const [stock, merged] = ['guide-stock', 'machines'].map((name) => join(folder, `${name}.ctrace`));
+  if (existsSync(merged)) return merged;
+  mkdirSync(folder, { recursive: true });
+  const server = spawn(process.execPath, [resolve('dist/cli.cjs'), 'run', '--quiet', '--out', stock, 'stock.mjs'], { cwd: guides });
+  const [port] = await once(createInterface(server.stdout), 'line');
+  const shop = recordGuide('shop', ['shop.mjs', port]);
+  await once(server, 'exit');
+  runCommandLine('.', 'merge', shop, stock, '-o', merged);
+  return merged;
 }
 
 /** Returns the path of the trace. */

@@ -19,4 +19,5 @@ const server = createServer(async function showCart(request, response) {
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 for (const id of [1, 2, 3, 4]) await fetch(`http://127.0.0.1:${server.address().port}/cart/${id}`);
+await sleep(Number(process.env.LINGER_MS ?? 0));
 server.close();
