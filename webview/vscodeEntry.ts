@@ -10,6 +10,7 @@ import { addDebugView, type ShowDebugState } from './debug/debugView.ts';
 import { addRecordingCursor, type ShowCursor } from './debug/recordingCursor.ts';
 import { button, replaceChildren } from './dom/element.ts';
 import type { ViewHost } from './host/host.ts';
+import { reportReady } from './host/reportReady.ts';
 import { type Arrangement, type PersistedState, readStoredView } from './host/savedView.ts';
 import { createSimulationHost } from './host/simulationHost.ts';
 import { showFault } from './messages/showFault.ts';
@@ -243,5 +244,5 @@ setLocale(JSON.parse(document.getElementById('texts')?.textContent ?? '{}') as T
 followAppearance(document.documentElement, () => undefined);
 showProgress();
 window.addEventListener('message', ({ data }: MessageEvent<EditorMessage>) => handleMessage(data));
-post({ kind: 'ready', heightPx: innerHeight, windowHeightPx: outerHeight });
+reportReady(post);
 performance.mark('timeline script');

@@ -24,6 +24,8 @@ export const isSuggestion: Check<Suggestion> = oneOf(suggestions);
 export type ViewMessage =
   /** The script is ready to receive messages. Always the first message, also after the webview reloads. */
   | { readonly kind: 'ready'; readonly heightPx: number; readonly windowHeightPx: number }
+  /** Follows if the page had no size of its own when it was ready, so that its height was 0. */
+  | { readonly kind: 'sized'; readonly heightPx: number; readonly windowHeightPx: number }
   /** Opens a source location in an editor. */
   | { readonly kind: 'reveal'; readonly location: SourceLocation }
   | { readonly kind: 'markLine'; readonly location: SourceLocation | null }
@@ -134,6 +136,7 @@ const isOrdinal = integer(1);
 
 const viewMessageChecks: { readonly [Message in ViewMessage as Message['kind']]: Check<Omit<Message, 'kind'>> } = {
   ready: shape({ heightPx: isIndex, windowHeightPx: isIndex }),
+  sized: shape({ heightPx: isIndex, windowHeightPx: isIndex }),
   markLine: shape({ location: nullOr(isLocation) }),
   reveal: shape({ location: isLocation }),
   copy: shape({ text: text(10_000_000) }),

@@ -173,6 +173,18 @@ describe('the place', () => {
     expect(counts).toEqual([3, 3, 1, 1]);
   });
 
+  it('is enlarged when a page gets its size that had none when it was ready', async () => {
+    const w = await openStored('words');
+    await w.execute('moveTimelineToPanel');
+    const { webview } = w.views.get('traceConcurrency.timelinePanel');
+    const added = () => w.calls('workbench.action.decreaseViewHeight').length;
+    await expect.poll(added).toBe(3);
+    w.state.workspace.delete('isPanelEnlarged');
+    webview.send({ kind: 'ready', heightPx: 0, windowHeightPx: 700 });
+    webview.send({ kind: 'sized', heightPx: 330, windowHeightPx: 700 });
+    await expect.poll(added).toBe(4);
+  });
+
   it('takes back only the height that this window has added to its own panel', async () => {
     const other = await openStored('words');
     await other.execute('moveTimelineToPanel');

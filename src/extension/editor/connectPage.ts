@@ -103,6 +103,8 @@ export function connectPage(
         timeline.loading();
         place.onMeasured?.(message.heightPx, message.windowHeightPx);
         return attach();
+      case 'sized':
+        return place.onMeasured?.(message.heightPx, message.windowHeightPx);
       case 'reopen':
         return trace.reopen();
       case 'request':
