@@ -19,9 +19,9 @@ const tools: ReadonlySet<string> = new Set([
   ...['typescript', 'ts-node', 'ts-jest', 'tsx', 'jiti', 'esbuild', '@babel', '@swc', '@swc-node', 'vite', 'rollup', 'webpack'],
 ]);
 
-/** The words of the language and the platform for that, outside of comment lines. */
+/** The words of the language and the platform for that, outside of comment lines. A timer alone is none: large toolkits have one too. */
 const concurrency =
-  /^(?![ \t]*(?:\*|\/\/)).*?(?:\b(?:await|async)\s|\b(?:Promise|nextTick|setImmediate|setTimeout|queueMicrotask)\b|\.(?:then|emit|on|once)\()/m;
+  /^(?![ \t]*(?:\*|\/\/)).*?(?:\b(?:await|async)\s|\bnew Promise\b|(?:\b(?:nextTick|setImmediate|queueMicrotask)|\.(?:then|emit|on|once))\()/m;
 
 const deepPackages = new Set<string>();
 /** Those of them that the user's files import. */
