@@ -4,14 +4,17 @@ import Module, { syncBuiltinESMExports } from 'node:module';
 import { intercept } from '../tracer/base/patch.ts';
 
 /**
- * Unlike `NODE_COMPILE_CACHE`, this leaves the environment alone. Node.js itself declines if that variable names a cache of the user, or
- * if `NODE_DISABLE_COMPILE_CACHE` is set.
+ * The program sees no `NODE_COMPILE_CACHE` of the search. Node.js itself declines if that variable names a cache of the user, or if
+ * `NODE_DISABLE_COMPILE_CACHE` is set.
  */
 export function shareCompiledCode(folder: string): void {
   // Coverage is less precise for cached code.
   if (process.env.NODE_V8_COVERAGE) return;
-  const enabled = Module.enableCompileCache(folder);
-  if (enabled.status !== Module.constants.compileCacheStatus.ENABLED) return;
+  const { ENABLED } = Module.constants.compileCacheStatus;
+  const isFromStart = process.env.NODE_COMPILE_CACHE === folder;
+  if (isFromStart) delete process.env.NODE_COMPILE_CACHE;
+  const enabled = isFromStart ? { status: ENABLED, directory: folder } : Module.enableCompileCache(folder);
+  if (enabled.status !== ENABLED) return;
 
   // A thread has only one cache. A program that asks for its own gets this one, and any other program sees none.
   let hasAsked = false;

@@ -46,9 +46,9 @@ else if (folder !== undefined && !isInternalThread && existsSync(join(folder, co
 function joinRun(folder: string): void {
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
   if (contract.duplication !== undefined) confine(folder, contract.duplication);
+  if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
   if (onlyStartsTests()) return;
   const internals = loadInternalsOrExit(folder);
-  if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
   const run = { folder, contract, inheritance, internals, project: new Project(contract.root) };
   if (contract.duplication === undefined) prepareScheduling(run);

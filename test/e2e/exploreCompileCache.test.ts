@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
 
@@ -11,9 +11,11 @@ const seen = { variable: process.env.NODE_COMPILE_CACHE, folder: Module.getCompi
 if (process.argv[2] === 'asks') seen.statuses = [1, 2].map(() => Module.enableCompileCache().status);
 console.log(JSON.stringify(seen));`;
 
-async function search(args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<{ seen: unknown; hasCache: boolean }> {
+const commands = { program: ['a.cjs'], command: [process.execPath, 'a.cjs'] };
+
+async function searchAs(kind, args: readonly string[], variables: NodeJS.ProcessEnv = {}): Promise<{ seen: unknown; hasCache: boolean }> {
   const environment = { ...process.env, NODE_COMPILE_CACHE: undefined, ...variables };
-  const request = { command: [process.execPath, 'a.cjs', ...args] as const, cwd: makeFolder({ 'a.cjs': program }), environment };
+  const request = { kind, command: [...commands[kind], ...args], cwd: makeFolder({ 'a.cjs': program }), environment };
   let result = { seen: undefined, hasCache: false };
   await withScheduledCommand(request, async (command) => {
     const { output } = await command.run({ seed: 0, delays: {} }, false);
@@ -23,23 +25,27 @@ async function search(args: readonly string[], variables: NodeJS.ProcessEnv = {}
   return result;
 }
 
-it('fills a cache in the folder of the search, which the program does not see', async () => {
-  expect(await search([])).toEqual({ seen: {}, hasCache: true });
-});
+describe.each(Object.keys(commands))('a %s', (kind) => {
+  const search = (args, variables?) => searchAs(kind, args, variables);
 
-it('lets a program enable the cache as if there were none', async () => {
-  const [enabled, alreadyEnabled] = [1, 2];
-  expect((await search(['asks'])).seen).toEqual({ statuses: [enabled, alreadyEnabled] });
-});
-
-it('leaves the cache of the user in place', async () => {
-  const own = makeFolder();
-  expect(await search([], { NODE_COMPILE_CACHE: own })).toEqual({
-    seen: { variable: own, folder: expect.stringContaining(own) },
-    hasCache: false,
+  it('fills a cache in the folder of the search, which the program does not see', async () => {
+    expect(await search([])).toEqual({ seen: {}, hasCache: true });
   });
-});
 
-it('has no cache while V8 measures coverage', async () => {
-  expect(await search([], { NODE_V8_COVERAGE: makeFolder() })).toEqual({ seen: {}, hasCache: false });
+  it('lets a program enable the cache as if there were none', async () => {
+    const [enabled, alreadyEnabled] = [1, 2];
+    expect((await search(['asks'])).seen).toEqual({ statuses: [enabled, alreadyEnabled] });
+  });
+
+  it('leaves the cache of the user in place', async () => {
+    const own = makeFolder();
+    expect(await search([], { NODE_COMPILE_CACHE: own })).toEqual({
+      seen: { variable: own, folder: expect.stringContaining(own) },
+      hasCache: false,
+    });
+  });
+
+  it('has no cache while V8 measures coverage', async () => {
+    expect(await search([], { NODE_V8_COVERAGE: makeFolder() })).toEqual({ seen: {}, hasCache: false });
+  });
 });

@@ -149,6 +149,7 @@ export class ScheduledCommand {
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     // The tracer has a cache of its own.
     const sharesCode = trace === undefined && debuggedThread === null;
+    const compileCache = sharesCode ? join(this.#slots.folder, 'compiled') : undefined;
     const hasKeptRunner = this.#runners.get(slot)?.isPaused;
     let output = '';
     const streams = { stdout: '', stderr: '' };
@@ -163,7 +164,7 @@ export class ScheduledCommand {
         {
           root,
           scheduler: this.#request.scheduler,
-          compileCache: sharesCode ? join(this.#slots.folder, 'compiled') : undefined,
+          compileCache,
           keepsRunner: options.keepsRunner === true,
           plan: plan ?? { seed: 0, delays: {} },
           usesSourceMaps,
@@ -177,7 +178,7 @@ export class ScheduledCommand {
         },
         recorded,
       );
-      const request = { ...this.#requestIn(slot, plan !== null), onOutput, variablesIn };
+      const request = { ...this.#requestIn(slot, plan !== null, compileCache), onOutput, variablesIn };
       if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
       const runner = options.keepsRunner ? this.#runnerIn(slot) : { run: runLimited };
       const ended = await (trace === undefined
@@ -218,12 +219,12 @@ export class ScheduledCommand {
     return this.#runners.get(slot)!;
   }
 
-  #requestIn(slot: Slot, isScheduled: boolean): CommandRequest {
+  #requestIn(slot: Slot, isScheduled: boolean, compileCache: string | undefined): CommandRequest {
     const request = this.#slots.requestIn(slot);
     if (!isScheduled) return request;
     const { environment, scheduler } = request;
     const variables = { NODE_OPTIONS: withPreload(readVariable(environment, 'NODE_OPTIONS'), scheduler), [schedulerVariable]: slot.logs };
-    return { ...request, environment: withVariables(environment, variables) };
+    return { ...request, environment: withVariables(environment, { ...variables, ...cacheFromStart(request, compileCache) }) };
   }
 
   async #record(
@@ -241,4 +242,14 @@ export class ScheduledCommand {
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);
   }
+}
+
+/**
+ * With this variable, the scheduler's own code comes from the cache too. The scheduler removes it before the program runs, so it is only
+ * for a command that starts with Node.js.
+ */
+function cacheFromStart({ kind, environment }: CommandRequest, folder: string | undefined): NodeJS.ProcessEnv {
+  const choices = ['NODE_COMPILE_CACHE', 'NODE_DISABLE_COMPILE_CACHE', 'NODE_V8_COVERAGE'];
+  const hasUserChosen = choices.some((name) => readVariable(environment, name) !== undefined);
+  return kind === 'program' && folder !== undefined && !hasUserChosen ? { NODE_COMPILE_CACHE: folder } : {};
 }
