@@ -78,7 +78,8 @@ function isUntouched(folder: string): boolean {
 
 /** Returns the function that undoes what a run changes in the process. */
 function rememberProcess(): () => void {
-  const [cwd, variables] = [process.cwd(), { ...process.env }];
+  const cwd = process.cwd();
+  const variables = { ...process.env };
   return () => {
     process.exitCode = undefined;
     process.chdir(cwd);

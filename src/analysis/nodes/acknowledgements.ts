@@ -27,7 +27,8 @@ export function findAcknowledgements(trace: Trace, graph: NodeGraph): readonly n
   for (const fault of graph.simulation?.faults ?? []) for (const message of fault.messages) telling.add(messages.name[message]);
   const used = new Set<number>();
   for (let message = 0; message < messages.count; message++) {
-    const [name, row] = [messages.name[message], messages.row[message]];
+    const name = messages.name[message];
+    const row = messages.row[message];
     if (!names[name].isReply) continue;
     used.add(name);
     if (row < 0 || !isEmpty(row)) telling.add(name);
@@ -43,7 +44,8 @@ function findEmptyAnswers(trace: Trace): ((row: MessageIndex) => boolean) | null
   const sends = new Set(observationsOf(trace, 'emptyAnswer').map(({ task, sentNs }) => `${tasks.thread[task]} ${sentNs}`));
   if (sends.size === 0) return null;
   return (row) => {
-    const [send, status] = [messages.send[row], messages.status[row]];
+    const send = messages.send[row];
+    const status = messages.status[row];
     const isPlainSuccess = status >= 200 && status < 300 && nameOrigins[messages.origin[row]] === 'protocol';
     if (!isPlainSuccess || send < 0) return false;
     // A record and a field round the same time in their own ways.
@@ -56,7 +58,8 @@ function findNamesBeforeChanges({ points: { count, node, kind, detail }, message
   const found = new Set<number>();
   const lastReceived = nodes.map(() => -1);
   for (let point = 0; point < count; point++) {
-    const [own, code] = [node[point], kind[point]];
+    const own = node[point];
+    const code = kind[point];
     if (code === pointCode.state) found.add(lastReceived[own]);
     if (code > pointCode.receive || names[messages.name[detail[point]]].aside !== undefined) continue;
     lastReceived[own] = code === pointCode.receive ? messages.name[detail[point]] : -1;

@@ -79,7 +79,8 @@ function findPartners(draft: GraphDraft): Partners {
   const isTraced = (node: number): boolean => draft.nodes[node]?.threads.length > 0;
   const partners = new Map<number, Set<number>>();
   for (let message = 0; message < name.length; message++) {
-    const [sender, receiver] = [from.at(message), to.at(message)];
+    const sender = from.at(message);
+    const receiver = to.at(message);
     if (sender === receiver || !isTraced(sender) || !isTraced(receiver) || draft.isAside(name.at(message))) continue;
     entryOf(partners, sender, () => new Set()).add(receiver);
     entryOf(partners, receiver, () => new Set()).add(sender);

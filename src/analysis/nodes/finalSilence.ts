@@ -56,7 +56,8 @@ export function findFinalSilence(trace: Trace, graph: NodeGraph): FinalSilence |
 
 function measureTraffic({ points: { count, node, kind, detail, timeNs }, messages, names }: NodeGraph) {
   const talkers = new Set<number>();
-  let [lastNs, longestPauseNs] = [0, 0];
+  let lastNs = 0;
+  let longestPauseNs = 0;
   for (let point = 0; point < count; point++) {
     if (kind[point] > pointCode.receive || names[messages.name[detail[point]]].aside !== undefined) continue;
     if (talkers.size > 0) longestPauseNs = Math.max(longestPauseNs, timeNs[point] - lastNs);
@@ -70,7 +71,8 @@ function findBlockedThreads({ slices, tasks, threads, header }: Trace, atNs: Nan
   const blocked = new Set<number>();
   for (let slice = 0; slice < slices.count; slice++) {
     const thread = tasks.thread[slices.task[slice]];
-    const [startNs, endNs] = [slices.startNs.at(slice), slices.endNs.at(slice) || threads[thread].endNs || header.durationNs];
+    const startNs = slices.startNs.at(slice);
+    const endNs = slices.endNs.at(slice) || threads[thread].endNs || header.durationNs;
     if (startNs <= atNs && endNs > atNs && endNs - startNs >= leastNs) blocked.add(thread);
   }
   return blocked;

@@ -34,7 +34,8 @@ const isHttp = (transport: number): boolean => transport === transportCode.http 
 export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex) => number {
   const { messages, strings } = trace;
   const [isBackground, upgrades] = [findBackground(trace), findUpgrades(trace)];
-  const [bodies, isOfTool] = [findFirstBodies(trace), findToolMessages(trace)];
+  const bodies = findFirstBodies(trace);
+  const isOfTool = findToolMessages(trace);
   const { commands, isWithBroker } = findServiceMessages(trace);
   const known = new Map<number, number>();
   return (row) => {

@@ -19,7 +19,8 @@ export function doPeersOutnumberClients(trace: Trace): boolean {
   const { count, send, receive, route, status, transport } = trace.messages;
   const size = trace.threads.length;
   /** By sender and receiver. */
-  const [counts, requested] = [new Map<number, number>(), new Set<number>()];
+  const counts = new Map<number, number>();
+  const requested = new Set<number>();
   let fromOutside = 0;
   for (let row = 0; row < count; row++) {
     const isRequest = route[row] !== 0 && status[row] === 0;
@@ -37,7 +38,8 @@ export function doPeersOutnumberClients(trace: Trace): boolean {
   const files = findUserFiles(trace);
   let amongPeers = 0;
   for (const [link, messages] of counts) {
-    const [from, to] = [Math.floor(link / size), link % size];
+    const from = Math.floor(link / size);
+    const to = link % size;
     const areCopies = files.has(from) && files.get(from) === files.get(to);
     if (from !== to && (areCopies || (requested.has(link) && requested.has(to * size + from)))) amongPeers += messages;
   }

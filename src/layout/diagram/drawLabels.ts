@@ -20,7 +20,8 @@ const repeatDistance = 260;
 /** A rarer name is repeated wherever it has room. */
 const maxRareCount = 30;
 /** A band of such a width has its whole label centered below it. */
-const [minShortBand, maxShortBand] = [6, 40];
+const minShortBand = 6;
+const maxShortBand = 40;
 const maxEarlyMarkLength = 24;
 /** Below more rows, a label may be scrolled out of view. */
 const maxRowsInView = 10;

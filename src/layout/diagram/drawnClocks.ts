@@ -40,7 +40,8 @@ function findConnects(arrangement: Arrangement): ReadonlySet<string> {
   const connects = new Set<string>();
   /** By link: the last event of its node. */
   const eventBefore = new Map<number, number>();
-  const [lastEvents, waiting] = [nodes.map(() => -1), nodes.map((): number[] => [])];
+  const lastEvents = nodes.map(() => -1);
+  const waiting = nodes.map((): number[] => []);
   for (let point = 0; point < points.count; point++) {
     const own = points.node[point];
     if (points.kind[point] === pointCode.link) {

@@ -17,7 +17,8 @@ function percentile(values: readonly number[], share: number): number {
 /** Much longer than almost all other times between two points, and a visible part of the run. */
 export function shortestSilence({ points: { count, timeNs } }: NodeGraph, shown: Uint8Array): number {
   const gaps: number[] = [];
-  let [firstNs, lastNs] = [Number.NaN, Number.NaN];
+  let firstNs = Number.NaN;
+  let lastNs = Number.NaN;
   for (let point = 0; point < count; point++) {
     if (shown[point] === 0) continue;
     if (timeNs[point] > lastNs) gaps.push(timeNs[point] - lastNs);

@@ -28,8 +28,12 @@ export function findAssignedNames({ tree, source }: Walk): AssignedNames {
   const hasSpelledField = (node: Node): boolean =>
     is(node, 'ObjectExpression') && node.properties.some((each) => is(each, 'ObjectProperty') && looksSpelled(each.value));
 
-  const [all, maybeSpelled, flags, counters] = [new Set<string>(), new Set<string>(), new Set<string>(), new Set<string>()];
-  const [numbers, taken] = [new Set<string>(), new Set<string>()];
+  const all = new Set<string>();
+  const maybeSpelled = new Set<string>();
+  const flags = new Set<string>();
+  const counters = new Set<string>();
+  const numbers = new Set<string>();
+  const taken = new Set<string>();
   for (const { node, owner } of tree.all('AssignmentExpression', 'UpdateExpression')) {
     const target = targetOf(is(node, 'UpdateExpression') ? node.argument : node.left);
     if (target === undefined) continue;

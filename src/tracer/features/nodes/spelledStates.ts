@@ -65,7 +65,8 @@ interface Holder {
 const maxHolders = 16;
 /** Of a thread. */
 const maxAllHolders = 256;
-const [assignedCode, fileCode] = [factProbes.indexOf('spelledAssigned'), factProbes.indexOf('spelledFile')];
+const assignedCode = factProbes.indexOf('spelledAssigned');
+const fileCode = factProbes.indexOf('spelledFile');
 // Captured at startup, because the program may replace it.
 const Bytes = Uint8Array;
 

@@ -7,7 +7,8 @@ const keys = ['number1', 'number2', 'number3', 'number4'];
 /** A longer one would be rounded. */
 const maxDigits = 15;
 const separators = ' \t:;,|#="';
-const [carriageReturn, newline] = [0x0d, 0x0a];
+const carriageReturn = 0x0d;
+const newline = 0x0a;
 // Captured at startup, because the program may replace it.
 const { fromCharCode } = String;
 
