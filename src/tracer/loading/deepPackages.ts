@@ -19,9 +19,11 @@ const tools: ReadonlySet<string> = new Set([
   ...['typescript', 'ts-node', 'ts-jest', 'tsx', 'jiti', 'esbuild', '@babel', '@swc', '@swc-node', 'vite', 'rollup', 'webpack'],
 ]);
 
-/** The words of the language and the platform for that, outside of comment lines. A timer alone is none: large toolkits have one too. */
+/** The words of the language and the platform for that, outside of comment lines. */
 const concurrency =
-  /^(?![ \t]*(?:\*|\/\/)).*?(?:\b(?:await|async)\s|\bnew Promise\b|(?:\b(?:nextTick|setImmediate|queueMicrotask)|\.(?:then|emit|on|once))\()/m;
+  /^(?![ \t]*(?:\*|\/\/)).*?(?:\b(?:await|async)\s|\b(?:Promise|nextTick|setImmediate|setTimeout|setInterval|queueMicrotask)\b|\.(?:then|emit|on|once)\()/gm;
+/** Probes cost in proportion to a file, and a toolkit such as lodash has only a few such lines in half a megabyte. */
+const maxCharactersForEachLine = 20_000;
 
 const deepPackages = new Set<string>();
 /** Those of them that the user's files import. */
@@ -64,7 +66,10 @@ export function getsProbes(path: string): boolean {
 
 function isConcurrent(path: string, name: string): boolean {
   const source = readSource(path.startsWith('file:') ? (attempt(() => fileURLToPath(path)) ?? path) : path);
-  if (source === undefined || concurrency.test(source)) return true;
+  if (source === undefined) return true;
+  const concurrentLines = source.match(concurrency)?.length ?? 0;
+  if (concurrentLines * maxCharactersForEachLine >= source.length) return true;
+
   addImports(source, false);
   if (!partlyRecorded.has(name)) onPartlyRecorded(name);
   partlyRecorded.add(name);

@@ -176,6 +176,24 @@ it('gives probes only to the concurrent files of an indirect package, and why le
   expect(included.answer.origins.map(({ place }) => place?.file)).toContainEqual(expect.stringMatching(/double.js$/));
 });
 
+it('takes a timer for concurrency unless its file is large, and names the package that may have changed an object', async () => {
+  const timer = 'exports.delay = (then) => { const ms = 1; setTimeout(then, ms); };';
+  const cwd = writeFiles(realpathSync(makeFolder()), {
+    'node_modules/sums/index.js': `require('./timer.js'); ${timer} exports.add = (order) => { order.total += 42; }; // ${'x'.repeat(30_000)}`,
+    'node_modules/sums/timer.js': timer,
+    'node_modules/kit/index.js': `const sums = require('sums');
+      exports.price = (units) => { const order = { total: units }; sums.add(order); return order.total; };`,
+    'app.mjs': "import kit from 'kit'; const price = kit.price(2); console.log('price', price);",
+  });
+  await runCliHere(cwd, 'run', '--quiet', '--deep', '--out', 'a.ctrace', 'app.mjs');
+  const files = valueLogOf(loadTrace(`${cwd}/a.ctrace`).trace).files.map(pathInPackage);
+  expect(files.filter((file) => file?.startsWith('sums'))).toEqual(['sums/timer.js']);
+  expect(JSON.parse((await runCliHere(cwd, 'why', '--json', 'a.ctrace', '--output', 'price')).stdout).limit).toEqual({
+    message: expect.stringContaining('package sums that has no probes may have changed it'),
+    option: expect.stringMatching(/^--include .*sums/),
+  });
+});
+
 describe('why after --deep', () => {
   let cwd = '';
   const why = async (...args) => JSON.parse((await runCliHere(cwd, 'why', '--json', ...args)).stdout).origins;
