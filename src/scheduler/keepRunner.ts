@@ -12,6 +12,7 @@ import type { Server } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
+import { contentKey } from '../model/contentKey.ts';
 import { startedByUserVariable } from '../model/schedule/contract.ts';
 import { type Pause, pauseFileName, pauseMark, resumeSignal, runnerScript } from '../model/schedule/keptRunner.ts';
 import { intercept } from '../tracer/base/patch.ts';
@@ -23,8 +24,6 @@ import { forgetLogged, openSharedLog } from './sharedLog.ts';
 type Use = number | 'child';
 
 const usesFileName = 'uses.jsonl';
-/** Each run leaves some memory behind. */
-const maxRuns = 50;
 
 /** Call it when a thread starts to run user code. */
 export function logUses(internals: Internals, folder: string): void {
@@ -51,7 +50,7 @@ export function keepRunner(folder: string): void {
   const onIdle = (code: number): void => {
     // Another listener may have more work for this run.
     const isOver = process.listenerCount('beforeExit') === 0;
-    if (!isOver || runs === maxRuns || hasServer() || !isUntouched(folder)) return;
+    if (!isOver || hasServer() || !isUntouched(folder)) return;
     // They would never have fired. With one of them, Vitest ends a process that outlives its run.
     clearTimers();
     pause(folder, code, runAgain);
@@ -119,6 +118,7 @@ function pause(folder: string, code: number, resume: () => void): void {
     clearInterval(keepAlive);
     resume();
   });
-  writeFileSync(join(folder, pauseFileName), JSON.stringify({ pid: process.pid, code } satisfies Pause));
+  const surroundings = contentKey(JSON.stringify([process.cwd(), Object.entries(process.env).sort()]));
+  writeFileSync(join(folder, pauseFileName), JSON.stringify({ pid: process.pid, code, surroundings } satisfies Pause));
   for (const stream of [process.stdout, process.stderr]) stream.write(pauseMark);
 }

@@ -8,6 +8,7 @@ import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { cleanText } from '../../src/model/texts/cleanText.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder, startCli } from '../unit/cli/commandLine.ts';
+import { writeFiles } from './projects/project.ts';
 
 const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '--globals', '--testTimeout=0'];
 const plan = { seed: 0, delays: {} };
@@ -15,8 +16,8 @@ const passes = "it('passes', () => {});";
 const itWithGroups = it.skipIf(process.platform === 'win32');
 
 function makeProject(files: Readonly<Record<string, string>>): string {
-  const cwd = makeFolder(files);
-  mkdirSync(join(cwd, 'node_modules'));
+  const cwd = writeFiles(makeFolder(), files);
+  mkdirSync(join(cwd, 'node_modules'), { recursive: true });
   symlinkSync(realpathSync(join(import.meta.dirname, '../../node_modules/vitest')), join(cwd, 'node_modules/vitest'), 'junction');
   return cwd;
 }
@@ -45,7 +46,7 @@ itWithGroups('gives each run a fresh test process and the report of a fresh runn
   );
   const [[runner, firstTest], [keptRunner, keptTest]] = [pidsIn(first), pidsIn(kept)];
   expect([first.hasKeptRunner, kept.hasKeptRunner, keptRunner, keptTest === firstTest]).toEqual([undefined, true, runner, false]);
-  expect([kept.ended, withoutNumbers(kept)]).toEqual([1, withoutNumbers(fresh)]);
+  expect([kept.ended, kept.isUnlikeFresh, withoutNumbers(kept)]).toEqual([1, undefined, withoutNumbers(fresh)]);
   expect(kept.schedule.threads.map(({ name }) => name)).toEqual(fresh.schedule.threads.map(({ name }) => name));
   expect(isRunning(runner)).toBe(false);
 });
@@ -58,6 +59,19 @@ itWithGroups('runs the files as they are now, and forgets the exit code of the r
   };
   const runs = await inProject(files, async (command) => [await runKept(command), await runKept(command)]);
   expect(runs).toMatchObject([{ ended: 1 }, { ended: 0, hasKeptRunner: true }]);
+});
+
+itWithGroups('notices that a package of the configuration has set its variable only in the first run', async () => {
+  const files = {
+    'node_modules/settings/index.js': "process.env.DATABASE = 'shop';",
+    'vitest.config.mjs': "import 'settings'; export default {};",
+    'a.test.js': passes,
+  };
+  const runs = await inProject(files, async (command) => [await runKept(command), await runKept(command)]);
+  expect(runs.map(({ ended, isUnlikeFresh }) => [ended, isUnlikeFresh])).toEqual([
+    [0, undefined],
+    [0, true],
+  ]);
 });
 
 itWithGroups('outlives the timer with which Vitest ends a process that hangs after its run', async () => {

@@ -15,6 +15,7 @@ export class KeptRuns {
   /** By the signature of a failure: whether a fresh runner has repeated it. */
   readonly #confirmations = new Map<string, Promise<boolean>>();
   readonly #replayed = new WeakSet<Schedule>();
+  #mayKeep = true;
   #hasDroppedFailure = false;
 
   constructor(command: Command, usualErrors: () => readonly string[]) {
@@ -39,12 +40,16 @@ export class KeptRuns {
     return this.#command.replay(schedule);
   }
 
-  /** After a failure that a fresh runner has not repeated, each run gets a fresh one. */
+  /** A run that does not count is repeated, and from then on each run gets a fresh runner. */
   async #preferKept(start: (keepsRunner: boolean) => Promise<CommandRun>): Promise<ScheduledRun> {
-    const run = await start(!this.#hasDroppedFailure);
-    if (!run.hasKeptRunner || (await this.#counts(run))) return run;
+    const run = await start(this.#mayKeep);
+    if (!run.hasKeptRunner) return run;
+    if (!run.isUnlikeFresh) {
+      if (await this.#counts(run)) return run;
+      this.#hasDroppedFailure = true;
+    }
 
-    this.#hasDroppedFailure = true;
+    this.#mayKeep = false;
     return start(false);
   }
 

@@ -13,6 +13,9 @@ import type { CommandRequest } from './slots.ts';
 
 type Ending = ScheduledRun['ended'];
 
+/** Each run leaves some memory behind. */
+const maxRuns = 50;
+
 /** The command must be Vitest alone. A script, as of `npm test`, can do more before and after it. */
 export function canKeepRunner({ kind, command, reset }: Pick<CommandRequest, 'kind' | 'command' | 'reset'>): boolean {
   // Without groups, nothing would end a paused runner if the search is killed.
@@ -29,6 +32,8 @@ export class KeptRunner {
   #exit: Promise<Ending> | undefined;
   #pause: Pause | undefined;
   #onOutput: OutputListener | undefined;
+  /** For each run, the surroundings in which it has paused. Undefined if it has ended in another way. */
+  readonly #surroundings: (string | undefined)[] = [];
 
   constructor(logs: string) {
     this.#logs = logs;
@@ -36,6 +41,14 @@ export class KeptRunner {
 
   get isPaused(): boolean {
     return this.#pause !== undefined;
+  }
+
+  /**
+   * Whether the last run may have been set up in another way than the first one. A package runs only when it is first imported, so
+   * the variables that `dotenv/config` sets for the configuration are missing in the second run.
+   */
+  get isUnlikeFirstRun(): boolean {
+    return this.#surroundings.at(-1) !== this.#surroundings[0];
   }
 
   /** As `runLimited`, but it also resolves when the runner pauses. */
@@ -47,7 +60,8 @@ export class KeptRunner {
     this.#exit ??= this.#start(command);
     try {
       const ended = await Promise.race([this.#exit, paused, timeLimit.promise]);
-      if (ended === 'timeLimit') await this.end();
+      this.#surroundings.push(this.#pause?.surroundings);
+      if (ended === 'timeLimit' || this.#surroundings.length === maxRuns) await this.end();
       return ended;
     } finally {
       clearTimeout(timer);

@@ -37,6 +37,8 @@ interface RunOptions
 export interface CommandRun extends ScheduledRun {
   /** Whether the main process of its test runner has served an earlier run. */
   readonly hasKeptRunner?: true;
+  /** Whether that may have changed how the run was set up, so that its result means nothing. */
+  readonly isUnlikeFresh?: true;
 }
 
 /** A traced run is slower, and takes real time for its timers. */
@@ -195,6 +197,7 @@ export class ScheduledCommand {
         streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
         ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
         ...(hasKeptRunner && { hasKeptRunner }),
+        ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),
         schedule: { seed: plan?.seed ?? 0, threads },
         touches,
         uncontrolled: [...uncontrolled],

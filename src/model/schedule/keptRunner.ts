@@ -9,6 +9,8 @@ export interface Pause {
   readonly pid: number;
   /** The code with which it would have exited. */
   readonly code: number;
+  /** A hash of the variables and the working folder that the run has left. */
+  readonly surroundings: string;
 }
 
 /** It then ends its standard output and error with this noncharacter. Unlike a longer mark, it can't arrive in two parts. */

@@ -25,6 +25,10 @@ it('drops a failure that a fresh runner does not repeat, says so, and keeps no r
   expect(await runTwice({ ended: 1, hasKeptRunner: true }, {})).toEqual([[0, 0], 'kept replay fresh fresh', 1]);
 });
 
+it('repeats a run that was set up in another way, also if it has passed, and keeps no runner from then on', async () => {
+  expect(await runTwice({ hasKeptRunner: true, isUnlikeFresh: true }, { ended: 1 })).toEqual([[1, 1], 'kept fresh fresh', 0]);
+});
+
 it('replays neither a run that has passed nor a failure of a fresh runner', async () => {
   expect(await runTwice({ hasKeptRunner: true }, {})).toEqual([[0, 0], 'kept kept', 0]);
   expect(await runTwice({ ended: 1 }, {})).toEqual([[1, 1], 'kept kept', 0]);
