@@ -63,6 +63,7 @@ itWithGroups('runs the files as they are now, and forgets the exit code of the r
 
 itWithGroups('notices that a package of the configuration has set its variable only in the first run', async () => {
   const files = {
+    'node_modules/settings/package.json': '{}',
     'node_modules/settings/index.js': "process.env.DATABASE = 'shop';",
     'vitest.config.mjs': "import 'settings'; export default {};",
     'a.test.js': passes,

@@ -176,7 +176,7 @@ it('gives probes only to the concurrent files of an indirect package, and why le
   expect(included.answer.origins.map(({ place }) => place?.file)).toContainEqual(expect.stringMatching(/double.js$/));
 });
 
-it('takes a timer for concurrency unless its file is large, and names the package that may have changed an object', async () => {
+it('takes a timer for concurrency unless its file is large, and why does not guess who has changed an object', async () => {
   const timer = 'exports.delay = (then) => { const ms = 1; setTimeout(then, ms); };';
   const cwd = writeFiles(realpathSync(makeFolder()), {
     'node_modules/sums/index.js': `require('./timer.js'); ${timer} exports.add = (order) => { order.total += 42; }; // ${'x'.repeat(30_000)}`,
@@ -188,10 +188,7 @@ it('takes a timer for concurrency unless its file is large, and names the packag
   await runCliHere(cwd, 'run', '--quiet', '--deep', '--out', 'a.ctrace', 'app.mjs');
   const files = valueLogOf(loadTrace(`${cwd}/a.ctrace`).trace).files.map(pathInPackage);
   expect(files.filter((file) => file?.startsWith('sums'))).toEqual(['sums/timer.js']);
-  expect(JSON.parse((await runCliHere(cwd, 'why', '--json', 'a.ctrace', '--output', 'price')).stdout).limit).toEqual({
-    message: expect.stringContaining('package sums that has no probes may have changed it'),
-    option: expect.stringMatching(/^--include .*sums/),
-  });
+  expect((await runCliHere(cwd, 'why', 'a.ctrace', '--output', 'price')).stdout).toContain('by code without records');
 });
 
 describe('why after --deep', () => {

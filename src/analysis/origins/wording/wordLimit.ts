@@ -15,8 +15,6 @@ import { at } from './words.ts';
 
 /** Further away, a package has only made the setting of the value, such as its server. */
 const maxPackageDistance = 2;
-/** Before a read, for the call that may have changed its value. */
-const maxSearchedRows = 10_000;
 
 /** The package that has the state of the anomaly, or else the nearest end on which the value itself depends. */
 export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: Anomaly | undefined): Limit | undefined {
@@ -37,7 +35,6 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
     for (let node: SliceNode | undefined = step.node; node; node = node.parent) files.add(log.spotOf(node.row).file);
     return { files: files.size < log.files.length ? [...files] : [], packageName: '', message };
   }
-  if (step.type === 'outsideWrite') return possibleWriter(log, step.change.value, step.from);
   const isNear = step.node.distance <= maxPackageDistance;
   // Within recorded packages, a chain is longer.
   if (step.type === 'result' || step.type === 'effects')
@@ -49,21 +46,6 @@ function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
     .rowsOfStatement(handed)
     .find((row) => log.spotOf(row).role === 'call' && log.spotOf(row).first <= log.spotOf(handed).index);
   return call === undefined ? undefined : packageLimit(log, call);
-}
-
-/** The last call between a write and a read that has led into a package with files without probes. */
-function possibleWriter(log: ValueLog, write: ValueIndex, read: ValueIndex): Limit | undefined {
-  for (let row = read; row > Math.max(write, read - maxSearchedRows); row--) {
-    const packageName = log.spotOf(row).role === 'call' ? packageOf(log, row) : '';
-    if (packageName === '' || !isPartlyRecorded(log, packageName)) continue;
-    const message = translatableText(
-      'A file of the package {0} that has no probes may have changed it, at {1}.',
-      packageName,
-      at(log, row),
-    );
-    return { files: [log.spotOf(row).file], packageName, message };
-  }
-  return undefined;
 }
 
 function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
