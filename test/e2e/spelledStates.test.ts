@@ -212,7 +212,8 @@ it('peers in one thread each have the band of their own object', async () => {
 
 it('an invariant still finds the copies of a command by their ports and their numbers, although their ids start at 0', async () => {
   const folder = makeFolder();
-  const ports = [await freePort(), await freePort()];
+  // The graph has the copies in the order of their ports.
+  const ports = [await freePort(), await freePort()].sort((a, b) => a - b);
   const source = `const server = require('node:net').createServer().listen(process.env.PORT, '127.0.0.1', () => server.close());
     require('node:diagnostics_channel').channel('trace-concurrency').publish({ state: { port: Number(process.env.PORT) } });`;
   writeFileSync(join(folder, 'main.cjs'), source);
