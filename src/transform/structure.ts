@@ -16,6 +16,13 @@ export function visitStatements(node: NodeOf<'BlockStatement' | 'Program'>, pare
   else walk.visitChildren(node, scope);
 }
 
+/** Like a block, these can declare an enum in several parts. */
+export function visitOtherStatements(node: NodeOf<'StaticBlock' | 'SwitchStatement'>, _parent: Node, scope: Scope, walk: Walk): void {
+  const statements = is(node, 'StaticBlock') ? node.body : node.cases.flatMap(({ consequent }) => consequent);
+  if (walk.desugar) collectMergedDeclarations(statements, walk.mergedDeclarations);
+  walk.visitChildren(node, scope);
+}
+
 export function visitClass(node: NodeOf<'ClassDeclaration' | 'ClassExpression'>, parent: Node, scope: Scope, walk: Walk): void {
   for (const decorator of node.decorators ?? []) walk.visit(decorator, node, scope);
   if (node.superClass) walk.visit(node.superClass, node, scope);

@@ -124,3 +124,8 @@ describe('transform, for namespaces', () => {
     );
   });
 });
+
+it.each(['class C { static { PARTS } }', 'switch (1) { case 1: PARTS }'])('merges the parts of an enum in %s', (place) => {
+  const parts = 'enum E { A = 1 } enum E { B = E.A + 1 } found = E.B;';
+  expect(evaluate(compile(`let found; ${place.replace('PARTS', parts)}`), 'found')).toBe('2');
+});
