@@ -1,6 +1,6 @@
 // A stored story is a cache: it equals the computed one, and is used only for its own trace, code and language.
 
-import { appendFileSync, copyFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { storyElementOf } from '../../src/cli/output/storyElement.ts';
@@ -59,6 +59,12 @@ it('is ignored for another language, another trace, other code, and if it is dam
   files.push(fileOf());
   expect(new Set(files).size).toBe(4);
 
-  writeFileSync(fileOf(), '{"headline":');
-  expect(await (await open(copy, reader)).storedStory()).toBeNull();
+  const source = await open(copy, reader);
+  await source.runStory();
+  const stored = readFileSync(fileOf(), 'utf8');
+  const [cutOff, edited] = [stored.slice(0, -9), stored.replace('"timeSpent"', '"timeSpend"')];
+  for (const damaged of ['', cutOff, edited]) {
+    writeFileSync(fileOf(), damaged);
+    expect(await source.storedStory()).toBeNull();
+  }
 });
