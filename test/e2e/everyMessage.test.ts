@@ -12,18 +12,19 @@ import { byEffort } from '../support/thorough.ts';
 import { record, recordSource } from './support/record.ts';
 import { makeFolder } from './support/runs.ts';
 
-/** The main thread kills the process upon a message of `postMessageToThread`, before that call has returned. */
-const seedsOfEarlyKills = [88, 91];
-const seeds = [...new Set([...Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at), ...seedsOfEarlyKills])];
-
-it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', async (each) => {
+async function expectEveryMessage(each: number): Promise<void> {
   const [folder, pairs] = [realpathSync(makeFolder()), generatePairs(each)];
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(pairs));
   const { trace, code, stderr } = await record(['--level=full', 'nodes/traffic/main.mjs', folder], { node: process.execPath });
   const { problems, sent } = judgeTraffic(loadTrace(trace).trace, pairs, folder);
   expect({ problems, code, stderr }).toEqual({ problems: [], code: 0, stderr: '' });
   expect(sent).toBeGreaterThan(0);
-});
+}
+
+const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', expectEveryMessage);
+
+it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', expectEveryMessage);
 
 it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {
   const { trace: file, stdout } = await record(['--level=full', 'nodes/resetHttp2.mjs'], { node: process.execPath });

@@ -71,20 +71,20 @@ it('finds a deadlock that a timer ends with process.exit(0) @variant', async () 
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
-it('finds such a deadlock if the start of the program takes longer than its timer', async () => {
+it('finds such a deadlock if the start of the program takes longer than its timer @variant', async () => {
   const slowStart = "require('node:crypto').pbkdf2Sync('', '', 4e6, 32, 'sha256');";
   const { report } = await explore(`${slowStart} cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 700);`, '--runs=1');
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
 });
 
-it('finds a deadlock that the next callback ends with process.exit(0)', async () => {
+it('finds a deadlock that the next callback ends with process.exit(0) @variant', async () => {
   const code = `async function swap(at) { await gates[at].acquire(); await gates[1 - at].acquire(); gates[1 - at].release(); gates[at].release(); }
     swap(0); swap(1); setImmediate(() => process.exit(0));`;
   const { report } = await explore(code, '--runs=1');
   expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
 });
 
-it('finds a deadlock of locks that functions have chosen', async () => {
+it('finds a deadlock of locks that functions have chosen @variant', async () => {
   const code = `const other = (at) => 1 - at;
     async function swap(at) { await gates[at].acquire(); await gates[other(at)].acquire(); gates[other(at)].release(); gates[at].release(); }
     swap(0); swap(1);`;

@@ -97,7 +97,7 @@ itWithGroups.each([
   ],
   ['a command to reset the data', {}, { reset: 'true' }],
   ['a script around Vitest', {}, { command: ['sh', '-c', '"$@" && true', 'sh', ...vitest] }],
-])('starts the runner anew after %s', async (_, files, options) => {
+])('starts the runner anew after %s @variant %#', async (_, files, options) => {
   const runs = await inProject(
     { 'a.test.js': passes, ...files },
     async (command) => [await runKept(command), await runKept(command)],

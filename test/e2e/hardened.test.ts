@@ -15,7 +15,7 @@ describe.each(nodes)('restricted programs under Node $version', ({ path }) => {
   );
 
   it.each(['--level=full', '--level=watch', '--variables', '--instances=Account'])(
-    'with %s, the tracer enters no built-in that the program has replaced',
+    'with %s, the tracer enters no built-in that the program has replaced @variant %#',
     async (option) => {
       const pair = await runBoth(path, ['hardened/everyBuiltIn.mjs'], [option]);
       expect(pair.untraced.stdout).toContain('"own iterator"');

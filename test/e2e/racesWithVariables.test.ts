@@ -40,7 +40,7 @@ it.each(others)('%s has the warnings and the marked steps of a plain run @varian
 
 /** Their rules ask whether anything was recorded between two steps. Values must not count. */
 it.each(['context-lost/onPurpose.ts', 'pending-promises-grow/timeouts.ts'])(
-  'the correct program %s gets no finding of its rule',
+  'the correct program %s gets no finding of its rule @variant %#',
   async (program) => {
     const { trace: path } = await record(['--variables', join(corpusFolder, program)], { node: process.execPath, cwd: makeFolder() });
     expect(findingsWithoutInputs(loadTrace(path).trace).filter(({ rule }) => program.startsWith(`${rule}/`))).toEqual([]);

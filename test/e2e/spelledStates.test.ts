@@ -43,14 +43,17 @@ it.each([
   { variable: ['x', 'follower candidate leader'], member: ['rank', 'Low High'] },
   { frozen: ['stage', 'Idle Done'], imported: ['mood', 'calm angry'] },
   { replaced: ['kind', 'waiting running'], assigned: ['turn', 'mine yours nobody'] },
-] as Record<string, string[]>[])('a state that the source spells is a band, also in nodes that never change it: %j', async (ways) => {
-  const { trace } = await recorded('peers.ts', ...Object.keys(ways));
-  for (const [field, values] of Object.values(ways))
-    expect(bandsOf(trace, field)).toEqual([values, values.split(' ')[0], values.split(' ')[0]]);
-  // The user has not chosen it, so an invariant has nothing to read.
-  const invariants = [{ name: 'never', holds: () => false }];
-  expect(checkInvariants({ ...trace, invariants })).toMatchObject([{ result: 'unknown' }]);
-});
+] as Record<string, string[]>[])(
+  'a state that the source spells is a band, also in nodes that never change it: %j @variant %#',
+  async (ways) => {
+    const { trace } = await recorded('peers.ts', ...Object.keys(ways));
+    for (const [field, values] of Object.values(ways))
+      expect(bandsOf(trace, field)).toEqual([values, values.split(' ')[0], values.split(' ')[0]]);
+    // The user has not chosen it, so an invariant has nothing to read.
+    const invariants = [{ name: 'never', holds: () => false }];
+    expect(checkInvariants({ ...trace, invariants })).toMatchObject([{ result: 'unknown' }]);
+  },
+);
 
 it('a field that gets a text from outside is no band, and the trace has nothing of that text', async () => {
   const { trace, bytes } = await recorded('peers.ts', 'assignedFromOutside', 'overwrittenByOtherFile', 'passedFromOutside', 'data');
@@ -119,7 +122,7 @@ it('a band changes no result of diff', async () => {
   expect(await resultOf(unchanged)).toEqual([0, false]);
 });
 
-it('a band changes no result of --expect', async () => {
+it('a band changes no result of --expect @variant', async () => {
   const starts = [0, 1].flatMap((id) => ['--start', `node ${join(cwd, 'greeting.cjs')} ${id}`]);
   const codeOf = async (expected: string, SWITCH: string): Promise<unknown> => {
     const args = ['explore', '--faults=all', '--no-timeline', '--runs=1', '--duration=1s', '--expect', expected, ...starts];
@@ -129,7 +132,7 @@ it('a band changes no result of --expect', async () => {
     expect([await codeOf('at most one greetings=9', change), await codeOf('at most one greetings=1', change)]).toEqual([0, 1]);
 });
 
-it('a cluster with a warning leads to its values too: those deep in a call, and the number that a node takes over', async () => {
+it('a cluster with a warning leads to its values too: those deep in a call, and the number that a node takes over @variant', async () => {
   const out = join(makeFolder(), 'run.ctrace');
   const { stderr } = await run(process.execPath, [commandLine, 'run', '--out', out, 'calls.cjs'], { cwd });
   expect(stderr).toContain('not-awaited');
@@ -171,7 +174,7 @@ it.each([
   { lines: ['PORT=4001 INDEX=0 node named.cjs', 'PORT=4002 INDEX=1 node named.cjs'], names: /^named 0,named 1$/ },
   { lines: ['node named.cjs', 'node named.cjs 1', 'node named.cjs 2'], names: /^named,named 1,named 2$/ },
   { lines: ['node named.cjs 6000', 'node named.cjs 7000'], names: /^named :\d{5},named :\d{5}$/ },
-])('a command has one name in the output and in the picture, and not that of its timeout: $lines', async ({ lines, names }) => {
+])('a command has one name in the output and in the picture, and not that of its timeout: $lines @variant %#', async ({ lines, names }) => {
   const out = join(makeFolder(), 'run.ctrace');
   const { stdout } = await run(process.execPath, [commandLine, 'run', '--out', out, ...lines.flatMap((line) => ['--start', line])], {
     cwd,
