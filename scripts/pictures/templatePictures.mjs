@@ -25,6 +25,9 @@ const diagrams = {
 
 const width = 1200;
 
+/** In a lower view, the details of the Messages view would be closed. */
+const minDiagramHeight = 625;
+
 async function showThreads(browser, name) {
   const { zoomTo, rows = threadRows } = timelines[name];
   const page = await openTimeline(browser, recordTemplate(name), { width, height: 1100, zoomTo });
@@ -36,7 +39,7 @@ async function showThreads(browser, name) {
 
 async function showMessages(browser, name) {
   const { nodes, find, select = find } = diagrams[name];
-  const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: 200 + 85 * nodes });
+  const page = await openMessages(browser, recordTemplate(name), { width: 1500, height: Math.max(minDiagramHeight, 200 + 85 * nodes) });
   if (select !== undefined) await findEvent(page, select);
   if (find === undefined) {
     await page.getByRole('button', { name: 'Time', exact: true }).click();
