@@ -36,7 +36,8 @@ export class Clocks {
       seen.add(context);
       return context;
     });
-    // The original starts a timer whose duration depends on the real clock.
+    // The original starts a timer whose duration depends on the real clock. `node:http` keeps the function that it finds when it is
+    // loaded, so no file of the scheduler may import that module.
     const RealDate = Date;
     module('internal/http').utcDate = (): string => new RealDate(this.#now()).toUTCString();
   }

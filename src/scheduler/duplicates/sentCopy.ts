@@ -1,6 +1,6 @@
 // One copy of a request, as its sender sees it. Its answer is kept, and can be passed on to the real client.
 
-import http, { type ClientRequest, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { ClientRequest, IncomingMessage, RequestOptions, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream';
 import { after } from './realTimers.ts';
@@ -8,8 +8,12 @@ import { after } from './realTimers.ts';
 /** `stream`: the answer has started, but is too large or too slow to be kept. `unanswered`: it has not started in time. */
 export type Ending = 'completed' | 'stream' | 'unanswered';
 
-// Captured at startup, because a library for mocks replaces it.
-const { request: sendRequest } = http;
+let sendRequest: (options: RequestOptions) => ClientRequest;
+
+/** Call it at startup, before a library for mocks replaces that function. An import would load `node:http` too early for `Clocks`. */
+export function captureHttpClient(): void {
+  sendRequest = process.getBuiltinModule('node:http').request;
+}
 
 const maxKeptBytes = 4 << 20;
 const maxBodyMs = 1000;

@@ -10,8 +10,10 @@ import { HeldWrites } from '../servers/heldWrites.ts';
 import { markOutgoingRequests, publish } from './copyContext.ts';
 import { Meeting } from './meeting.ts';
 import { Reception } from './reception.ts';
+import { captureHttpClient } from './sentCopy.ts';
 
 export function startDuplicating(internals: Internals): void {
+  captureHttpClient();
   const meeting = new Meeting();
   const socketOf = (handle: object): (Socket & { readonly server?: object | null }) | undefined =>
     Reflect.get(handle, internals.symbols.owner_symbol);
