@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { nameOrigins } from '../../../src/model/kinds/nameOrigins.ts';
+import { recordedBytesOf } from '../../support/recordedBytes.ts';
 import { attempt, commandLine, type SoakResult } from '../soak.ts';
 
 const thrice = (...names: readonly string[]): readonly string[] => [...names, ...names, ...names];
@@ -33,7 +34,7 @@ function check(program: string, args: readonly string[], names: readonly string[
     (name, row) => name !== '' && !isHandshake(row) && !strings[messages.route[row]].endsWith(' /socket.io/'),
   );
   assert.deepEqual(found.sort(), names.toSorted());
-  assert.ok(!readFileSync(file, 'latin1').includes('hunter'), 'The trace has content of a message.');
+  assert.ok(!recordedBytesOf(file).includes('hunter'), 'The trace has content of a message.');
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {

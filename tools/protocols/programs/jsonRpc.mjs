@@ -6,9 +6,9 @@ import tls from 'node:tls';
 import { createMessageConnection } from 'vscode-jsonrpc/node';
 import { credentials } from './certificate.mjs';
 
-function serve(input, output) {
+function serve(input, output, kind) {
   const connection = createMessageConnection(input, output);
-  connection.onRequest('textDocument/hover', () => ({ kind: 'hunter' }));
+  connection.onRequest('textDocument/hover', () => ({ kind }));
   connection.listen();
 }
 
@@ -21,12 +21,13 @@ async function ask(input, output) {
   output.end();
 }
 
-if (process.argv[2] === 'serve') serve(process.stdin, process.stdout);
+// What a process writes to its standard output is recorded as output, so this answer is no secret.
+if (process.argv[2] === 'serve') serve(process.stdin, process.stdout, 'printed');
 else {
   const child = spawn(process.execPath, [import.meta.filename, 'serve']);
   await ask(child.stdout, child.stdin);
   const sockets = credentials ? tls : net;
-  const server = sockets.createServer({ ...credentials }, (socket) => serve(socket, socket));
+  const server = sockets.createServer({ ...credentials }, (socket) => serve(socket, socket, 'hunter'));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const socket = sockets.connect({ port: server.address().port, host: '127.0.0.1', rejectUnauthorized: false });
   await ask(socket, socket);
