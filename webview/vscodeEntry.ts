@@ -17,6 +17,7 @@ import { showFault } from './messages/showFault.ts';
 import { createSinceLastRun } from './panels/run/sinceLastRun.ts';
 import { debugSelection } from './panels/selection/debugRecording.ts';
 import { errorState, progressState } from './panels/states.ts';
+import type { ViewContext } from './panels/viewContext.ts';
 import { startView } from './start/startView.ts';
 import { followAppearance } from './theme/appearance.ts';
 import { showOrder } from './view/showOrder.ts';
@@ -172,10 +173,17 @@ async function show({ id, target, step }: EditorMessage & { kind: 'show' }): Pro
         return { at: 1, total: 1 };
       }
       if (target.kind === 'bookmark') await showCompleteExcerpt(parts, target.bookmark.startNs);
+      if (target.kind === 'finding') await showPicture(parts.context, target.id);
       return parts.context.showTargets.show(target, step);
     })
     .catch(() => null);
   post({ kind: 'shown', id, ...(shown ?? { at: 0, total: 0 }) });
+}
+
+/** Shows the lanes that a click on the finding in the page would show. The page may not have its story yet. */
+async function showPicture({ source, rowControl }: ViewContext, id: string): Promise<void> {
+  const subject = await source.findingSubject(id);
+  if (subject !== null) await rowControl.setSubject(subject);
 }
 
 function showError({ title, message, advice, retryLabel }: Omit<EditorMessage & { kind: 'error' }, 'kind'>): void {

@@ -122,6 +122,8 @@ export interface TimelineSource extends SteppingSource {
   siteTimings(): Promise<readonly SiteTiming[]>;
   /** The findings so far. For findings with very many occurrences, `evidence` is truncated. */
   findings(): Promise<readonly Finding[]>;
+  /** The calls in the picture of a race, a deadlock or a failure; null if no finding with this id has a picture. */
+  findingSubject(id: string): Promise<RowSubject | null>;
   runStory(): Promise<RunStory>;
   /** The story from an earlier reading of the same trace, or null. It comes at once, so its rows may not be loaded yet. */
   storedStory(): Promise<RunStory | null>;
@@ -212,6 +214,7 @@ export const sourceMethods: ParameterChecks<TimelineSource> = {
   cpuProfile: [isProfileSubject],
   siteTimings: [],
   findings: [],
+  findingSubject: [text()],
   runStory: [],
   storedStory: [],
   earlyStory: [],

@@ -32,6 +32,7 @@ import { overviewOf, rowListOf } from './overview.ts';
 import { activityOfItem } from './own/activityOfItem.ts';
 import { decidingOrderOf } from './own/decidingOrder.ts';
 import { layoutOwnLanes, layoutSwimLanes } from './own/ownLanes.ts';
+import { hasPicture, subjectOfFinding } from './own/subjectOfFinding.ts';
 import { leftListOf } from './run/leftList.ts';
 import { summarizeArea } from './statistics/areaSummary.ts';
 import { summarizeLane } from './statistics/laneSummary.ts';
@@ -113,6 +114,12 @@ export function createTimelineSource(
     findThread: async (address) => findThread(current().index.trace, address),
     asyncStack: async (selection) => asyncStackOf(current().index.trace, checked(selection)),
     findings: async () => (await analyst.analyze('findings')).findings.list(),
+    async findingSubject(id) {
+      const { findings } = await analyst.analyze('findings');
+      const finding = findings.list().find((each) => each.id === id);
+      const { trace } = current().index;
+      return finding !== undefined && hasPicture(trace, finding) ? subjectOfFinding(trace, finding) : null;
+    },
     runStory: async () => (await analyst.analyze('story')).story.ofRun,
     storedStory: async () => null,
     earlyStory: async () => null,
