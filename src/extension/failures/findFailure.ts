@@ -18,7 +18,7 @@ import { readOverview } from '../runs/runAgainMenu.ts';
 import type { RunDependencies } from '../runs/startRun.ts';
 import { traceFileOf } from '../runs/traceFileOf.ts';
 import { appOf } from '../subproject.ts';
-import { needsRunner } from '../tests/testAtCursor.ts';
+import { needsRunner, programOfSource, testOfTarget } from '../tests/testAtCursor.ts';
 import { findWorkspaceFile } from '../workspaceFile.ts';
 
 export interface Searches {
@@ -53,8 +53,7 @@ export async function findFailure(searches: Searches, dependencies: RunDependenc
 
 async function searchFile(searches: Searches, dependencies: RunDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
   const document = await vscode.workspace.openTextDocument(file);
-  const isWholeFile = detail !== undefined && typeof detail !== 'number';
-  if (needsRunner(document)) return isWholeFile ? searches.schedulesOfFile(file) : searches.schedulesOfTest(file, detail);
+  if (needsRunner(document)) return searchTests(searches, dependencies, file, detail);
 
   // Only a run shows whether a file starts a cluster.
   const program = programOfFile(file);
@@ -65,6 +64,26 @@ async function searchFile(searches: Searches, dependencies: RunDependencies, fil
   if (appOf(file) !== undefined || hasInstances(program, dependencies)) return searches.faults();
   if (!isServer(document.getText())) return searches.schedulesOfFile(file);
   return hasSavedCluster(program) ? searches.faults() : explainServer(program);
+}
+
+async function searchTests(searches: Searches, dependencies: RunDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
+  const isWholeFile = detail !== undefined && typeof detail !== 'number';
+  const search = (await showsSerialWritesOf(file, dependencies)) ? await offerDuplicates('schedules') : 'schedules';
+  if (search === undefined) return;
+  if (search === 'schedules') return isWholeFile ? searches.schedulesOfFile(file) : searches.schedulesOfTest(file, detail);
+
+  const dist = dependencies.context.asAbsolutePath('dist');
+  const program = isWholeFile ? await programOfSource(dist, file) : (await testOfTarget(dist, file, detail))?.program;
+  if (program !== undefined) await searches.duplicateRequests(program);
+}
+
+/** Whether the command of the run in the panel names this file, and its requests wrote to a database one after another. */
+async function showsSerialWritesOf(file: vscode.Uri, { panel, traces }: RunDependencies): Promise<boolean> {
+  const { trace } = panel;
+  const program = programOfTrace(trace);
+  const isOfFile = program?.args.some((word) => resolve(program.cwd, word) === pathOf(file));
+  if (trace === null || !isOfFile) return false;
+  return (await readOverview(traces, trace))?.hasSerialWrites === true;
 }
 
 async function searchRun(searches: Searches, dependencies: RunDependencies, trace: vscode.Uri): Promise<void> {
