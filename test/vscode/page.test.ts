@@ -54,6 +54,17 @@ it('selects the evidence of a problem and the calls at a line, and opens their s
   await w.prompt('No task ran at wrong.ts:1');
 });
 
+it('shows the picture of a problem that the editor selects', async () => {
+  const w = await openRun('invalid');
+  await w.execute('showFindings');
+  const [rejection] = w.vscode.languages.getDiagnostics(w.uri('invalid.ts'));
+  const allLanes = page.getByRole('button', { name: 'All lanes' });
+  await press('Overview');
+  await allLanes.waitFor({ state: 'hidden' });
+  await w.execute('showFinding', ...JSON.parse(decodeURIComponent(rejection.code.target.query)));
+  await expect.poll(() => allLanes.isVisible()).toBe(true);
+});
+
 it('has buttons that run again, compare and export, and saves its notes in the editor', async () => {
   const w = await openRun('words');
   await press('Run Again');
