@@ -77,17 +77,17 @@ function helperName(callee: Node): string | undefined {
 }
 
 /**
- * Removes the expressions that compilers put around a value from the tree, so that all visitors see the original. O(program) if it may have
- * such expressions.
+ * Removes the expressions that compilers put around a value from the tree, so that all visitors see the original. The body of an arrow
+ * function keeps its wrapper, because probes put a block around it. O(program) if it may have such expressions.
  */
 export function hideCompilerWrappers(program: Node, source: string): void {
   if (!/\b__name\(|\bexports\.([\w$]+) = \1\b/.test(source)) return;
-  const visit = (node: Node): void => {
-    const expression = wrappedBy(node);
+  const visit = (node: Node, isArrowBody: boolean): void => {
+    const expression = isArrowBody ? undefined : wrappedBy(node);
     if (expression !== undefined) Object.assign(node, { callee: null, arguments: null, left: null, right: null }, expression);
-    forEachChild(node, visit);
+    forEachChild(node, (child) => visit(child, is(node, 'ArrowFunctionExpression') && child === node.body));
   };
-  visit(program);
+  visit(program, false);
 }
 
 function wrappedBy(node: Node): Node | undefined {

@@ -50,6 +50,15 @@ describe('transform, for probes', () => {
     },
   );
 
+  it.each([
+    'const make = async () => __name(async function handle() { await 0; }, "handle");',
+    'const make = () => (__name(function handle() {}, "handle"));',
+    'let count; const reset = () => exports.count = count = 0;',
+  ])('can put the wrapper of a compiler into the block of an arrow function: %s', (source) => {
+    for (const options of [{}, { instances: ['Node'] }, { recordsVariables: true }])
+      expect(findTransformProblem({ source, fileName: 'a.cjs', format: 'commonjs', typescript: false, ...options })).toBeNull();
+  });
+
   it('does not take two transitions of a state for setting and resetting a flag', () => {
     const probes = (body) =>
       instrument(`async function f(m) { if (this.role === 'down') return; ${body} }`, {
