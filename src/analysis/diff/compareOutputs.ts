@@ -9,8 +9,8 @@ import { isUserCall } from '../../model/userCode.ts';
 import { testsOf } from '../activities/tests.ts';
 import { type Output, printedOutputOf } from '../steps/printedOutput.ts';
 import type { Difference, Place, RunName } from './difference.ts';
-import { identifyThreads } from './identifyThreads.ts';
-import { type Identities, withoutIds } from './identities.ts';
+import { findRunners } from './identifyThreads.ts';
+import { withoutIds } from './identities.ts';
 import type { Run } from './step.ts';
 
 interface Line extends Output {
@@ -23,9 +23,9 @@ interface Line extends Output {
 type Change = Readonly<Partial<Record<RunName, Line>>>;
 
 /** In the order of the output, one for all lines that differ only in their numbers. `isComplete`: whether no line is missing. O(output log output). */
-export function compareOutputs(a: Run, b: Run, identities: Identities, isComplete: boolean): readonly Difference[] {
-  const inA = linesOf(a, identities);
-  const inB = linesOf(b, identities);
+export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Difference[] {
+  const inA = linesOf(a);
+  const inB = linesOf(b);
   if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
 
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
@@ -42,12 +42,12 @@ export function compareOutputs(a: Run, b: Run, identities: Identities, isComplet
 }
 
 /** Without the report of a test runner, which has other durations in each run. In a thread with tests, it writes that to a stream. */
-function linesOf(run: Run, identities: Identities): readonly Line[] {
+function linesOf(run: Run): readonly Line[] {
   const { trace } = run;
-  const threads = identifyThreads(trace, identities);
+  const runners = findRunners(trace);
   const withTests = new Set(testsOf(trace).map((test) => trace.spans.thread[test]));
   const isReport = ({ thread, form, task }: Output): boolean =>
-    threads[thread].isRunner || (withTests.has(thread) && form !== 'console' && !isUserCall(trace, task));
+    runners.has(thread) || (withTests.has(thread) && form !== 'console' && !isUserCall(trace, task));
   return printedOutputOf(trace)
     .filter((output) => !isReport(output))
     .flatMap((output) => output.text.split('\n').map((text) => ({ ...output, text })))

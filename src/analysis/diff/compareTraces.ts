@@ -52,7 +52,7 @@ export function compareTraces(first: ComparedTrace, second: ComparedTrace, ignor
   );
   const result = compareResults(a, b, tests);
   const swaps = missing.length === 0 ? swapsOfCommands(a, b, result !== null) : [];
-  const outputs = compareOutputs(a, b, identities, missing.length === 0);
+  const outputs = compareOutputs(a, b, missing.length === 0);
   const lists = [
     swaps.slice(0, minLeading).map(differenceOf),
     leading,

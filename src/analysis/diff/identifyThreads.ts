@@ -10,7 +10,6 @@ export interface ThreadIdentity {
   readonly key: number;
   /** Of the worker or the process. */
   readonly name: string;
-  /** Whether it runs no tests itself, but has started a thread that does. */
   readonly isRunner: boolean;
 }
 
@@ -18,7 +17,7 @@ export interface ThreadIdentity {
 export function identifyThreads(trace: Trace, identities: Identities): readonly ThreadIdentity[] {
   const { threads, lanes, spans, strings } = trace;
   const tests = Map.groupBy(testsOf(trace), (test) => spans.thread[test]);
-  const creators = creatorsOf(trace, tests.keys());
+  const runners = findRunners(trace);
   const next = identities.createCounter();
   const found: ThreadIdentity[] = [];
   for (const [index, thread] of [...threads.entries()].sort(([, a], [, b]) => spawnedAt(trace, a) - spawnedAt(trace, b))) {
@@ -28,7 +27,7 @@ export function identifyThreads(trace: Trace, identities: Identities): readonly 
     const firstTest = tests.get(index)?.[0];
     const role = firstTest === undefined ? scriptOf(name) : identities.stableText(strings[spans.name[firstTest]]);
     const key = next(found[thread.creator]?.key ?? 0, identities.of('thread', thread.creator < 0 ? '' : role));
-    found[index] = { key, name: thread.node?.name || name, isRunner: creators.has(index) && !tests.has(index) };
+    found[index] = { key, name: thread.node?.name || name, isRunner: runners.has(index) };
   }
   return found;
 }
@@ -43,10 +42,13 @@ function spawnedAt({ events }: Trace, thread: Thread): number {
   return spawn < 0 ? thread.startNs : events.timeNs.at(spawn);
 }
 
-function creatorsOf({ threads }: Trace, created: Iterable<ThreadIndex>): ReadonlySet<ThreadIndex> {
+/** The threads that run no tests themselves, but have started a thread that does. */
+export function findRunners(trace: Trace): ReadonlySet<ThreadIndex> {
+  const { threads, spans } = trace;
+  const withTests = new Set(testsOf(trace).map((test) => spans.thread[test]));
   const creators = new Set<ThreadIndex>();
-  for (const thread of created) {
+  for (const thread of withTests) {
     for (let at = threads[thread].creator; at >= 0 && !creators.has(at); at = threads[at].creator) creators.add(at);
   }
-  return creators;
+  return new Set([...creators].filter((thread) => !withTests.has(thread)));
 }
