@@ -66,14 +66,18 @@ interface Stretch extends TimeRange {
   readonly ending: Ending;
 }
 
-/** In the order of their starts. O((slices of the calls + effects) × log slices). */
+/** In the order of their starts. O((slices of the calls since the start of the range + effects) × log slices). */
 export function findSteps(trace: Trace, request: StepRequest): readonly Step[] {
   const { calls, range } = request;
   const inTasks = request.effects.filter(({ isOutsideTasks }) => !isOutsideTasks);
   const effectsByBlock = Map.groupBy(inTasks, ({ task, atNs }) => pointOfTask(trace, task, atNs)?.block ?? -1);
   const blocks = new Set(effectsByBlock.keys());
   blocks.delete(-1);
-  for (const call of calls) for (const slice of slicesOf(trace, call)) blocks.add(blockOf(trace, slice));
+  for (const call of calls) {
+    const own = slicesOf(trace, call);
+    const first = countBefore(own.length, (at) => trace.slices.endNs.at(own[at]) < range.fromNs);
+    for (let at = first; at < own.length; at++) blocks.add(blockOf(trace, own[at]));
+  }
   const overlaps = (fromNs: Nanoseconds, toNs: Nanoseconds): boolean => fromNs <= range.toNs && toNs >= range.fromNs;
   const inRange = [...blocks].filter((block) => overlaps(trace.slices.startNs.at(block), trace.slices.endNs.at(block)));
   const steps = inRange

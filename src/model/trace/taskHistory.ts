@@ -1,7 +1,7 @@
 // The slices and waits of a task.
 
 import { taskCode } from '../codes.ts';
-import { countBefore } from '../columns/binarySearch.ts';
+import { countBefore, createFingerSearch } from '../columns/binarySearch.ts';
 import type { RowList } from '../columns/selectRows.ts';
 import type { ResourceKind } from '../kinds/resourceKinds.ts';
 import { resourceKinds } from '../kinds/resourceKinds.ts';
@@ -17,6 +17,8 @@ const minCachedRows = 16;
 const minTypedRows = 256;
 /** By table, then by the last row of a task. Each snapshot of a trace has its own table objects. */
 const cachedLists = new WeakMap<object, Map<number, RowList<number>>>();
+/** Most readers follow a task in order of time. */
+const [countStartedSlices, countEndedWaits] = [createFingerSearch(), createFingerSearch()];
 
 /** In order of time. O(slices of the task) for the first call. */
 export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: TaskIndex): RowList<SliceIndex> {
@@ -76,7 +78,7 @@ export function lastSliceBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds): S
   const last = trace.tasks.lastSlice[task]!;
   if (last >= 0 && trace.slices.startNs.at(last) <= atNs) return last;
   const own = slicesOf(trace, task);
-  return own[countBefore(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs) - 1] ?? -1;
+  return own[countStartedSlices(own.length, (at) => trace.slices.startNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
 
 /** The task's first slice that started after `atNs`; −1 if there is none. */
@@ -91,7 +93,7 @@ export function lastWaitEndedBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds
   if (last >= 0 && trace.waits.endNs.at(last) <= atNs) return last;
   const own = waitsOf(trace, task);
   // The end of an open wait is NaN, which compares false.
-  return own[countBefore(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs) - 1] ?? -1;
+  return own[countEndedWaits(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
 
 /** The latest known time of a task; the end of the trace while it still waits. */

@@ -10,6 +10,7 @@ import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { wholeScope } from '../statistics/scope.ts';
 import { arrowsOf } from '../swimLanes/callArrows.ts';
@@ -36,7 +37,7 @@ export function involvedRows(index: TraceIndex, subject: Involved, { showsAllSte
   const { trace } = index;
   const { finding } = subject;
   const laneOf = chooseLanes(trace, subject);
-  const content = contentOfCalls(index, subject, laneOf);
+  const content = contentOfCalls(index, subject, { laneOf });
   const marked = markLastSteps(content.steps, finding?.failed.map(laneOf) ?? []);
   const sentNs = content.arrows.map(({ message }) => index.messages.startOf(message));
   const steps = decidingPart(trace, finding === undefined || showsAllSteps ? marked : stepsThatMatter(marked, sentNs));
@@ -49,14 +50,21 @@ export function involvedRows(index: TraceIndex, subject: Involved, { showsAllSte
   return { ...bands, rows: withRequests(index, bands.rows, subject), ...(finding && { finding: { ...finding, cycle } }) };
 }
 
-/** All steps of these calls, and the messages between them. */
-export function contentOfCalls(index: TraceIndex, subject: Involved, laneOf = (task: TaskIndex): TaskIndex => task): LaneContent {
+interface ContentOptions {
+  /** The call in whose lane a task is drawn. */
+  readonly laneOf?: (task: TaskIndex) => TaskIndex;
+  /** Earlier steps are left out. */
+  readonly fromNs?: Nanoseconds;
+}
+
+/** The steps of these calls, and the messages between them. */
+export function contentOfCalls(index: TraceIndex, subject: Involved, { laneOf = (task) => task, fromNs = 0 }: ContentOptions): LaneContent {
   const { trace } = index;
   const hasRun = (task: TaskIndex): boolean => task < trace.tasks.count && trace.tasks.lastSlice[task] >= 0;
   const involved = new Set(subject.calls?.flatMap(({ tasks }) => tasks.filter(hasRun).map(laneOf)));
   const notes = (subject.notes ?? []).filter(({ task }) => hasRun(task)).map((note): Effect => ({ ...note, kind: 'note', isMarked: true }));
   const range = {
-    fromNs: Math.min(...Array.from(involved, (task) => startOfCall(trace, task))),
+    fromNs: Math.max(fromNs, Math.min(...Array.from(involved, (task) => startOfCall(trace, task)))),
     toNs: Math.max(...Array.from(involved, (task) => taskEnd(trace, task)), ...notes.map(({ atNs }) => atNs)),
   };
   const toldByNotes = subject.finding?.cycle.length ? lockKinds : accessKinds;

@@ -8,8 +8,9 @@ import { functionCodes, outcomeCode, reasonCode, spanCode } from '../../model/co
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { traceTime } from '../../model/trace/standstills.ts';
-import { openWaitOf } from '../../model/trace/taskHistory.ts';
+import { openWaitOf, slicesOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
@@ -29,6 +30,8 @@ const maxFurtherAwaiters = 5;
 const maxLanes = { atFirstStop: 24, whileStepping: 100 };
 /** Beyond this many calls at earlier stops, the numbers of the steps begin anew. */
 const maxNumberedCalls = 2000;
+/** After each so many slices of a call, the numbers begin anew too. Each stop would otherwise read the whole past of a long loop. */
+const slicesPerNumbering = 20_000;
 /** Records contain rounded times. */
 const roundingNs = 1000;
 
@@ -48,19 +51,25 @@ export function stopRows(index: TraceIndex, task: TaskIndex, stoppedSinceNs?: nu
 function swimLanesOf(index: TraceIndex, held: readonly CallAtStops[], numbered: readonly CallAtStops[]): ChosenRows {
   const { trace } = index;
   const joinsAfterNs = new Map(numbered.map((call) => [call.task, call.joinsAfterNs]));
-  const content = contentOfCalls(index, { calls: [{ name: '', tasks: [...joinsAfterNs.keys()] }] });
+  const fromNs = Math.max(...held.map(({ task }) => numberedFromNs(trace, task)));
+  const content = contentOfCalls(index, { calls: [{ name: '', tasks: [...joinsAfterNs.keys()] }] }, { fromNs });
   const heldTasks = new Set(held.map(({ task }) => task));
-  const steps = content.steps
-    .filter(({ task, toNs }) => toNs >= (joinsAfterNs.get(task) ?? Infinity))
-    .map((step, at) => ({ ...step, number: at + 1 }))
-    .filter(({ task }) => heldTasks.has(task))
-    .slice(-maxSteps);
+  const counted = content.steps.filter(({ task, toNs }) => toNs >= (joinsAfterNs.get(task) ?? Infinity));
+  const positions = [...counted.keys()].filter((at) => heldTasks.has(counted[at].task));
+  const steps = positions.slice(-maxSteps).map((at) => ({ ...counted[at], number: at + 1 }));
   const isShown = ({ from, to, message }: CallArrow): boolean =>
     heldTasks.has(from) && heldTasks.has(to) && index.messages.startOf(message) >= steps[0]?.fromNs;
   const calls = content.calls.filter((task) => heldTasks.has(task)).sort(byStart(trace));
   // The row of a paused thread has its controls. A lane that calls share would change its name when the second one starts.
   const bands = bandsOf(index, { calls, arrows: content.arrows.filter(isShown), steps }, pausedThreads(trace), { sharesLanes: false });
   return { ...bands, rows: withRequestNames(index, bands.rows) };
+}
+
+/** At least {@link slicesPerNumbering} slices follow it. 0 for a call that has fewer than twice as many. */
+function numberedFromNs(trace: Trace, task: TaskIndex): Nanoseconds {
+  const slices = slicesOf(trace, task);
+  const skipped = (Math.floor(slices.length / slicesPerNumbering) - 1) * slicesPerNumbering;
+  return skipped > 0 ? trace.slices.startNs.at(slices[skipped]) : 0;
 }
 
 /** The outermost call of a request or test is named after that, whichever others there are. It keeps its number. */

@@ -57,3 +57,28 @@ it('after the user has continued, the lanes of ended calls are gone, and the oth
   const [stepped, continued] = await Promise.all([pictureAt(2, 1), pictureAt(2, 2)]);
   expect(continued).toEqual({ lanes: ['f #2'], steps: stepped.steps.filter((step) => step.endsWith('#2')) });
 });
+
+/** The numbers of the steps at a stop in a loop, which has awaited so often. */
+async function numbersInLoop(awaits: number) {
+  const main = segmentOf({}, (records) => {
+    records.sourceFile('/app/app.ts', [site('async function', 'f', 1), site('await', 'f', 2)]);
+    records.enter(ms, 1);
+    for (let round = 1; round <= awaits; round++) {
+      records.suspend((2 * round + 0.5) * ms, first, 2, unknownAwaited);
+      records.turnEnd((2 * round + 0.5) * ms);
+      records.resume((2 * round + 1) * ms, first);
+    }
+    records.pauseStart((2 * awaits + 2) * ms);
+  });
+  const trace = replay(testManifest, [main]);
+  const subject = { kind: 'task', index: Array.from(trace.tasks.id).indexOf(first) };
+  const { swimLanes } = await sourceOfTrace(trace).rows({ ...defaultRowOptions, axis: 'auto', subject });
+  return swimLanes.picture.steps.map(({ number }) => number);
+}
+
+it('of a long loop, only the last steps are read, and their numbers hold still from one stop to the next', async () => {
+  const [earlier, later] = await Promise.all([numbersInLoop(45_000), numbersInLoop(45_001)]);
+  expect(earlier).toHaveLength(200);
+  expect(earlier.at(-1)).toBe(25_001);
+  expect(later).toEqual(earlier.map((number) => number + 1));
+});
