@@ -7,13 +7,16 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { testsOf } from '../activities/tests.ts';
-import { type Output, printedOutputOf } from '../steps/printedOutput.ts';
+import { evidenceOf, type Output, printedOutputOf } from '../steps/printedOutput.ts';
 import type { Difference, Place, RunName } from './difference.ts';
 import { findRunners } from './identifyThreads.ts';
 import { withoutIds } from './identities.ts';
 import type { Run } from './step.ts';
 
-interface Line extends Output {
+interface Line {
+  readonly text: string;
+  /** It can have several lines. */
+  readonly output: Output;
   readonly run: Run;
   /** Among the lines of its run, from 1. */
   readonly number: number;
@@ -28,11 +31,13 @@ export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Di
   const inB = linesOf(b);
   if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
 
+  if (inA.length === inB.length && inA.every(({ text }, at) => text === inB[at].text)) return [];
+
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
   if (unequal.length === 0) return describeOtherOrder(inA, inB);
 
   const byWords = pairBy(({ text }) => withoutIds(text), unequal);
-  const bySource = pairBy(({ run, source }) => run.sites[source] || run.name, byWords.unpaired);
+  const bySource = pairBy(({ run, output }) => run.sites[output.source] || run.name, byWords.unpaired);
   const single = isComplete ? bySource.unpaired.map((line): Change => ({ [line.run.name]: line })) : [];
   const changes = [...byWords.pairs, ...bySource.pairs, ...single].sort((one, other) => numberOf(one) - numberOf(other));
   const groups = Map.groupBy(changes, ({ A, B }) => JSON.stringify([A, B].map((line) => line && withoutIds(line.text))));
@@ -48,10 +53,10 @@ function linesOf(run: Run): readonly Line[] {
   const withTests = new Set(testsOf(trace).map((test) => trace.spans.thread[test]));
   const isReport = ({ thread, form, task }: Output): boolean =>
     runners.has(thread) || (withTests.has(thread) && form !== 'console' && !isUserCall(trace, task));
-  return printedOutputOf(trace)
-    .filter((output) => !isReport(output))
-    .flatMap((output) => output.text.split('\n').map((text) => ({ ...output, text })))
-    .map((output, at) => ({ ...output, run, number: at + 1 }));
+  const lines: Line[] = [];
+  for (const output of printedOutputOf(trace).filter((each) => !isReport(each)))
+    for (const text of output.text.split('\n')) lines.push({ text, output, run, number: lines.length + 1 });
+  return lines;
 }
 
 /** Pairs the n-th line of A that has a key with the n-th such line of B. */
@@ -89,9 +94,9 @@ function describeOnlyOutput(lines: readonly Line[]): readonly Difference[] {
   return [differenceOf({ [run.name]: lines[0] }, message, 1)];
 }
 
+/** For runs that have printed the same lines, but not in the same order. */
 function describeOtherOrder(inA: readonly Line[], inB: readonly Line[]): readonly Difference[] {
-  const A = inA.find(({ text }, at) => text !== inB[at].text);
-  if (A === undefined) return [];
+  const A = inA.find(({ text }, at) => text !== inB[at].text)!;
   const B = inB[A.number - 1];
   const values = [{ count: A.number }, A.text, B.text];
   return [
@@ -108,6 +113,11 @@ function differenceOf({ A, B }: Change, message: TranslatableText, count: number
   return { kind: 'output', message, count, places, lines: { A: A?.text ?? null, B: B?.text ?? null } };
 }
 
-function placeOf({ run, text, source, evidence }: Line): Place {
-  return { run: run.name, message: translatableText('"{0}" was printed', text), location: sourceLocation(run.trace, source), evidence };
+function placeOf({ run, text, output }: Line): Place {
+  return {
+    run: run.name,
+    message: translatableText('"{0}" was printed', text),
+    location: sourceLocation(run.trace, output.source),
+    evidence: evidenceOf(output),
+  };
 }

@@ -44,11 +44,10 @@ const kindOfMark: Readonly<Record<number, EffectKind>> = {
 
 /** In order of time. O(events + observations). */
 export const effectsOf: (trace: Trace) => readonly Effect[] = oncePerTrace((trace) => {
-  const accesses = sharedAccessesOf(trace).map(({ isWrite, ...access }): Effect => ({ ...access, kind: isWrite ? 'write' : 'read' }));
   const statements = commandsOf(trace)
     .filter(isSynchronous)
     .flatMap((command) => statementOf(trace, command));
-  const all = [...accesses, ...statements, ...lockEffects(trace), ...printEffects(trace), ...eventEffects(trace)];
+  const all = [...sharedAccessesOf(trace), ...statements, ...lockEffects(trace), ...printEffects(trace), ...eventEffects(trace)];
   return all.filter(({ task }) => task >= 0).sort((a, b) => a.atNs - b.atNs);
 });
 

@@ -6,7 +6,7 @@
 
 import { eventCode, markCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import type { SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { EventIndex, SourceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -24,8 +24,8 @@ export interface Output {
   readonly task: TaskIndex;
   readonly source: SourceIndex;
   readonly atNs: Nanoseconds;
-  /** The mark of a line, or the task of a part. */
-  readonly evidence: Evidence;
+  /** The mark of a line, or the task of a part. It is a number, because a run can print millions of lines. */
+  readonly row: EventIndex | TaskIndex;
 }
 
 /** Stands for what a step has added to a line that is already at its limit. */
@@ -40,18 +40,22 @@ export function printedOutputOf(trace: Trace): readonly Output[] {
   return own.filter(({ form }) => form !== 'joined');
 }
 
+export function evidenceOf({ form, row }: Output): Evidence {
+  return { kind: form === 'part' ? 'task' : 'event', index: row };
+}
+
 function* linesOf(trace: Trace): Generator<Output> {
   const { events, strings, tasks } = trace;
   const lastParts = observationsOf(trace, 'linePart').filter(({ isLast }) => isLast);
   const joinedAt = new Set(lastParts.map(({ task, timeNs }) => `${tasks.thread[task]} ${timeNs}`));
+  const formInStream = (thread: ThreadIndex, atNs: Nanoseconds): Output['form'] =>
+    joinedAt.delete(`${thread} ${atNs}`) ? 'joined' : 'line';
   for (let event = 0; event < events.count; event++) {
     if (events.kind[event] !== eventCode.mark || !outputCodes.has(events.detail[event])) continue;
     const thread = threadOfEvent(trace, event);
     const atNs = events.timeNs.at(event);
-    const evidence: Evidence = { kind: 'event', index: event };
-    const line = { text: strings[events.name[event]], thread, task: events.task[event], source: events.source[event], atNs, evidence };
-    if (events.detail[event] === markCode.console) yield { ...line, form: 'console' };
-    else yield { ...line, form: joinedAt.delete(`${thread} ${atNs}`) ? 'joined' : 'line' };
+    const form = events.detail[event] === markCode.console ? 'console' : formInStream(thread, atNs);
+    yield { form, text: strings[events.name[event]], thread, task: events.task[event], source: events.source[event], atNs, row: event };
   }
 }
 
@@ -66,7 +70,7 @@ function* partsOf(trace: Trace): Generator<Output> {
       task: isInTask ? task : -1,
       source,
       atNs: timeNs,
-      evidence: { kind: 'task', index: task },
+      row: task,
     };
   }
 }
