@@ -41,6 +41,8 @@ export function readyFrom(trace: Trace, wait: WaitIndex): Nanoseconds {
   const { waits, events, tasks, slices } = trace;
   const recordedNs = waits.readyNs.at(wait);
   if (waits.awaited[wait] >= 0) return recordedNs;
+  // The event loop takes no part in the end of a sleep.
+  if (waits.reason[wait] === reasonCode['Atomics.wait']) return recordedNs;
   const startNs = waits.startNs.at(wait);
   const endNs = waits.endNs.at(wait);
   if (Number.isNaN(endNs) || recordedNs <= startNs) return recordedNs;

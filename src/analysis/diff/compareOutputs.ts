@@ -27,11 +27,11 @@ type Change = Readonly<Partial<Record<RunName, Line>>>;
 
 /** In the order of the output, one for all lines that differ only in their numbers. `isComplete`: whether no line is missing. O(output log output). */
 export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Difference[] {
-  const inA = linesOf(a);
-  const inB = linesOf(b);
-  if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
+  const [ofA, ofB] = [outputOf(a), outputOf(b)];
+  if (ofA.length === ofB.length && ofA.every(({ text }, at) => text === ofB[at].text)) return [];
 
-  if (inA.length === inB.length && inA.every(({ text }, at) => text === inB[at].text)) return [];
+  const [inA, inB] = [linesOf(a, ofA), linesOf(b, ofB)];
+  if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
 
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;
   if (unequal.length === 0) return describeOtherOrder(inA, inB);
@@ -47,15 +47,17 @@ export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Di
 }
 
 /** Without the report of a test runner, which has other durations in each run. In a thread with tests, it writes that to a stream. */
-function linesOf(run: Run): readonly Line[] {
-  const { trace } = run;
+function outputOf({ trace }: Run): readonly Output[] {
   const runners = findRunners(trace);
   const withTests = new Set(testsOf(trace).map((test) => trace.spans.thread[test]));
   const isReport = ({ thread, form, task }: Output): boolean =>
     runners.has(thread) || (withTests.has(thread) && form !== 'console' && !isUserCall(trace, task));
+  return printedOutputOf(trace).filter((output) => !isReport(output));
+}
+
+function linesOf(run: Run, outputs: readonly Output[]): readonly Line[] {
   const lines: Line[] = [];
-  for (const output of printedOutputOf(trace).filter((each) => !isReport(each)))
-    for (const text of output.text.split('\n')) lines.push({ text, output, run, number: lines.length + 1 });
+  for (const output of outputs) for (const text of output.text.split('\n')) lines.push({ text, output, run, number: lines.length + 1 });
   return lines;
 }
 
@@ -94,9 +96,9 @@ function describeOnlyOutput(lines: readonly Line[]): readonly Difference[] {
   return [differenceOf({ [run.name]: lines[0] }, message, 1)];
 }
 
-/** For runs that have printed the same lines, but not in the same order. */
 function describeOtherOrder(inA: readonly Line[], inB: readonly Line[]): readonly Difference[] {
-  const A = inA.find(({ text }, at) => text !== inB[at].text)!;
+  const A = inA.find(({ text }, at) => text !== inB[at].text);
+  if (A === undefined) return [];
   const B = inB[A.number - 1];
   const values = [{ count: A.number }, A.text, B.text];
   return [

@@ -12,12 +12,13 @@ export class Identities {
   readonly #firsts = new PairTable();
   /** By number: that of the next occurrence; 0 if it has none yet. */
   readonly #nexts = new IntegerColumn(1);
-  readonly #commonTexts: ReadonlySet<string>;
+  /** By the texts of one run: whether the other run has them too. */
+  readonly #isCommon = new Map<string, boolean>();
 
   constructor(a: Trace, b: Trace) {
     const [fewer, more] = a.strings.length < b.strings.length ? [a.strings, b.strings] : [b.strings, a.strings];
-    const candidates = new Set(fewer);
-    this.#commonTexts = new Set(more.filter((text) => candidates.has(text)));
+    for (const text of fewer) this.#isCommon.set(text, false);
+    for (const text of more) if (this.#isCommon.has(text)) this.#isCommon.set(text, true);
   }
 
   /** All numbers so far are smaller. */
@@ -38,7 +39,7 @@ export class Identities {
 
   /** A text that both runs contain stays as it is, so that `GET /item/1` differs from `GET /item/2`. */
   stableText(text: string): string {
-    return this.#commonTexts.has(text) ? text : withoutIds(text);
+    return this.#isCommon.get(text) ? text : withoutIds(text);
   }
 
   /** Returns a function for one run that identifies the next occurrence of `label` within `owner`. */
