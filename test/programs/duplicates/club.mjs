@@ -22,6 +22,7 @@ const court = async () => {
 const names = new Set();
 let line = Promise.resolve();
 let attempts = 0;
+let bookers = 0;
 let seconds = Math.round(Date.now() / 1000);
 let visits = 0;
 let logins = 0;
@@ -106,7 +107,9 @@ const routes = {
   async disturbed() {
     if ((await court()).state !== 'open') return 409;
     run('INSERT INTO bookings (court) VALUES (1)');
-    closeSoon();
+    // The court closes after both copies have booked it, and before the next request.
+    if (++bookers === 2) closeSoon();
+    await closed;
   },
   async 'not-understood'() {
     db.exec('DELETE FROM bookings; INSERT INTO bookings (court) VALUES (2)');
@@ -115,7 +118,7 @@ const routes = {
 
 // Work that no request has started, such as that of another client.
 const { promise: isDue, resolve: closeSoon } = Promise.withResolvers();
-isDue.then(() => sleep(0)).then(async () => void run("UPDATE courts SET state = 'closed' WHERE id = 1"));
+const closed = isDue.then(() => sleep(0)).then(async () => void run("UPDATE courts SET state = 'closed' WHERE id = 1"));
 
 const url = await serve({ ...routes, reads: court, writes: routes['plain-insert'] });
 for (const name of Object.keys(routes)) {
