@@ -27,10 +27,12 @@ type Change = Readonly<Partial<Record<RunName, Line>>>;
 
 /** In the order of the output, one for all lines that differ only in their numbers. `isComplete`: whether no line is missing. O(output log output). */
 export function compareOutputs(a: Run, b: Run, isComplete: boolean): readonly Difference[] {
-  const [ofA, ofB] = [outputOf(a), outputOf(b)];
+  const ofA = outputOf(a);
+  const ofB = outputOf(b);
   if (ofA.length === ofB.length && ofA.every(({ text }, at) => text === ofB[at].text)) return [];
 
-  const [inA, inB] = [linesOf(a, ofA), linesOf(b, ofB)];
+  const inA = linesOf(a, ofA);
+  const inB = linesOf(b, ofB);
   if (inA.length === 0 || inB.length === 0) return isComplete ? describeOnlyOutput([...inA, ...inB]) : [];
 
   const unequal = pairBy(({ text }) => text, [...inA, ...inB]).unpaired;

@@ -18,7 +18,8 @@ const minTypedRows = 256;
 /** By table, then by the last row of a task. Each snapshot of a trace has its own table objects. */
 const cachedLists = new WeakMap<object, Map<number, RowList<number>>>();
 /** Most readers follow a task in order of time. */
-const [countStartedSlices, countEndedWaits] = [createFingerSearch(), createFingerSearch()];
+const countStartedSlices = createFingerSearch();
+const countEndedWaits = createFingerSearch();
 
 /** In order of time. O(slices of the task) for the first call. */
 export function slicesOf({ tasks, slices }: Pick<Trace, 'tasks' | 'slices'>, task: TaskIndex): RowList<SliceIndex> {
