@@ -39,7 +39,11 @@ export class Clocks {
     // The original starts a timer whose duration depends on the real clock. `node:http` keeps the function that it finds when it is
     // loaded, so no file of the scheduler may import that module.
     const RealDate = Date;
-    module('internal/http').utcDate = (): string => new RealDate(this.#now()).toUTCString();
+    const http = module('internal/http');
+    const utcDate = (): string => new RealDate(this.#now()).toUTCString();
+    http.utcDate = utcDate;
+    // Since Node.js 24.23, HTTP/1 takes the whole line from this function.
+    http.utcDateHeader = (): string => `Date: ${utcDate()}\r\n`;
   }
 
   /** @param fixed - the uptime and the date at virtual time 0, if they must be the same in every run */

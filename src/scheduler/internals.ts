@@ -1,6 +1,7 @@
 // The internals of Node.js that the scheduler depends on, with their types, and a check that all of them exist.
 
 import type { Runtime, Session } from 'node:inspector';
+import { followFileJobs } from '../tracer/base/fileJobs.ts';
 import { openSession, request } from './inspect.ts';
 
 export type Method = (this: never, ...args: never[]) => unknown;
@@ -69,6 +70,7 @@ type Loaders = Pick<Internals, 'binding' | 'module'>;
 /** @throws Error that names what is missing */
 export function loadInternals(): Internals {
   const { binding, module } = findLoaders();
+  followFileJobs('the file system', binding('fs'));
   const need = <Part>(owner: Methods, name: string, members: readonly (keyof Part & string)[]): Part => {
     const missing = members.find((member) => owner[member] === undefined);
     if (missing !== undefined) throw new Error(`${name} has no ${missing}`);

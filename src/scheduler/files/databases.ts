@@ -15,14 +15,16 @@ interface DatabaseListener {
 export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: DatabaseListener): void {
   if (process.versions.sqlite === undefined) return;
   const sqlite = binding('sqlite');
-  const Database = sqlite.DatabaseSync as typeof DatabaseSync;
+  // Node.js 26.11 renamed the class.
+  const className = 'Database' in sqlite ? 'Database' : 'DatabaseSync';
+  const Database = sqlite[className] as typeof DatabaseSync;
   const readOnly = new WeakSet<object>();
   const noteOpen = (database: DatabaseSync): void => {
     const path = database.location();
     if (path && !readOnly.has(database)) onWritable?.(path);
     onOpen?.(database, Database);
   };
-  interceptNew(sqlite, 'DatabaseSync', (target, args, newTarget) => {
+  interceptNew(sqlite, className, (target, args, newTarget) => {
     const database = Reflect.construct(target, args, newTarget) as DatabaseSync;
     if ((args[1] as Methods | undefined)?.readOnly === true) readOnly.add(database);
     if (database.isOpen) noteOpen(database);

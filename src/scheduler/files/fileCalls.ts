@@ -3,11 +3,11 @@
 import { constants } from 'node:fs';
 import { dirname } from 'node:path';
 import type { FileChange } from '../../model/schedule/lockstep.ts';
+import { fileOfJob, type JobFile } from '../../tracer/base/fileJobs.ts';
 import { intercept, type Method } from '../../tracer/base/patch.ts';
 import { whenOpened } from '../../tracer/base/whenOpened.ts';
 import type { Internals, Methods } from '../internals.ts';
 import { watchDatabases } from './databases.ts';
-import { beforeJob, beforeWriteJob } from './fileJobs.ts';
 import type { FileLookup } from './fileLookup.ts';
 
 const { O_WRONLY, O_CREAT, O_EXCL, O_TRUNC, O_APPEND, O_RDWR, O_DSYNC = 0, O_SYNC = 0, COPYFILE_EXCL } = constants;
@@ -22,13 +22,13 @@ export class FileCalls {
     this.#files = internals.binding('fs');
     this.#lookup = lookup;
     this.#onChange = onChange;
-    this.#watchContents(internals);
+    this.#watchContents();
     this.#watchNames();
     for (const name of ['open', 'openFileHandle']) intercept(this.#files, name, (open, self, args) => this.#open(open, self, args));
     watchDatabases(internals, { onWritable: (path) => this.#changeFile(path, O_CREAT, 'native') });
   }
 
-  #watchContents(internals: Internals): void {
+  #watchContents(): void {
     const writeWhole = ([file, flags]: unknown[]): void => {
       if (typeof file !== 'number' && (flags as number) & O_TRUNC) this.#changeFile(file, flags as number, 'overwrite');
       this.#changeFile(file, flags as number);
@@ -36,7 +36,7 @@ export class FileCalls {
     this.#before(['writeBuffer', 'writeBuffers', 'writeString'], ([fd]) => this.#changeFile(fd, 0));
     this.#before(['ftruncate'], ([fd, size]) => this.#changeFile(fd, 0, 'overwrite', size as number));
     this.#before(['writeFileUtf8'], ([file, , flags]) => writeWhole([file, flags]));
-    beforeWriteJob(internals, writeWhole);
+    this.#beforeJob('WriteFileJob', ({ path, flags }) => writeWhole([path, flags]));
     this.#before(['copyFile'], ([from, to, mode]) => {
       if (this.#exists(from)) writeWhole([to, O_CREAT | O_TRUNC | ((mode as number) & COPYFILE_EXCL ? O_EXCL : 0)]);
     });
@@ -46,15 +46,15 @@ export class FileCalls {
   #watchNames(): void {
     const lookup = this.#lookup;
     const change = (path: unknown): void => this.#onChange({ action: 'name', path: lookup.realNameOf(textOf(path)), id: null });
-    const copyTo = ([, to]: unknown[]): void => change(lookup.realPathOf(textOf(to)));
+    const copyTo = (to: unknown): void => change(lookup.realPathOf(textOf(to)));
     this.#before(['unlink', 'rmdir', 'rmSync', 'lchown', 'lutimes'], ([path]) => this.#exists(path) && change(path));
     this.#before(['mkdir'], ([path]) => this.#exists(path) || change(path));
     this.#before(['symlink'], ([, path]) => this.#exists(path) || change(path));
     this.#before(['mkdtemp'], ([prefix]) => change(`${textOf(prefix)}XXXXXX`));
     this.#before(['rename', 'link'], ([from, to]) => this.#exists(from) && [from, to].map(change));
     this.#before(['cpSyncOverrideFile'], ([, to]) => change(to));
-    this.#before(['cpSyncCopyDir'], copyTo);
-    beforeJob(this.#files, 'CpDirJob', copyTo);
+    this.#before(['cpSyncCopyDir'], ([, to]) => copyTo(to));
+    this.#beforeJob('CpDirJob', ({ path }) => copyTo(path));
   }
 
   #open(open: Method, self: object, args: unknown[]): unknown {
@@ -105,6 +105,16 @@ export class FileCalls {
         note(args);
         return Reflect.apply(call, self, args);
       });
+  }
+
+  /** Only newer versions of Node.js have these jobs. */
+  #beforeJob(name: string, note: (file: JobFile) => void): void {
+    const Job = this.#files[name] as Methods | undefined;
+    if (Job === undefined) return;
+    intercept(Job.prototype as object, 'run', (run, job, args) => {
+      note(fileOfJob(job));
+      return Reflect.apply(run, job, args);
+    });
   }
 }
 

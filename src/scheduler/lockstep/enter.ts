@@ -25,6 +25,8 @@ export interface Member {
   readonly end: () => void;
 }
 
+type ByteRange = [target: ArrayBuffer | ArrayBufferView, offset: number, size: number];
+
 const tickMs = 1e-4;
 const killSignal = 9;
 
@@ -87,16 +89,26 @@ export function enter(membership: Membership, internals: Internals): Member {
   };
 }
 
-/** This job serves `randomBytes`, `randomInt`, `randomUUID` and `getRandomValues`. The real one fills a byte that nobody reads. */
+/**
+ * The job serves `randomBytes`, `randomInt`, `randomUUID` and `getRandomValues`. The real one fills a byte that nobody reads. Newer
+ * versions of Node.js have a function for the synchronous calls.
+ */
 function seedRandomBytes(crypto: Methods, replacements: Replacements): void {
   interceptNew(crypto, 'RandomBytesJob', (Job, args) => {
     const { random } = replacements;
     if (random === undefined) return new Job(...args);
-    const [mode, target, offset, size] = args as [unknown, ArrayBuffer | ArrayBufferView, number, number];
-    const bytes = ArrayBuffer.isView(target)
-      ? new Uint8Array(target.buffer, target.byteOffset + offset, size)
-      : new Uint8Array(target, offset, size);
-    for (let at = 0; at < size; at++) bytes[at] = random() * 256;
+    const [mode, ...range] = args as [unknown, ...ByteRange];
+    fillRange(range, random);
     return new Job(mode, new Uint8Array(1), 0, 1);
   });
+  intercept<object, ByteRange>(crypto, 'randomFillSync', (fill, self, range) =>
+    replacements.random ? fillRange(range, replacements.random) : Reflect.apply(fill, self, range),
+  );
+}
+
+function fillRange([target, offset, size]: ByteRange, random: Random): void {
+  const bytes = ArrayBuffer.isView(target)
+    ? new Uint8Array(target.buffer, target.byteOffset + offset, size)
+    : new Uint8Array(target, offset, size);
+  for (let at = 0; at < size; at++) bytes[at] = random() * 256;
 }

@@ -1,5 +1,6 @@
 // Reports the times of files that this thread has changed in virtual time. Otherwise a new lock file or cache entry would look stale.
 
+import { fileOfJob } from '../../tracer/base/fileJobs.ts';
 import { intercept, type Method } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
@@ -38,9 +39,9 @@ export class FileTimes {
   constructor({ binding }: Internals, now: () => number) {
     const files = binding('fs');
     [this.#stat, this.#fstat] = [(files.stat as Method).bind(files), (files.fstat as Method).bind(files)];
-    const watch = (owner: object, name: string, fileAt?: number): void =>
+    const watch = (owner: object, name: string, findFile?: (self: object, args: unknown[]) => unknown): void =>
       void intercept(owner, name, (call, self, args) => {
-        const file = fileAt === undefined ? undefined : args[fileAt];
+        const file = findFile?.(self, args);
         if (file !== this.#lastWrite?.file) this.#examineLastWrite();
         // `open` has flags, and none are set for reading.
         if (file !== undefined && !(name.startsWith('open') && args[1] === 0))
@@ -48,10 +49,10 @@ export class FileTimes {
         return Reflect.apply(call, self, args);
       });
     const prototypeOf = (name: string): object => ((files[name] as Methods | undefined)?.prototype as object | undefined) ?? {};
-    for (const [name, fileAt] of Object.entries(writers)) watch(files, name, fileAt);
+    for (const [name, fileAt] of Object.entries(writers)) watch(files, name, (_self, args) => args[fileAt]);
     for (const name of others) watch(files, name);
     watch(prototypeOf('FileHandle'), 'close');
-    watch(prototypeOf('WriteFileJob'), 'run', 0);
+    watch(prototypeOf('WriteFileJob'), 'run', (job) => fileOfJob(job).path);
     for (const name of ['stat', 'lstat', 'fstat']) intercept(files, name, (stat, self, args) => this.#callStat(stat, self, args));
   }
 

@@ -4,6 +4,7 @@
 
 import { AsyncResource } from 'node:async_hooks';
 import type { StepKind } from '../../model/schedule/stepKinds.ts';
+import { findFileOfJob } from '../../tracer/base/fileJobs.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { findOwner } from '../findOwner.ts';
 import type { Internals, Methods } from '../internals.ts';
@@ -141,7 +142,7 @@ export class ThreadPool {
       const start = (): unknown => Reflect.apply(run, job, args);
       const known = this.#resources.get(job);
       return known?.type === 'FSREQCALLBACK'
-        ? this.#holdEffect(known.operation, job.constructor.name, start)
+        ? this.#holdEffect(known.operation, job.constructor.name, start, findFileOfJob(job)?.path)
         : this.#startWork(job, start());
     });
   }

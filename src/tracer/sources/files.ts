@@ -5,17 +5,15 @@ import { attempt } from '../../model/attempt.ts';
 import type { FileMode } from '../../model/kinds/thingKinds.ts';
 import { absolutePath } from '../base/absolutePath.ts';
 import { bindingWithoutWarning } from '../base/bindingWithoutWarning.ts';
+import { fileOfJob, followFileJobs } from '../base/fileJobs.ts';
 import { guarded } from '../base/guard.ts';
 import { accessSync, existsSync } from '../base/originalFs.ts';
 import { observe } from '../base/patch.ts';
-import { dataProperty } from '../base/properties.ts';
 import type { RecordedResources } from '../tasks/asyncResources.ts';
 import type { Feature, Tracer } from './feature.ts';
 import { modeOf } from './fileModes.ts';
 import { OpenFiles } from './openFiles.ts';
 import { topicOf } from './topics.ts';
-
-const fs = process.getBuiltinModule('node:fs');
 
 interface FileBinding {
   readonly FileHandle: { readonly prototype: object };
@@ -67,23 +65,15 @@ function observeFiles({ recorder, resources }: Tracer): void {
     const onDone = accessing(args[1], 'rename');
     return args[2] === undefined || !onDone ? onDone : () => onCompletion(resources, () => fileExists(args[0]) || onDone());
   });
-  around(binding.ReadFileJob?.prototype, 'run', (_self, args) => {
-    const onDone = accessing(args[0], 'read');
-    return onDone && (() => onCompletion(resources, () => isAccessible(constants.R_OK, args[0]) && onDone()));
-  });
-  // A job gets its flags in its constructor, which `node:fs` has taken from the binding before it could be patched.
-  let jobMode: FileMode = 'update';
-  for (const owner of binding.WriteFileJob === undefined ? [] : [fs, fs.promises])
-    around(owner, 'writeFile', (_self, args) => {
-      const flag = dataProperty(args[2], 'flag') ?? 'w';
-      jobMode = flag === 'w' ? 'replace' : flag === 'a' ? 'append' : 'update';
-      return () => {
-        jobMode = 'update';
-      };
-    });
-  around(binding.WriteFileJob?.prototype, 'run', (_self, args) => {
-    const onDone = accessing(args[0], jobMode);
-    return onDone && (() => onCompletion(resources, () => isAccessible(constants.W_OK, args[0]) && onDone()));
+  followFileJobs('the file system', binding);
+  const runsJob = (purpose: number, path: unknown, mode: FileMode): ReturnType<OnCall> => {
+    const onDone = accessing(path, mode);
+    return onDone && (() => onCompletion(resources, () => isAccessible(purpose, path) && onDone()));
+  };
+  around(binding.ReadFileJob?.prototype, 'run', (job) => runsJob(constants.R_OK, fileOfJob(job).path, 'read'));
+  around(binding.WriteFileJob?.prototype, 'run', (job) => {
+    const { path, flags } = fileOfJob(job);
+    return runsJob(constants.W_OK, path, writeModeOf(flags));
   });
 }
 
