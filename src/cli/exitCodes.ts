@@ -4,7 +4,9 @@ import { type HostCode, HostError } from '../host/errors.ts';
 import { nodeRange } from '../host/nodes/nodeVersion.ts';
 import { UsageError } from '../host/options/usageError.ts';
 import { TraceFormatError } from '../model/errors.ts';
+import { ConsentError } from '../model/schedule/consent.ts';
 import { NotSimulatedError } from '../model/schedule/machine.ts';
+import { refusalMessage } from './refusalMessage.ts';
 
 export const exitCodes = {
   foundError: 1,
@@ -21,6 +23,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
   INPUT_MISSING: exitCodes.wrongUsage,
   OUTPUT_UNWRITABLE: exitCodes.wrongUsage,
   COMMAND_NOT_FOUND: exitCodes.wrongUsage,
+  COPY_UNUSABLE: exitCodes.wrongUsage,
   RESET_FAILED: exitCodes.wrongUsage,
   INSTALL_FAILED: exitCodes.wrongUsage,
   NODE_NOT_USABLE: exitCodes.cannotStart,
@@ -31,6 +34,7 @@ const hostExitCodes: Readonly<Record<HostCode, number>> = {
 
 const advice: Readonly<Partial<Record<HostCode | TraceFormatError['code'], string>>> = {
   NODE_NOT_USABLE: '; choose another one with --node PATH',
+  COPY_UNUSABLE: '; use --in-place to run in the folder itself',
   NODE_MISSING: `; install Node.js ${nodeRange}`,
   TRACER_MISSING: '; reinstall trace-concurrency',
   TRACE_VERSION_NEWER: '; open it with a newer trace-concurrency',
@@ -51,6 +55,12 @@ export function failureOf(error: unknown, subcommand: string | null): Failure {
     return { code: exitCodes.wrongUsage, line: `${name}: ${subcommand === null ? '' : `${subcommand}: `}${error.message} (see "${help}")` };
   }
   if (error instanceof NotSimulatedError) return { code: exitCodes.wrongUsage, line: `${name}: ${oneLine(error.message)}` };
+  if (error instanceof ConsentError) return { code: exitCodes.wrongUsage, line: `${name}: ${refusalMessage(error.actions, subcommand)}` };
+  if (error instanceof HostError && error.code === 'COPY_UNUSABLE' && subcommand === 'run')
+    return {
+      code: exitCodes.wrongUsage,
+      line: `${name}: ${oneLine(error.message)}; to run it only once, name the class with --instances NAME`,
+    };
   if (error instanceof HostError)
     return { code: hostExitCodes[error.code], line: `${name}: ${oneLine(error.message)}${advice[error.code] ?? ''}` };
   if (error instanceof TraceFormatError)

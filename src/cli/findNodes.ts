@@ -22,12 +22,12 @@ const extentTexts: Readonly<Record<Survey['extent'], string>> = {
 
 /**
  * @returns undefined if the request names its classes, and null if the user has stopped the first run
- * @throws HostError if the program can't be started
+ * @throws HostError if the program can't be started; ConsentError if it may not run twice
  */
 export async function findNodes(request: SurveyRequest, say: (text: string) => void = printNotice): Promise<FoundNodes | null | undefined> {
   if (!needsSurvey(request)) return undefined;
   say(
-    `--instances auto runs the program twice, so what it does to files and services happens twice. The first run finds the nodes, has no input or output, and is interrupted after at most ${maxSurveySeconds} seconds.`,
+    `--instances auto runs the program twice. The first run finds the nodes. It has no input or output, and is interrupted after at most ${maxSurveySeconds} seconds.`,
   );
   const survey = await surveyNodes(request);
   if (survey === null || survey.isNameTaken) return survey && undefined;

@@ -216,6 +216,8 @@ const toolsAndOptions = `Tools and their parameters
 ${toolNames.map((name) => `  ${name.padEnd(17)}${parametersOf(name)}`).join('\n')}
 
 Options
+  --allow NAME     Let repeated runs use this host, local server, file or
+                   program, as for "explore". An agent can't allow any
   --ignore RULES   Omit the findings of these rules, separated by commas
   --traces DIR     The folder for traces. Default: .trace-concurrency
 

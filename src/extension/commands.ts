@@ -11,6 +11,7 @@ import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
 import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
+import { forgetAllowedActions } from './explore/confirmActions.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { findFailure, type Searches } from './failures/findFailure.ts';
 import { faultCommands } from './faults/faultCommands.ts';
@@ -62,6 +63,7 @@ export function commandHandlers(
     ...compareCommands(context, timelines, view),
     ...ofSchedules,
     ...ofDuplicates,
+    forgetAllowedActions: () => forgetAllowedActions(context.workspaceState),
     findFailure: (target, detail) => findFailure(searches, dependencies, target, detail),
     ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),

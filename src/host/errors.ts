@@ -10,6 +10,7 @@ export type HostCode =
   | 'ATTACH_FAILED'
   | 'INPUT_MISSING'
   | 'OUTPUT_UNWRITABLE'
+  | 'COPY_UNUSABLE'
   | 'RESET_FAILED'
   | 'INSTALL_FAILED';
 

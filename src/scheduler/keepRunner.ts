@@ -29,7 +29,10 @@ const usesFileName = 'uses.jsonl';
 export function logUses(internals: Internals, folder: string): void {
   const log = openSharedLog<Use>(internals, join(folder, usesFileName));
   log(process.pid);
-  beforeSpawn(internals, () => log('child'));
+  beforeSpawn(internals, () => {
+    log('child');
+    return true;
+  });
 }
 
 /** Does nothing unless this is the main thread of the Vitest that the search has started. */

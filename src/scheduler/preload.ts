@@ -1,10 +1,9 @@
-// The scheduler's preload: takes over the event loop of a thread when its user code starts, or prepares it for `explore --duplicate`.
+// The scheduler's preload: guards a thread, and takes over its event loop when user code starts, unless the run is unscheduled.
 
-import { appendFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
-import { attempt } from '../model/attempt.ts';
 import {
   contractFileName,
   type SchedulerContract,
@@ -14,28 +13,33 @@ import {
   unsupportedFileName,
 } from '../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
-import { type DuplicationContract, refusalsFileName } from '../model/schedule/trials.ts';
 import { isInPackage } from '../model/userCode.ts';
-import { watchTool, withoutCaches } from './children/watchTool.ts';
+import { watchTool } from './children/watchTool.ts';
 import { Clocks } from './clocks.ts';
 import { shareCompiledCode } from './compileCache.ts';
 import { startDuplicating } from './duplicates/startDuplicating.ts';
-import { guardNetwork } from './guard/guardNetwork.ts';
+import { guardThread } from './guard/guardThread.ts';
+import { ProgramGuard } from './guard/programs.ts';
 import { type Internals, loadInternals } from './internals.ts';
 import { keepRunner, logUses } from './keepRunner.ts';
-import { openLimitLog } from './limitLog.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { addEvaluatedFile } from './lockstep/loadedCode.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
-import { isEntryToUserCode, Project } from './project.ts';
+import { isEntryToUserCode, isInRunnerPackage, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';
-import { startScheduling, type Thread, watchFilesAndChildren } from './startScheduling.ts';
+import { startScheduling, type Thread } from './startScheduling.ts';
 import { openThreadLog, threadName } from './threadLog.ts';
+import { type WatchedThread, watchUnscheduled } from './watchProgram.ts';
 
-type Run = Pick<Thread, 'folder' | 'contract' | 'inheritance' | 'internals' | 'project'>;
+interface UserCode {
+  /** Whether this thread runs the user's program. In a tool, that begins with the first file of the user. */
+  isStarted: boolean;
+  /** Whether the user's code has started this process. */
+  readonly isStartedByUser: boolean;
+}
 
 const folder = process.env[schedulerVariable];
 const membership = isInternalThread ? undefined : findMembership();
@@ -45,44 +49,37 @@ else if (folder !== undefined && !isInternalThread && existsSync(join(folder, co
 
 function joinRun(folder: string): void {
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
-  if (contract.duplication !== undefined) confine(folder, contract.duplication);
+  const user: UserCode = { isStarted: false, isStartedByUser: process.env[startedByUserVariable] !== undefined };
+  const isProgram = (): boolean => user.isStarted || user.isStartedByUser;
+  if (contract.guard !== undefined) guardThread(folder, contract.guard, isProgram);
   if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
   if (onlyStartsTests()) return;
+
   const internals = loadInternalsOrExit(folder);
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
-  const run = { folder, contract, inheritance, internals, project: new Project(contract.root) };
-  if (contract.duplication === undefined) prepareScheduling(run);
-  else prepareDuplicating(run);
-}
-
-function confine(folder: string, { allowedHosts }: DuplicationContract): void {
-  const file = join(folder, refusalsFileName);
-  // The process can outlive its run.
-  guardNetwork(allowedHosts, (host, port) => attempt(() => appendFileSync(file, `${JSON.stringify({ host, port })}\n`)));
-}
-
-function prepareDuplicating(run: Run): void {
-  const { internals, folder } = run;
-  const isOfUser = !isTool(run.project, false) || process.env[startedByUserVariable] !== undefined;
-  // A test runner loads the user's code into its own processes, so their servers count too.
-  watchServers(internals, folder, () => true);
-  watchFilesAndChildren(run, withoutCaches(openLimitLog(internals, folder)), () => isOfUser, undefined);
-  startDuplicating(internals);
-  syncBuiltinESMExports();
+  const project = new Project(contract.root);
+  const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
+  const programs = new ProgramGuard(internals, folder, contract.guard);
+  watchServers(internals, folder, isProgram);
+  prepareThread({ folder, contract, inheritance, internals, project, scripts, programs }, user);
 }
 
 /** A tracer loads this file first, and starts it when its own hooks are in place. */
 function joinCluster(own: Membership): void {
   const internals = loadInternals();
+  const project = new Project(own.root);
+  const isInTool = isTool(project, true);
+  // The simulation later replaces what these two watch.
+  if (isInTool) watchServers(internals, dirname(own.socket), () => false);
+  if (isInTool && own.guard !== undefined) guardThread(dirname(own.socket), own.guard, () => false);
   const member = enter(own, internals);
   const start = (link: TracerLink): void => {
-    const project = new Project(own.root);
     const scripts = new Scripts(project, showOriginalNames(internals, own.root, own.debuggedRoot));
     const thread = { internals, project, scripts, clocks: new Clocks(internals) };
-    const isInTool = isTool(project, true);
     let isStarted = !isInTool;
     const variables = { [slotVariable]: process.env[slotVariable], [membershipVariable]: process.env[membershipVariable] };
-    if (isInTool) watchTool(internals, { ...own, folder: dirname(own.socket), variables }, () => isStarted);
+    if (isInTool)
+      watchTool(internals, { ...own, folder: dirname(own.socket), variables, isTestRunner: runsTests(project) }, () => isStarted);
     if (isStarted && !own.isExplained) return startLockstep(thread, member, link);
     scripts.watch((path) => {
       if (isInTool) addEvaluatedFile(resolve(own.root, path));
@@ -97,33 +94,42 @@ function joinCluster(own: Membership): void {
   else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => start(link) });
 }
 
-function prepareScheduling(run: Run): void {
-  const { folder, contract, inheritance, internals, project } = run;
-  const parent = takeParent();
+function prepareThread(watched: WatchedThread, user: UserCode): void {
+  const { folder, contract, inheritance, internals, project, scripts, programs } = watched;
+  const isScheduled = contract.mode === 'schedule';
+  const parent = isScheduled ? takeParent() : undefined;
   const isInTool = isTool(project, parent !== undefined);
-  let isStarted = false;
-  const start = (entry: string): void => {
-    isStarted = true;
-    if (contract.keepsRunner) logUses(internals, folder);
-    const native = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
-    // A schedule is the same on all platforms, except those that an earlier release has stored on Windows, which name a thread by backslashes.
-    const identity = threadName(native, 1) in contract.plan.delays ? native : native.replaceAll(sep, '/');
-    startScheduling(thread, openThreadLog(internals, folder, identity), isInTool);
-  };
-  const onScript = (path: string): void => {
-    if (isStarted || !isEntryToUserCode(path)) return;
-    start(path);
-    if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
-  };
-  const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
-  const { folders } = contract;
-  const isStartedByUser = process.env[startedByUserVariable] !== undefined;
-  watchServers(internals, folder, () => isStarted || isStartedByUser);
-  if (isInTool && folders) watchTool(internals, { ...inheritance, folder, folders }, () => isStarted);
+  const { folders, guard } = contract;
+  if (isInTool) watchTool(internals, { ...inheritance, folder, folders, guard, isTestRunner: runsTests(project) }, () => user.isStarted);
   if (isInTool && contract.keepsRunner) keepRunner(folder);
-  const thread: Thread = { ...run, parent, clocks: new Clocks(internals), scripts };
+  if (contract.mode === 'duplicate') startDuplicating(internals);
+
+  const thread: Thread | undefined = isScheduled ? { ...watched, parent, clocks: new Clocks(internals) } : undefined;
+  const start = (entry: string): void => {
+    user.isStarted = true;
+    if (thread === undefined) watchUnscheduled(watched, isInTool);
+    else schedule(thread, entry, isInTool);
+    syncBuiltinESMExports();
+  };
+  let hasUserCode = false;
+  programs.guardAddons(() => hasUserCode);
+  const onScript = (path: string): void => {
+    if (hasUserCode || !isEntryToUserCode(path)) return;
+    hasUserCode = true;
+    if (!user.isStarted) start(path);
+    if (!isScheduled || !contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
+  };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
+}
+
+function schedule(thread: Thread, entry: string, isInTool: boolean): void {
+  const { folder, contract, internals, project, parent } = thread;
+  if (contract.keepsRunner) logUses(internals, folder);
+  const native = [parent?.origin, project.withoutRoot(entry), parent === undefined && !isInTool ? threadId : ''].join(' ');
+  // A schedule is the same on all platforms, except those that an earlier release has stored on Windows, which name a thread by backslashes.
+  const identity = threadName(native, 1) in contract.plan.delays ? native : native.replaceAll(sep, '/');
+  startScheduling(thread, openThreadLog(internals, folder, identity), isInTool);
 }
 
 /** `node --test` runs each file in a child process by default. It then has no inspector, which the scheduler needs. */
@@ -147,6 +153,15 @@ function loadInternalsOrExit(folder: string): Internals {
 function isTool(project: Project, hasScheduledParent: boolean): boolean {
   if (!isMainThread) return !hasScheduledParent;
   if (process.execArgv.includes('--test')) return true;
+  return isInPackage(entryOf(project));
+}
+
+function runsTests(project: Project): boolean {
+  return isInRunnerPackage(entryOf(project));
+}
+
+/** The project path of the main script; empty if there is none. */
+function entryOf(project: Project): string {
   const entry = process.argv[1];
-  return entry !== undefined && existsSync(entry) && isInPackage(project.pathOf(realpathSync(entry)));
+  return entry !== undefined && existsSync(entry) ? project.pathOf(realpathSync(entry)) : '';
 }

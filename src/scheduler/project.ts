@@ -6,6 +6,7 @@ import { inPackages, testRunners } from '../model/testRunners.ts';
 import { isInPackage } from '../model/userCode.ts';
 
 const runnerFiles = inPackages(testRunners.flatMap(({ internals }) => internals));
+const runnerPackages = inPackages(testRunners.flatMap(({ name, commands, internals }) => [name, ...commands, ...internals]));
 /** The DOM of a test works for that test, also if it is installed below Jest's adapter. */
 const environments = inPackages(['jest-environment-jsdom/node_modules/jsdom']);
 /** Tools load these before they run any test, and often in a process that runs none. */
@@ -35,6 +36,10 @@ export class Project {
 /** All of these take the result of {@link Project.pathOf}. */
 export function isTestRunner(path: string): boolean {
   return path.startsWith('node:internal/test_runner/') || (runnerFiles.test(path) && !environments.test(path));
+}
+
+export function isInRunnerPackage(path: string): boolean {
+  return runnerPackages.test(path);
 }
 
 /** Whether loading this file starts the program or the tests. */

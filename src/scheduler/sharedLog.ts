@@ -21,13 +21,18 @@ export function forgetLogged(): void {
 export function openSharedLog<Entry>({ binding }: Internals, path: string): (entry: Entry) => void {
   const files = binding('fs');
   const writeFile = (files.writeFileUtf8 as Method).bind(files);
+  return openLog((line) => writeFile(path, line, constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND, 0o600));
+}
+
+/** As {@link openSharedLog}, for a thread without the internals. */
+export function openLog<Entry>(append: (line: string) => void): (entry: Entry) => void {
   const logged = new Set<string>();
   written.push(logged);
   return (entry) => {
     const line = `${stringify(entry)}\n`;
     if (logged.has(line)) return;
     try {
-      writeFile(path, line, constants.O_WRONLY | constants.O_CREAT | constants.O_APPEND, 0o600);
+      append(line);
       logged.add(line);
     } catch {
       // The process has outlived its run, or has no free descriptor. Neither may fail the call of the program.

@@ -4,20 +4,16 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { isMainThread, parentPort } from 'node:worker_threads';
-import { endlessFileName, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
+import { endlessFileName, replayFileName } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
 import { Accesses } from './accesses/watchAccesses.ts';
 import { logAwaitingLines } from './awaitingLines.ts';
-import { beforeSpawn, type Inheritance, passToProcess, passToWorkers } from './children/passOn.ts';
-import { findUnseenPrograms } from './children/unseenPrograms.ts';
-import { withoutCaches } from './children/watchTool.ts';
 import type { Clocks } from './clocks.ts';
 import { DelayPlan } from './delays.ts';
-import { watchWrites } from './files/realWrites.ts';
 import { waitForDebugger } from './inspect.ts';
 import type { Internals } from './internals.ts';
-import { type LogLimit, openLimitLog } from './limitLog.ts';
+import { openLimitLog } from './limitLog.ts';
 import { Replay } from './loop/followSchedule.ts';
 import { NativeLoop } from './loop/nativeLoop.ts';
 import { type LoopParts, Phases } from './loop/phases.ts';
@@ -25,9 +21,7 @@ import { PoolWait } from './loop/poolWait.ts';
 import { Timers } from './loop/timers.ts';
 import { Operations } from './operations.ts';
 import { replaceRequestTimeouts } from './otherClocks/requestTimeouts.ts';
-import type { Project } from './project.ts';
 import { createDateReader, createMonotonicLogger } from './readings.ts';
-import type { Scripts } from './scripts.ts';
 import { CommandOrder } from './servers/commandOrder.ts';
 import { HeldWrites } from './servers/heldWrites.ts';
 import { type ConnectionParts, limitWait, scheduleCommands } from './servers/scheduledCommands.ts';
@@ -49,16 +43,11 @@ import type { ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
 import { watchWaitingLines } from './waitingLines.ts';
 import { WallClock, waitUntilBeforeSecond } from './wallClock.ts';
+import { type WatchedThread, watchFilesAndChildren } from './watchProgram.ts';
 
-export interface Thread {
-  readonly folder: string;
-  readonly contract: SchedulerContract;
-  readonly inheritance: Inheritance;
-  readonly internals: Internals;
-  readonly project: Project;
+export interface Thread extends WatchedThread {
   readonly clocks: Clocks;
   readonly parent: Parent | undefined;
-  readonly scripts: Scripts;
 }
 
 const ownArrayBuffer = ArrayBuffer;
@@ -96,12 +85,11 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   });
   resources.onNativeWork = (name) => log.write(['uncontrolled', name]);
   const ports = new Ports(operations, resources);
-  // Loaders and test runners start programs for themselves, such as esbuild.
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
   const choices = isMainThread && parent === undefined && !isInTool ? contract.plan.choices : undefined;
   const accesses = choices && new Accesses(internals, { operations, sites, ownFolders: contract.folders?.own ?? [], log, logLimit });
-  watchFilesAndChildren(thread, isInTool ? withoutCaches(logLimit) : logLimit, actsForUser, accesses);
+  watchFilesAndChildren(thread, actsForUser, () => accesses?.noteFileChange());
   watchSharedMemory(resources, sites, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);
   new FileTimes(internals, () => wallClock.now());
@@ -156,21 +144,6 @@ function withCommandOrder(
   const isDebugged = contract.debuggedThread !== null;
   const order = new CommandOrder({ turns, plan: contract.plan, log: parts.log, isDebugged, replay, recorded: recorded?.turns });
   return { ...parts, turns, order };
-}
-
-export function watchFilesAndChildren(
-  { internals, contract, inheritance }: Pick<Thread, 'internals' | 'contract' | 'inheritance'>,
-  logLimit: LogLimit,
-  actsForUser: () => boolean,
-  accesses: Accesses | undefined,
-): void {
-  const lookup = contract.folders && watchWrites(internals, contract.folders, logLimit, () => accesses?.noteFileChange());
-  beforeSpawn(internals, (spawned) => {
-    const isOfUser = actsForUser();
-    if (lookup && isOfUser) for (const name of findUnseenPrograms(spawned, lookup)) logLimit('unseenProgram', name);
-    passToProcess(spawned, inheritance, isOfUser);
-  });
-  passToWorkers(inheritance);
 }
 
 function createParts(

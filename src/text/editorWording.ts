@@ -72,6 +72,7 @@ const phrases: EditorWording['phrases'] = [
   ['Give each its own --start', 'Make each a command of the cluster'],
   ['within the time of --timeout', 'in time'],
   ['use --in-place to run', 'turn on traceConcurrency.explore.inPlace to run'],
+  ['To allow this in every run, add', 'To allow this, choose Find a Failure, or pass to the command line:'],
   ['add --in-place', 'turn on traceConcurrency.explore.inPlace'],
   ['to start the server too, use --start', 'run the file that starts the server'],
   ['If you trust it, add: --invariants ', 'If you trust it, replay it with the command line, and name its invariants: '],

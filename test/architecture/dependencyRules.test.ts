@@ -81,8 +81,9 @@ describe('contents of the bundles', () => {
     expect(findForbidden(inputsOf(bundle), /^(src\/tracer\/|src\/ownFiles\/|src\/model\/|node:|own-built-ins:)/)).toEqual([]);
   });
 
-  it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names, commands and annotations', () => {
-    const ofTracer = 'base/|sources/socketReads|features/(messages/(names/|handleStamp)|nodes/readAnnotation|services/)';
+  it('the scheduler bundle contains only scheduler, model, node:*, the base of the tracer, and how it reads names, commands, annotations and addons', () => {
+    const ofTracer =
+      'base/|sources/(socketReads|addonFiles|addonImports)|features/(messages/(names/|handleStamp)|nodes/readAnnotation|services/)';
     expect(findForbidden(inputsOf('scheduler'), new RegExp(`^(src/scheduler/|src/model/|node:|src/tracer/(${ofTracer}))`))).toEqual([]);
   });
 

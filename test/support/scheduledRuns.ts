@@ -2,6 +2,7 @@
 
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { Consent } from '../../src/host/explore/consent.ts';
 import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -29,6 +30,7 @@ export async function withScheduledCommand<Result>(
     preload: join(root, 'dist/preload.cjs'),
     scheduler: join(root, 'dist/scheduler.cjs'),
     isInPlace: true,
+    consent: new Consent({ ask: async () => true }),
     signal: new AbortController().signal,
     ...request,
   });

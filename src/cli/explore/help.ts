@@ -3,7 +3,7 @@
 export const exploreHelp = `Usage: trace-concurrency explore [options] program [args…]
        trace-concurrency explore [options] -- command [args…]
        trace-concurrency explore --all program [args…]
-       trace-concurrency explore --duplicate [--allow HOST]… -- command
+       trace-concurrency explore --duplicate -- command
        trace-concurrency explore --faults all [--start COMMAND]… [client]
 
 Runs a test or program many times, each time with its timers and I/O callbacks
@@ -11,7 +11,9 @@ in another order that Node.js could produce. Stops at a failure, names the two
 events whose order decides, and saves the schedule for "replay".
 
 Each run has its own copy of the current folder, with links to its packages.
-Databases and other servers are not copied: each run writes to the real ones.
+The search asks before it repeats a write to a local server or to a file
+outside the copy, and before it uses another host or a program other than
+Node.js. Without a terminal, it exits with code 2 and names the --allow.
 Select as few tests as you can:
 
   trace-concurrency explore -- npx vitest run cart.test.ts -t checkout
@@ -29,9 +31,13 @@ Options (must come before the program)
                  --reset or once a run has reached a real server
   --reset COMMAND
                  Run this shell command before each run, to restore the data
-                 of a database. The search stops if it fails
-  --ask          If a run has reached a real server, go on only after "y" on
-                 the standard input
+                 of a database. It allows the databases on this machine. The
+                 search stops if it fails
+  --allow NAME   Let every run use a host (db.example.com), a local server
+                 (localhost:5432), a file or folder (./data), or a program
+                 (curl). Repeat it for each
+  --ask          Read the answers to those questions from the standard input,
+                 even if it is not a terminal
   --timeout 20s  A run that takes longer has failed. Default: ten times the
                  duration of the first run, and at least 10 s
   --in-place     Run in the current folder itself, one schedule at a time
@@ -56,8 +62,8 @@ Use it with your tests, or use a server by hand and press Ctrl+C.
 
   trace-concurrency explore --duplicate -- npm test
 
-  --allow HOST   Let the program reach this host. It can be given several
-                 times. By default, it reaches only this machine
+  --allow NAME   Let the program reach this host, or start this program.
+                 Repeat it for each. By default, both are blocked
   --ask          Start only after "y" on the standard input
   --out FILE     Write the trace to FILE
   --timeout 5m   End the program after this time
@@ -120,6 +126,8 @@ from another machine, pass the command, which then runs in the current folder.
                  Record values only in these files, as for "run"
   --reset COMMAND
                  Run this shell command before each run, as for "explore"
+  --allow NAME, --ask
+                 As for "explore". Only a single run needs no consent
   --in-place     Run in the folder itself, instead of a copy
   --timeout 20s  A run that takes longer has failed. Default: 15 s more than
                  in "explore"

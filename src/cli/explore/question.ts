@@ -1,4 +1,4 @@
-// The question of `explore --ask`, which a user at a terminal or the editor answers on the standard input.
+// Reads the answer to a question, which a user at a terminal or the editor gives on the standard input.
 
 import { Socket } from 'node:net';
 import { createInterface } from 'node:readline';

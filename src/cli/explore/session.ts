@@ -8,8 +8,6 @@ import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
-import type { LimitListener } from '../../host/explore/seenLimits.ts';
-import type { ServerListener } from '../../host/explore/seenServers.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type {
   DecidingEvent,
@@ -25,7 +23,7 @@ import type { Installation } from '../installation.ts';
 import { Deadlocks } from './deadlocks.ts';
 import type { OutcomeFiles } from './reportOutcomes.ts';
 
-export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener, ServerListener {
+export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly seed: number;
   readonly maxRuns: number | null;
   readonly searchMs: number | null;

@@ -4,15 +4,12 @@ import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { readQuantity, readVariables, variablesOptions } from '../../host/options/readRecording.ts';
 import { UsageError } from '../../host/options/usageError.ts';
 import { defaultAllOrdersMs, defaultRuns, type ExplorationProgress, type ExplorationReport } from '../../model/schedule/report.ts';
-import type { OutsideServer } from '../../model/schedule/servers.ts';
-import type { TranslatableText } from '../../model/texts/translatableText.ts';
-import { serverLines } from '../../report/outsideServers.ts';
 import { formatCount, formatQuantity } from '../../text/format.ts';
-import { translateText } from '../../text/translate.ts';
 import { exitAfterOutput } from '../arguments/invariantsOption.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
+import { readConsent } from '../explore/consentOptions.ts';
 import { exploreDuplicates } from '../explore/duplicates/exploreDuplicates.ts';
 import { createGrowingText, explorationMarkdown } from '../explore/explorationText.ts';
 import { exploreAllOrders } from '../explore/exploreAllOrders.ts';
@@ -22,7 +19,6 @@ import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFound
 import { stepCluster } from '../explore/faults/stepCluster.ts';
 import { exploreHelp } from '../explore/help.ts';
 import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
-import { readsYes } from '../explore/question.ts';
 import type { ExploreRequest } from '../explore/session.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -62,7 +58,6 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   const { flags } = parsed;
   if (flags.has('json') && flags.has('markdown')) throw new UsageError('expected one format, found --json --markdown');
   if (flags.has('duplicate')) return exploreDuplicates(parsed, installation);
-  if (parsed.lists?.has('allow')) throw new UsageError('--allow needs --duplicate');
   let lastProgress: ExplorationProgress = { phase: 'exploring', runs: 0, maxRuns: null };
   const request = {
     ...readRequest(parsed),
@@ -70,20 +65,10 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
       lastProgress = progress;
       printProgress(progress, flags);
     },
-    onRealFiles: (warning: TranslatableText) => printWarning(translateText(warning)),
   };
   const given = readCluster(parsed);
   const failsOnDoubt = readFailOn(parsed).includes('doubt');
-  const ending = new AbortController();
-  const signal = AbortSignal.any([await watchCancelation(), ending.signal]);
-  const onServers = async (servers: readonly OutsideServer[]): Promise<void> => {
-    const isForProgram = flags.has('json') && flags.has('progress') && !process.stderr.isTTY;
-    if (isForProgram) printProgress({ ...lastProgress, servers }, flags);
-    else for (const { text } of serverLines({ servers, hasReset: request.reset !== undefined })) printWarning(text);
-    if (!flags.has('ask') || signal.aborted) return;
-    if (!isForProgram) printWarning('Go on with the search? (y/n)');
-    if (!(await readsYes(signal))) ending.abort();
-  };
+  const signal = await watchCancelation();
   const checks = given && (await withFoundNodes(given.checks, { ...request, ...installation, signal }));
   const cluster = given && checks && { ...given, checks };
   if (given !== null && cluster === null) {
@@ -106,11 +91,9 @@ async function explore(parsed: ParsedOptions, installation: Installation): Promi
   const searchOrders = flags.has('all') ? exploreAllOrders : exploreCommand;
   const search =
     cluster === null
-      ? searchOrders({ ...request, signal, onInterim, onServers }, installation)
+      ? searchOrders({ ...request, signal, onInterim }, installation)
       : breakCluster({ ...request, ...cluster, signal }, installation);
   const report = await search.finally(() => {
-    // A question about the last run needs no answer.
-    ending.abort();
     if (process.stderr.isTTY) process.stderr.write(clearLine);
     if (cluster?.checks.invariants) exitAfterOutput();
   });
@@ -151,14 +134,12 @@ function readRequest(parsed: ParsedOptions): Omit<ExploreRequest, 'signal' | 'on
     searchMs,
     jobs: readCount(parsed, 'jobs'),
     reset: readReset(parsed),
+    // The input of --step is its actions.
+    consent: readConsent(parsed, parsed.flags.has('step') ? { ask: undefined } : {}),
     limitMs: readMs(parsed, 'timeout'),
     out: parsed.values.get('out'),
     recordsTimelines: !parsed.flags.has('no-timeline'),
   };
-}
-
-function printWarning(warning: string): void {
-  process.stderr.write(`${process.stderr.isTTY ? clearLine : ''}trace-concurrency: ${printable(warning)}\n`);
 }
 
 function printProgress(progress: ExplorationProgress, flags: ParsedOptions['flags']): void {

@@ -14,12 +14,12 @@ import { clusterOf } from '../../model/contract/cluster.ts';
 import { externalTimeoutMs } from '../../model/schedule/contract.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type ClusterScheduleFile, isOfCluster, type ScheduleFile } from '../../model/schedule/scheduleFile.ts';
-import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { serverLines } from '../../report/outsideServers.ts';
 import { translateText } from '../../text/translate.ts';
 import { namesCommand, readProgramOrCluster } from '../arguments/readProgram.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { watchCancelation } from '../explore/cancelation.ts';
+import { readConsent } from '../explore/consentOptions.ts';
 import { Deadlocks, withDeadlockOfTrace } from '../explore/deadlocks.ts';
 import { replayCluster } from '../explore/faults/replayCluster.ts';
 import { replayHelp } from '../explore/help.ts';
@@ -28,6 +28,7 @@ import { describeReplay } from '../explore/replayText.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { printable } from '../terminal/printable.ts';
+import { printNotice } from '../terminal/warnings.ts';
 
 const clusterOptions: OptionKinds = { without: 'list', with: 'list', start: 'list', invariants: 'value', out: 'value', json: 'flag' };
 
@@ -39,6 +40,8 @@ export const replaySubcommand: Subcommand = {
     trace: 'value',
     'in-place': 'flag',
     reset: 'value',
+    allow: 'list',
+    ask: 'flag',
     timeout: 'value',
     node: 'value',
     ...variablesOptions,
@@ -61,7 +64,9 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     throw new UsageError('--variables needs --trace FILE, which gets the values');
   const file = readSchedule(orPassingRun(positionals[0]));
   const isDebugged = flags.has('debug');
-  const request = { ...chooseCommand(parsed, file), ...variables, environment: process.env, node: values.get('node'), preload, scheduler };
+  const consent = readConsent(parsed, { isFirstRunUnguarded: times === null });
+  const launch = { environment: process.env, node: values.get('node'), preload, scheduler, consent };
+  const request = { ...chooseCommand(parsed, file), ...variables, ...launch };
   const signal = await watchCancelation();
   const isInPlace = flags.has('in-place');
   if (isOfCluster(file)) {
@@ -71,11 +76,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const stray = Object.keys(clusterOptions).find((name) => values.has(name) || flags.has(name) || parsed.lists?.has(name));
   if (stray !== undefined) throw new UsageError(`--${stray} needs a schedule from "explore --faults"`);
   const reset = readReset(parsed);
-  const onServers = async (servers: readonly OutsideServer[]): Promise<void> => {
-    for (const { text } of serverLines({ servers, hasReset: reset !== undefined }))
-      process.stderr.write(`trace-concurrency: ${printable(text)}\n`);
-  };
-  const command = new ScheduledCommand({ ...request, isInPlace, signal, reset, onServers });
+  const command = new ScheduledCommand({ ...request, isInPlace, signal, reset });
   command.limitMs = limitMs ?? (isDebugged ? null : Math.min(file.limitMs, maxSavedLimitMs) + externalTimeoutMs);
   const options = {
     onOutput: times === null ? (text: string) => process.stdout.write(text) : undefined,
@@ -101,6 +102,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   } finally {
     await command.dispose();
   }
+  for (const { text } of serverLines({ servers: command.servers.all, hasReset: reset !== undefined })) printNotice(text);
   for (const [text, count] of results) process.stderr.write(`${times === null ? '\n' : `${count} of ${times}: `}${text}\n`);
   for (const doubt of command.limits.doubts) process.stderr.write(`${printable(translateText(doubt))}\n`);
 }

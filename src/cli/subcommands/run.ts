@@ -25,6 +25,7 @@ import { readOtlpUrl } from '../arguments/otlpReceiver.ts';
 import { readProgramWithVariables } from '../arguments/readProgram.ts';
 import { readStoreOptions, withStoreDefaults } from '../arguments/storeOptions.ts';
 import { failureOf } from '../exitCodes.ts';
+import type { FoundNodes } from '../findNodes.ts';
 import type { Installation } from '../installation.ts';
 import { switchedFlag } from '../nodes/switchNode.ts';
 import { writeOutput } from '../output/output.ts';
@@ -47,7 +48,7 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
   const request = createRequest(parsed, installation);
   if (html !== undefined) checkWritable(html);
   const lifeline = await takeLifeline(process.env);
-  const found = isAuto(request.instances) ? await (await import('../findNodes.ts')).findNodes({ ...request, lifeline }) : undefined;
+  const found = isAuto(request.instances) ? await findAutoNodes({ ...request, lifeline }, parsed, installation) : undefined;
   if (found === null) return exitLike({ code: null, signal: 'SIGINT' });
   const stopProgress = parsed.flags.has('progress') ? showProgress(process.stderr) : undefined;
   const isQuiet = parsed.flags.has('quiet');
@@ -75,6 +76,16 @@ async function run(parsed: ParsedOptions, installation: Installation): Promise<v
     if (!isQuiet) await tryReport({ ...result, trace, found }, page, parsed);
   }
   exitLike(result.ended);
+}
+
+async function findAutoNodes(
+  request: RunRequest,
+  parsed: ParsedOptions,
+  { scheduler }: Installation,
+): Promise<FoundNodes | null | undefined> {
+  const { findNodes } = await import('../findNodes.ts');
+  const { readConsent } = await import('../explore/consentOptions.ts');
+  return findNodes({ ...request, scheduler, isInPlace: false, consent: readConsent(parsed) });
 }
 
 function createRequest(parsed: ParsedOptions, installation: Installation): RunRequest {

@@ -8,13 +8,14 @@ import { readRecordingOptions, recordingKinds } from '../../host/options/readRec
 import { UsageError } from '../../host/options/usageError.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { isToolName, toolNames } from '../../protocol/agentTools.ts';
+import { readAllowed } from '../explore/consentOptions.ts';
 import { mcpHelp, toolHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { ToolOptions } from '../tools/recordProgram.ts';
 import { runTool } from '../tools/runTool.ts';
 
-const options: OptionKinds = { traces: 'value', ignore: 'value', ...recordingKinds };
+const options: OptionKinds = { traces: 'value', ignore: 'value', allow: 'list', ...recordingKinds };
 
 export const toolSubcommand: Subcommand = { help: toolHelp, options, run: printAnswer };
 export const mcpSubcommand: Subcommand = { help: mcpHelp, options, run: serve };
@@ -44,5 +45,12 @@ function readToolOptions(parsed: ParsedOptions, installation: Installation): Too
   const tracesFolder = resolve(parsed.values.get('traces') ?? tracesFolderName);
   // Unknown rules are accepted, so that a mistake in the editor's settings does not disable the tools.
   const ignoredRules = parsed.values.get('ignore')?.split(/\s*,\s*/) ?? [];
-  return { tracesFolder, ignoredRules, installation, preload: installation.preload, ...readRecordingOptions(parsed) };
+  return {
+    tracesFolder,
+    ignoredRules,
+    allowed: readAllowed(parsed),
+    installation,
+    preload: installation.preload,
+    ...readRecordingOptions(parsed),
+  };
 }

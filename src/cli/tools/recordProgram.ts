@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { HostError } from '../../host/errors.ts';
+import { Consent } from '../../host/explore/consent.ts';
 import { takeLifeline, withTimeLimit } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { UsageError } from '../../host/options/usageError.ts';
@@ -18,6 +19,8 @@ export interface ToolOptions extends Omit<RunRequest, 'kind' | 'command' | 'cwd'
   readonly installation: Installation;
   readonly tracesFolder: string;
   readonly ignoredRules: readonly string[];
+  /** The values of `--allow` with which the user has started the tools. */
+  readonly allowed: readonly string[];
 }
 
 interface Recording {
@@ -39,7 +42,8 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   const { timeoutSeconds = defaultTimeoutSeconds } = input;
   const command = commandOf(input);
   const [caller, notes] = [await takeLifeline(process.env), [] as string[]];
-  const found = await findNodes({ ...options, ...command, lifeline: caller }, (note) => notes.push(note));
+  const guarding = { scheduler: options.installation.scheduler, isInPlace: false, consent: consentOf(options) };
+  const found = await findNodes({ ...options, ...command, ...guarding, lifeline: caller }, (note) => notes.push(note));
   if (found === null) throw new UsageError('the search for nodes was canceled');
   const lifeline = withTimeLimit(caller, timeoutSeconds * 1000);
   let output = '';
@@ -57,6 +61,11 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   });
   if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
   return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, notes, output: outputBlock(output) };
+}
+
+/** An agent can't consent: nothing is asked, and its reset command allows nothing. */
+export function consentOf({ allowed }: ToolOptions): Consent {
+  return new Consent({ allowed });
 }
 
 /** @throws HostError if the folder does not exist */

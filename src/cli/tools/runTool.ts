@@ -28,7 +28,7 @@ import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
 import { findConcurrent } from './findConcurrent.ts';
 import { historyMarkdown } from './historyMarkdown.ts';
-import { commandOf, outputBlock, recordProgram, type ToolOptions, variablesOf } from './recordProgram.ts';
+import { commandOf, consentOf, outputBlock, recordProgram, type ToolOptions, variablesOf } from './recordProgram.ts';
 import { parseToolInput } from './toolInput.ts';
 import { whyMarkdown } from './whyMarkdown.ts';
 
@@ -99,7 +99,7 @@ function latestTrace({ tracesFolder }: ToolOptions): string {
 async function exploreProgram(input: ToolInputs['explore'], options: ToolOptions): Promise<string> {
   const { tracesFolder, installation, recordsOutput, recordsNames } = options;
   const { runs = defaultRuns, seed = 0, jobs = null, reset, timeoutSeconds = defaultExploreSeconds } = input;
-  const command = { ...commandOf(input), ...variablesOf(input, options), recordsOutput, recordsNames };
+  const command = { ...commandOf(input), ...variablesOf(input, options), recordsOutput, recordsNames, consent: consentOf(options) };
   makeTracesFolder(tracesFolder);
   // With the process id, because several calls can start in the same second.
   const out = join(tracesFolder, `${traceNameOf(input.command[0], new Date())}-${process.pid}${scheduleExtension}`);

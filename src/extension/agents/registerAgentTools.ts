@@ -7,6 +7,7 @@ import { callTool } from '../../host/callTool.ts';
 import { agentTools, type ToolInputs, type ToolName, toolNames } from '../../protocol/agentTools.ts';
 import { signalOf } from '../cancelableProgress.ts';
 import { recordingOf } from '../choices.ts';
+import { allowOptions } from '../explore/confirmActions.ts';
 import { pathOf } from '../pathOf.ts';
 import { findNode } from '../programs/findNode.ts';
 import { saveBeforeRun } from '../saveBeforeRun.ts';
@@ -18,19 +19,19 @@ type Input = Partial<ToolInputs['record'] & ToolInputs['explore']>;
 export function registerAgentTools(context: vscode.ExtensionContext): vscode.Disposable {
   const api: Partial<typeof vscode.lm> = vscode.lm ?? {};
   const registrations = [
-    ...toolNames.map((name) => api.registerTool?.(`traceConcurrency_${name}`, createTool(name, context.extensionPath))),
+    ...toolNames.map((name) => api.registerTool?.(`traceConcurrency_${name}`, createTool(name, context))),
     api.registerMcpServerDefinitionProvider?.('traceConcurrency.mcp', createServerProvider(context)),
   ];
   return vscode.Disposable.from(...registrations.filter((each) => each !== undefined));
 }
 
-function createTool(name: ToolName, extensionPath: string): vscode.LanguageModelTool<Input> {
+function createTool(name: ToolName, context: vscode.ExtensionContext): vscode.LanguageModelTool<Input> {
   return {
     prepareInvocation: ({ input }) => (agentTools[name].isReadOnly ? {} : { confirmationMessages: confirmationOf(name, input) }),
     async invoke({ input }, token) {
       const runsCode = !agentTools[name].isReadOnly;
       if (runsCode && !(await saveBeforeRun())) throw new Error(vscode.l10n.t('Nothing was run, because a file could not be saved.'));
-      const { text, isError } = await callTool(await toolLaunch(extensionPath), name, input, signalOf(token));
+      const { text, isError } = await callTool(await toolLaunch(context), name, input, signalOf(token));
       if (token.isCancellationRequested) throw new vscode.CancellationError();
       if (isError) throw new Error(text);
       return new vscode.LanguageModelToolResult([new vscode.LanguageModelTextPart(text)]);
@@ -56,7 +57,8 @@ function confirmationOf(
 }
 
 /** Node.js is searched only when the server starts. */
-function createServerProvider({ extension, extensionPath }: vscode.ExtensionContext): vscode.McpServerDefinitionProvider {
+function createServerProvider(context: vscode.ExtensionContext): vscode.McpServerDefinitionProvider {
+  const { extension, extensionPath } = context;
   const define = (node: string, args: string[], environment: Record<string, string>): vscode.McpStdioServerDefinition =>
     // The editor starts the server with the variables of its extensions, except for those that are null here.
     new vscode.McpStdioServerDefinition(
@@ -71,7 +73,7 @@ function createServerProvider({ extension, extensionPath }: vscode.ExtensionCont
     provideMcpServerDefinitions: () =>
       toolFolder() === undefined ? [] : [define('node', [resolve(extensionPath, 'dist/cli.cjs'), 'mcp'], {})],
     async resolveMcpServerDefinition() {
-      const { node, commandLine, options, cwd, environment } = await toolLaunch(extensionPath);
+      const { node, commandLine, options, cwd, environment } = await toolLaunch(context);
       return Object.assign(define(node, [commandLine, 'mcp', ...options], environment), { cwd: vscode.Uri.file(cwd) });
     },
   };
@@ -83,7 +85,7 @@ function toolFolder(): vscode.WorkspaceFolder | undefined {
 }
 
 /** How the tools start the command line, from the settings. @throws Error without a trusted folder or a supported Node.js */
-async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
+async function toolLaunch({ extensionPath, workspaceState }: vscode.ExtensionContext): Promise<ToolLaunch> {
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
   const settings = readSettings(folder.uri);
@@ -97,6 +99,7 @@ async function toolLaunch(extensionPath: string): Promise<ToolLaunch> {
     options: [
       '--traces',
       tracesFolderOf(folder),
+      ...allowOptions(workspaceState),
       // An agent can't resume a recording.
       ...recordingOf(settings.choices.filter(({ option }) => option !== 'paused')).args,
       ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),

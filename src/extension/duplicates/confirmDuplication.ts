@@ -9,9 +9,11 @@ import { nameOfProgram } from '../runName.ts';
 export async function confirmDuplication(program: Program, proposedHosts: readonly string[]): Promise<readonly string[] | null> {
   const question = vscode.l10n.t('Run {0} and send each writing request three times?', nameOfProgram(program));
   const start = vscode.l10n.t('Duplicate Requests');
-  const allow = vscode.l10n.t('Allow Hosts…');
+  const allow = vscode.l10n.t('Allow Hosts or Programs…');
+  // Enter chooses the first button.
+  const buttons = [vscode.l10n.t('Don’t Run'), start, allow];
   for (let hosts = proposedHosts; ; hosts = (await enterHosts(hosts)) ?? hosts) {
-    const choice = await vscode.window.showWarningMessage(question, { modal: true, detail: consequencesOf(program, hosts) }, start, allow);
+    const choice = await vscode.window.showWarningMessage(question, { modal: true, detail: consequencesOf(program, hosts) }, ...buttons);
     if (choice !== allow) return choice === start ? hosts : null;
   }
 }
@@ -26,18 +28,18 @@ function consequencesOf(program: Program, hosts: readonly string[]): string {
       ? vscode.l10n.t('Your reset command runs first. Nothing undoes the writes afterwards.')
       : vscode.l10n.t('Nothing undoes the writes to your database.'),
     hosts.length === 0
-      ? vscode.l10n.t('Node.js can reach only this machine.')
-      : vscode.l10n.t('Node.js can reach only this machine and these hosts: {0}.', hosts.join(', ')),
-    vscode.l10n.t(
-      'That limit does not hold for native addons, other programs, or anything on this machine that forwards, such as a tunnel to production.',
-    ),
+      ? vscode.l10n.t('The program can reach only this machine, and can start only Node.js.')
+      : vscode.l10n.t('Apart from this machine and Node.js, the program can use these hosts and programs: {0}.', hosts.join(', ')),
+    vscode.l10n.t('That does not stop anything on this machine that forwards, such as a tunnel to production.'),
   ].join('\n\n');
 }
 
 /** Resolves to undefined if the user cancels. */
 async function enterHosts(hosts: readonly string[]): Promise<readonly string[] | undefined> {
   const entered = await vscode.window.showInputBox({
-    prompt: vscode.l10n.t('Names or addresses that the program may reach, separated by commas. They get the repeated actions too.'),
+    prompt: vscode.l10n.t(
+      'Hosts that the program may reach and programs that it may start, separated by commas. They get the repeated actions too.',
+    ),
     value: hosts.join(', '),
     ignoreFocusOut: true,
     validateInput(text) {
@@ -54,5 +56,5 @@ function splitHosts(text: string): readonly string[] {
 
 function isHost(text: string): boolean {
   const isIpv6 = /^[\da-f:.]+$/i.test(text) && URL.canParse(`http://[${text}]`);
-  return isIpv6 || /^\w[\w.-]*$/.test(text);
+  return isIpv6 || /^[\w@][\w.+/-]*$/.test(text);
 }

@@ -6,9 +6,8 @@ import { createInterface } from 'node:readline';
 import * as vscode from 'vscode';
 import { type CommandLineProcess, startCommandLine } from '../../host/system/commandLineProcess.ts';
 import { valueOrNull } from '../../host/valueOrNull.ts';
-import type { ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
+import type { ConsentQuestion, ExplorationProgress, ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
-import type { OutsideServer } from '../../model/schedule/servers.ts';
 import { formatCount } from '../../text/format.ts';
 import { reword } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
@@ -18,6 +17,7 @@ import { findNodeToRun } from '../programs/chooseNode.ts';
 import { tracePathInWorkspace } from '../runs/startRun.ts';
 import { saveBeforeRun } from '../saveBeforeRun.ts';
 import { readSettings } from '../settings.ts';
+import { allowOptions, confirmActions } from './confirmActions.ts';
 
 export interface Launcher {
   readonly program: Program;
@@ -31,6 +31,8 @@ export interface Launcher {
 export interface LaunchedCommand extends CommandLineProcess {
   /** Resolves when it has ended, to what it has said about an error. */
   readonly error: Promise<Error>;
+  /** Whether the user has refused consent, which is no error. */
+  isDeclined(): boolean;
 }
 
 const maxErrorLength = 1000;
@@ -61,6 +63,11 @@ export function programArguments({ kind, args }: Program): readonly string[] {
   return kind === 'command' ? ['--', ...args] : args;
 }
 
+/** With these as its first options, {@link launchCommand} asks the user before a real action is repeated. */
+export function consentOptions({ context }: Launcher): readonly string[] {
+  return ['--ask', ...allowOptions(context.workspaceState)];
+}
+
 interface SearchRequest {
   /** Null for a search that is limited by time. */
   readonly runs: number | null;
@@ -70,8 +77,6 @@ interface SearchRequest {
   /** Shown during the baseline run. */
   readonly firstMessage: string;
   readonly onInterim?: (report: ExplorationReport) => void;
-  /** Answers the question of `--ask`. */
-  readonly mayUseServers?: (servers: readonly OutsideServer[]) => Promise<boolean>;
 }
 
 /** One search runs at a time, because each uses all processors. */
@@ -98,10 +103,10 @@ export function launchSearch(launcher: Launcher, request: SearchRequest): Promis
 
 function searchWithProgress(
   launcher: Launcher,
-  { runs, seed, args, firstMessage, onInterim, mayUseServers }: SearchRequest,
+  { runs, seed, args, firstMessage, onInterim }: SearchRequest,
 ): Thenable<ExplorationReport | null> {
   const limit = runs === null ? [] : ['--runs', String(runs)];
-  const options = ['--progress', '--out', newPaths(launcher).schedule, ...limit, '--seed', String(seed)];
+  const options = [...consentOptions(launcher), '--progress', '--out', newPaths(launcher).schedule, ...limit, '--seed', String(seed)];
   return withCancelableProgress(plainText(launcher.program.name), (signal, shown) => {
     let shownRuns = 0;
     const onProgress = (progress: ExplorationProgress): void => {
@@ -109,11 +114,9 @@ function searchWithProgress(
       shown.report({ message: progressText(progress, runs), ...(runs !== null && { increment: (100 * (done - shownRuns)) / runs }) });
       shownRuns = done;
       if (progress.report !== undefined) onInterim?.(progress.report);
-      if (progress.servers !== undefined) void mayUseServers?.(progress.servers).then(answer);
     };
     shown.report({ message: firstMessage });
     const command = launchCommand(launcher, ['explore', ...options, ...args], onProgress);
-    const answer = (isYes: boolean): boolean => command.child.stdin!.write(isYes ? 'y\n' : 'n\n');
     return readReport<ExplorationReport>(command, signal);
   });
 }
@@ -143,26 +146,34 @@ export function launchCommand(
   ];
   const started = startCommandLine(node, args, program.cwd, environment, 'pipe');
   started.child.stdin!.on('error', () => undefined);
+  // With --duplicate, the lines are those of the program.
+  const asksUser = rest[0] === '--ask';
+  let isDeclined = false;
+  const answer = async ({ actions }: ConsentQuestion): Promise<void> => {
+    isDeclined = !(await confirmActions(actions, context.workspaceState));
+    started.child.stdin!.write(isDeclined ? 'n\n' : 'y\n');
+  };
   let said = '';
   createInterface(started.child.stderr!).on('line', (line) => {
-    const progress = parseReport<ExplorationProgress>(line);
-    if (progress === null) said = `${said} ${line}`.slice(-maxErrorLength);
-    else onProgress?.(progress);
+    const message = parseReport<ExplorationProgress | ConsentQuestion>(line);
+    if (message === null) said = `${said} ${line}`.slice(-maxErrorLength);
+    else if (!('actions' in message)) onProgress?.(message);
+    else if (asksUser) void answer(message);
   });
   const error = once(started.child, 'close').then(
     ([code, signal]) =>
       new Error(plainText(reword(said.trim().replace(/^trace-concurrency: /, ''))) || `${subcommand} ended with ${signal ?? code}`),
     (failure: Error) => failure,
   );
-  return { ...started, error };
+  return { ...started, error, isDeclined: () => isDeclined };
 }
 
-/** Resolves to null if it was canceled before it had one. @throws Error with the message of the command line */
-export async function readReport<Report>({ child, cut, error }: LaunchedCommand, signal: AbortSignal): Promise<Report | null> {
+/** Resolves to null if it was canceled before it had one, or the user has refused consent. @throws Error with the message of the command line */
+export async function readReport<Report>({ child, cut, error, isDeclined }: LaunchedCommand, signal: AbortSignal): Promise<Report | null> {
   signal.addEventListener('abort', cut);
   const [output, failure] = await Promise.all([child.stdout!.setEncoding('utf8').toArray(), error]);
   const report = parseReport<Report>(output.join(''));
-  if (report === null && !signal.aborted) throw failure;
+  if (report === null && !signal.aborted && !isDeclined()) throw failure;
   return report;
 }
 

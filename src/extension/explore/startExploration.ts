@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import { readSettings } from '../settings.ts';
 import type { Exploration, ExploreOptions } from './exploration.ts';
 import { launchSearch, prepareLauncher, programArguments } from './launchSearch.ts';
-import { confirmServers, resetOptions } from './realServers.ts';
+import { resetOptions } from './realServers.ts';
 
 export type ExploreRequest = Pick<ExploreOptions, 'program'> & Partial<Pick<ExploreOptions, 'runs' | 'seed' | 'triesAllOrders'>>;
 type WatchedRequest = ExploreRequest & { readonly onInterim: (known: Exploration) => void };
@@ -16,14 +16,12 @@ export async function startExploration(request: WatchedRequest, context: vscode.
   if (launcher === null) return null;
   const firstMessage = vscode.l10n.t('running it without delays');
   const onInterim = (known: Exploration['report']): void => request.onInterim({ ...launcher, program, runs, seed, report: known });
-  const reset = resetOptions(program);
   const report = await launchSearch(launcher, {
     runs: triesAllOrders ? null : runs,
     seed,
-    args: [...(triesAllOrders ? ['--all'] : []), '--ask', ...reset, ...programArguments(program)],
+    args: [...(triesAllOrders ? ['--all'] : []), ...resetOptions(program), ...programArguments(program)],
     firstMessage,
     onInterim,
-    mayUseServers: (servers) => confirmServers(servers, reset.length > 0),
   });
   return report && { ...launcher, program, runs, seed, triesAllOrders, report };
 }

@@ -10,7 +10,7 @@ import type { Variation } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { argumentsOf } from '../choices.ts';
 import type { FailedExploration } from '../explore/exploration.ts';
-import { launchCommand, newPaths, prepareLauncher, readReport } from '../explore/launchSearch.ts';
+import { consentOptions, launchCommand, newPaths, prepareLauncher, readReport } from '../explore/launchSearch.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import { plainText } from '../plainText.ts';
 import { nameOfProgram } from '../runName.ts';
@@ -45,7 +45,7 @@ export async function replaySchedule(
   let report: ReplayReport | null = null;
   try {
     report = await withCancelableProgress(plainText(vscode.l10n.t('{0} (replay)', nameOfProgram(opened.program))), (signal) =>
-      readReport<ReplayReport>(launchCommand(launcher, ['replay', ...args]), signal),
+      readReport<ReplayReport>(launchCommand(launcher, ['replay', ...consentOptions(launcher), ...args]), signal),
     );
   } finally {
     if (report === null) for (const file of made) removeOwn(file);

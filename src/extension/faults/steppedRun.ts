@@ -7,6 +7,7 @@ import type { StepRequest } from '../../protocol/simulatedRuns.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import { openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
+import { allowOptions } from '../explore/confirmActions.ts';
 import { type LaunchedCommand, type Launcher, launchCommand, newPaths, parseReport } from '../explore/launchSearch.ts';
 import { plainText } from '../plainText.ts';
 import { nameOfProgram } from '../runName.ts';
@@ -22,7 +23,14 @@ export class SteppedRun {
     const { trace, schedule } = newPaths(launcher);
     this.trace = vscode.Uri.file(trace);
     this.#name = plainText(nameOfProgram(launcher.program));
-    this.#command = launchCommand(launcher, ['explore', '--step', '--out', schedule, ...exploredArguments(launcher, checks)]);
+    this.#command = launchCommand(launcher, [
+      'explore',
+      '--step',
+      ...allowOptions(launcher.context.workspaceState),
+      '--out',
+      schedule,
+      ...exploredArguments(launcher, checks),
+    ]);
   }
 
   /** Shows the run until it ends, which it also does with its timeline. Resolves to null if it was canceled. Rejects after an error. */

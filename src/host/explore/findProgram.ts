@@ -2,7 +2,6 @@
 
 import { readSync, realpathSync } from 'node:fs';
 import { basename, resolve, sep } from 'node:path';
-import type { Limit } from '../../model/schedule/limits.ts';
 import { unseenProgramsOf } from '../../model/schedule/unseenPrograms.ts';
 import { wordsOf } from '../../model/texts/copyNames.ts';
 import { withDescriptor } from '../files/fileBytes.ts';
@@ -34,7 +33,7 @@ function kindOfLine(line: string, cwd: string, environment: NodeJS.ProcessEnv): 
 }
 
 /** Names the programs of a command of the run whose writes can't be seen. */
-export function limitsOfCommand([file, args, environment]: CommandLine, cwd: string): readonly Limit[] {
+export function unseenProgramsIn([file, args, environment]: CommandLine, cwd: string): readonly string[] {
   // On Windows, even npm is a script of cmd.exe, whose lines are not read.
   if (sep !== '/') return [];
   const startOf = (program: string): string | undefined => {
@@ -42,7 +41,7 @@ export function limitsOfCommand([file, args, environment]: CommandLine, cwd: str
     return path !== undefined && isExecutable(path) ? startOfFile(path) : undefined;
   };
   const lookup = { nodeOptions: environment.NODE_OPTIONS, nodePath: process.execPath, isWindows: false, startOf };
-  return unseenProgramsOf([file, ...args], lookup).map((name) => ['unseenProgram', name]);
+  return unseenProgramsOf([file, ...args], lookup);
 }
 
 function startOfFile(path: string): string {

@@ -21,7 +21,7 @@ import type { CommandLine } from '../launch/startProgram.ts';
 import { guardGroup } from '../system/guards.ts';
 import { descendantsOf, listProcesses } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
-import { kindOfProgram } from './findProgram.ts';
+import { kindOfProgram, unseenProgramsIn } from './findProgram.ts';
 import { OutputFile } from './outputFile.ts';
 import { readLimits } from './seenLimits.ts';
 import { ThreadSocket, type Wait } from './threadSocket.ts';
@@ -30,7 +30,9 @@ export interface MachineSetup extends Pick<Machine, 'names' | 'addresses' | 'boo
   /** An empty folder with a short path. */
   readonly folder: string;
   readonly scheduler: string;
-  readonly membership: Pick<Membership, 'root' | 'debuggedRoot' | 'folders' | 'isExplained'>;
+  readonly membership: Pick<Membership, 'root' | 'debuggedRoot' | 'folders' | 'guard' | 'isExplained'>;
+  /** Gets the programs other than Node.js in the line of a shell, before it starts. It throws if they may not run. */
+  admitPrograms(names: readonly string[]): void;
   /** For the commands of `--start` and the main program. */
   commandLineOf(launch: Launch, life: Life): CommandLine;
   /** In real time, for each start and each turn; null for none. */
@@ -87,6 +89,7 @@ export class RealMachine implements Machine {
     if (kind === 'missing') throw new NotSimulatedError(`the command ${program} was not found`);
     if (kind === 'other')
       throw new NotSimulatedError(`${spawned ? 'a node starts' : 'a command is'} ${program}, but only Node.js is simulated`);
+    this.#setup.admitPrograms(unseenProgramsIn([file, args, given], cwd));
     const { pid, parentPid, traceMs } = life;
     const own: Membership = {
       ...membership,

@@ -1,14 +1,13 @@
 // Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
 
 import { realpathSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
+import type { Refusal } from '../../model/schedule/consent.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
-import { type DuplicationContract, type RefusedConnection, refusalsFileName } from '../../model/schedule/trials.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import type { OutputListener } from '../launch/captureOutput.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
@@ -16,22 +15,27 @@ import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
 import { runFolderOf } from '../traces/traceOnDisk.ts';
-import { limitsOfCommand } from './findProgram.ts';
+import { isBelow } from './allowList.ts';
+import type { Attempt } from './consent.ts';
+import { unseenProgramsIn } from './findProgram.ts';
 import { canKeepRunner, KeptRunner } from './keptRunner.ts';
 import { killLeftovers } from './leftovers.ts';
+import { readRefusals } from './realActions.ts';
 import { runLimited } from './runLimited.ts';
-import { prepareLogs, readLogs, readSharedLog } from './runLogs.ts';
+import { prepareLogs, readLogs } from './runLogs.ts';
 import { runReset } from './runReset.ts';
-import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
-import { SeenServers, type ServerListener } from './seenServers.ts';
+import { readLimits, SeenLimits } from './seenLimits.ts';
+import { SeenServers } from './seenServers.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
 interface RunOptions
-  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'duplication' | 'keepsRunner'>> {
+  extends Partial<Pick<SchedulerContract, 'debuggedThread' | 'marks' | 'usesSourceMaps' | 'isPaced' | 'mode' | 'keepsRunner'>> {
   readonly variablesIn?: readonly string[];
   readonly onOutput?: ((text: string) => void) | undefined;
   /** Records the run in this trace file. */
   readonly trace?: string | undefined;
+  /** Changes how it is recorded. It is called for each try. */
+  readonly recording?: () => Partial<RunRequest>;
 }
 
 export interface CommandRun extends ScheduledRun {
@@ -52,8 +56,8 @@ export class ScheduledCommand {
   /** Of all runs that have ended. */
   readonly limits: SeenLimits;
   readonly servers: SeenServers;
-  /** The connections that the guard of {@link duplicate} has refused. Each thread lists its own. */
-  readonly refused: RefusedConnection[] = [];
+  /** What the guard of {@link duplicate} has refused. Each thread lists its own. */
+  readonly refused: Refusal[] = [];
   readonly #request: CommandRequest;
   readonly #slots: Slots;
   /** The real paths of the folders to which the tracer writes. */
@@ -65,14 +69,14 @@ export class ScheduledCommand {
   #traceCount = 0;
 
   /** @throws HostError */
-  constructor(request: CommandRequest & LimitListener & ServerListener) {
+  constructor(request: CommandRequest) {
     this.#request = request;
-    this.limits = new SeenLimits(request);
-    this.servers = new SeenServers(request);
+    this.limits = new SeenLimits();
+    this.servers = new SeenServers(request.recordsNames);
     this.#slots = new Slots(request);
   }
 
-  /** All three methods throw a HostError if the command can't be run, and the reason of the signal if it is aborted. */
+  /** All methods that run it throw a HostError if the command can't be run, a ConsentError if it may not be, and the reason of the signal if it is aborted. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
     return this.#start(plan, [], { usesSourceMaps });
   }
@@ -84,7 +88,12 @@ export class ScheduledCommand {
 
   /** Runs in a chosen order, and records that in the file `trace`. The values of the tracer tell what each step has used. */
   choose(seed: number, choices: ChoicePlan, trace: string): Promise<ScheduledRun> {
-    return this.#start({ seed, delays: {}, choices }, [], { trace, variablesIn: [], isPaced: false });
+    return this.#start({ seed, delays: {}, choices }, [], {
+      trace,
+      variablesIn: [],
+      isPaced: false,
+      recording: () => ({ tracksAccesses: true, isDeep: true }),
+    });
   }
 
   replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<CommandRun> {
@@ -109,8 +118,8 @@ export class ScheduledCommand {
   }
 
   /** Records one run in the file `trace`, in which servers get copies of their requests. That file is also written if the signal aborts. */
-  duplicate(duplication: DuplicationContract, trace: string, onOutput: (text: string) => void): Promise<ScheduledRun> {
-    return this.#start({ seed: 0, delays: {} }, [], { duplication, trace, onOutput });
+  duplicate(trace: string, onOutput: (text: string) => void): Promise<ScheduledRun> {
+    return this.#start({ seed: 0, delays: {} }, [], { mode: 'duplicate', trace, onOutput });
   }
 
   /** A path for a trace that is deleted with the copies. */
@@ -118,8 +127,8 @@ export class ScheduledCommand {
     return join(this.#slots.folder, `${++this.#traceCount}.ctrace`);
   }
 
-  runUnscheduled(options: Pick<RunOptions, 'trace'> = {}): Promise<ScheduledRun> {
-    return this.#start(null, [], options);
+  runUnscheduled(options: Pick<RunOptions, 'trace' | 'recording'> = {}): Promise<ScheduledRun> {
+    return this.#start({ seed: 0, delays: {} }, [], { ...options, mode: 'watch' });
   }
 
   /** Deletes the copies when all runs have ended. */
@@ -127,27 +136,44 @@ export class ScheduledCommand {
     return this.#slots.dispose(() => Promise.all([...this.#runners.values()].map((runner) => runner.end())));
   }
 
-  #start(plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
-    const { reset, signal } = this.#request;
+  async #start(plan: Plan, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
+    const { reset, signal, consent } = this.#request;
     const keepsRunner = options.keepsRunner === true && canKeepRunner(this.#request);
-    return this.#slots.use(async (slot) => {
-      await this.servers.told;
+    const runIn = async (slot: Slot, attempt: Attempt): Promise<CommandRun> => {
       signal.throwIfAborted();
+      this.#checkPrograms(this.#slots.requestIn(slot), attempt);
       if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
-      return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, { ...options, keepsRunner });
-    });
+      return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, { ...options, keepsRunner }, attempt);
+    };
+    const run = await consent.run((attempt) => this.#slots.use((slot) => runIn(slot, attempt)), signal);
+    this.#hasRun = true;
+    return run;
   }
 
-  async #runInSlot(slot: Slot, plan: Plan | null, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
-    const { marks = [], debuggedThread = null, usesSourceMaps = true, trace, variablesIn = this.#request.variablesIn } = options;
+  #checkPrograms(request: CommandRequest, attempt: Attempt): void {
+    if (request.kind !== 'command') return;
+    const names = unseenProgramsIn(commandLine(request), request.cwd);
+    attempt.requirePrograms(names);
+    this.limits.add(names.map((name) => ['unseenProgram', name]));
+  }
+
+  async #runInSlot(slot: Slot, plan: Plan, recorded: Schedule['threads'], options: RunOptions, attempt: Attempt): Promise<CommandRun> {
+    const {
+      mode = 'schedule',
+      marks = [],
+      debuggedThread = null,
+      usesSourceMaps = true,
+      trace,
+      variablesIn = this.#request.variablesIn,
+    } = options;
     const root = slot.copy?.root ?? this.#slots.cwd;
     // With --in-place, the user has asked for writes to the project.
-    const scratch = slot.copy ? [this.#slots.folder] : [root, tmpdir()];
+    const scratch = slot.copy ? [this.#slots.folder] : [this.#slots.folder, root];
     // A traced run after another run only repeats one that was watched.
-    const isChosen = plan?.choices !== undefined;
+    const isChosen = plan.choices !== undefined;
     const own = trace === undefined ? [slot.logs] : [slot.logs, runFolderOf(trace)];
     const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own } };
-    this.#hasRun = true;
+    let hasFailedEarly = false;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     // The tracer has a cache of its own.
     const sharesCode = trace === undefined && debuggedThread === null;
@@ -168,28 +194,30 @@ export class ScheduledCommand {
           scheduler: this.#request.scheduler,
           compileCache,
           keepsRunner: options.keepsRunner === true,
-          plan: plan ?? { seed: 0, delays: {} },
+          plan,
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,
           logsWaitingLines: trace === undefined,
           debuggedThread,
           debuggedRoot,
           marks,
-          duplication: options.duplication,
+          mode,
+          guard: attempt.guard,
           ...watched,
         },
         recorded,
       );
-      const request = { ...this.#requestIn(slot, plan !== null, compileCache), onOutput, variablesIn };
-      if (request.kind === 'command') this.limits.add(limitsOfCommand(commandLine(request), root));
+      const request = { ...this.#requestIn(slot, compileCache), onOutput, variablesIn };
       const runner = options.keepsRunner ? this.#runnerIn(slot) : { run: runLimited };
       const ended = await (trace === undefined
         ? runner.run({ ...request, line: commandLine(request), limitMs: this.limitMs })
-        : this.#record({ ...request, ...(isChosen && { tracksAccesses: true, isDeep: true }) }, trace));
+        : this.#record(request, trace, options.recording?.()));
       const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless } = readLogs(
         slot.logs,
         this.#request.recordsNames,
       );
+      hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
+      if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
       const withOwnPaths = (text: string): string => text.replaceAll(root, this.#slots.cwd);
       return {
         ended: isEndless ? 'timeLimit' : ended,
@@ -198,18 +226,25 @@ export class ScheduledCommand {
         ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
         ...(hasKeptRunner && { hasKeptRunner }),
         ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),
-        schedule: { seed: plan?.seed ?? 0, threads },
+        schedule: { seed: plan.seed, threads },
         touches,
         uncontrolled: [...uncontrolled],
         waitingLines: [...waitingLines.values()].flat(),
       };
     } finally {
-      this.limits.add(readLimits(slot.logs).filter(([, name]) => !this.#tracerFolders.some((own) => (name + sep).startsWith(own + sep))));
-      this.servers.addRun(slot.logs);
-      this.refused.push(...readSharedLog<RefusedConnection>(join(slot.logs, refusalsFileName)));
       // A debugger has helper processes among them.
       if (debuggedThread === null && !this.#runners.get(slot)?.isPaused) killLeftovers(slot.logs);
+      await this.#review(slot.logs, mode, attempt, hasFailedEarly);
     }
+  }
+
+  async #review(logs: string, mode: SchedulerContract['mode'], attempt: Attempt, hasFailedEarly: boolean): Promise<void> {
+    const limits = readLimits(logs).filter(([, name]) => !this.#tracerFolders.some((own) => isBelow(name, own)));
+    this.limits.add(limits);
+    this.servers.addRun(logs);
+    // Duplicated requests are repeated within their only run, whose report lists what was refused.
+    if (mode === 'duplicate') this.refused.push(...readRefusals(logs));
+    else await attempt.review({ logs, limits, hasFailedEarly });
   }
 
   /** The same copy with other logs, so that a paused runner is no leftover of the fresh runs in that copy. */
@@ -222,26 +257,27 @@ export class ScheduledCommand {
     return this.#runners.get(slot)!;
   }
 
-  #requestIn(slot: Slot, isScheduled: boolean, compileCache: string | undefined): CommandRequest {
+  #requestIn(slot: Slot, compileCache: string | undefined): CommandRequest {
     const request = this.#slots.requestIn(slot);
-    if (!isScheduled) return request;
     const { environment, scheduler } = request;
     const variables = { NODE_OPTIONS: withPreload(readVariable(environment, 'NODE_OPTIONS'), scheduler), [schedulerVariable]: slot.logs };
     return { ...request, environment: withVariables(environment, { ...variables, ...cacheFromStart(request, compileCache) }) };
   }
 
   async #record(
-    request: CommandRequest & Pick<RunRequest, 'onOutput' | 'tracksAccesses' | 'isDeep'>,
+    request: CommandRequest & Pick<RunRequest, 'onOutput'>,
     out: string,
+    changes: Partial<RunRequest> = {},
   ): Promise<ScheduledRun['ended']> {
     const { signal, command, cwd } = this.#request;
     const lifeline = withTimeLimit(lifelineOf(signal), this.limitMs === null ? maxTimerMs : this.limitMs + tracingMs);
     // The schedule is that of a run in which Node.js alone has loaded the files.
     const recording = { level: 'full', replacesTool: false, original: { command, cwd } } as const;
-    const onStart: RunRequest['onStart'] = ({ folder }) => {
-      this.#tracerFolders.push(realpathSync(folder), realpathSync(openCacheFolder(request.environment) ?? folder));
+    const onStart: RunRequest['onStart'] = (paths) => {
+      this.#tracerFolders.push(realpathSync(paths.folder), realpathSync(openCacheFolder(request.environment) ?? paths.folder));
+      changes.onStart?.(paths);
     };
-    const { ended } = await runTraced({ ...request, ...recording, onStart, out, lifeline, isShielded: true });
+    const { ended } = await runTraced({ ...request, ...recording, lifeline, ...changes, onStart, out, isShielded: true });
     signal.throwIfAborted();
     return lifeline.isTimedOut() ? 'timeLimit' : (ended.code ?? ended.signal!);
   }

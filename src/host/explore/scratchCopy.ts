@@ -28,7 +28,7 @@ export class ScratchCopy {
 
   /**
    * @param folder - an empty folder
-   * @throws HostError OUTPUT_UNWRITABLE
+   * @throws HostError COPY_UNUSABLE
    */
   constructor(source: string, folder: string) {
     this.#source = source;
@@ -48,7 +48,7 @@ export class ScratchCopy {
     }
   }
 
-  /** Undoes what the last run has changed. @throws HostError OUTPUT_UNWRITABLE */
+  /** Undoes what the last run has changed. @throws HostError COPY_UNUSABLE */
   reset(): void {
     try {
       if (realpathSync(dirname(this.root)) !== this.#parent) throw new Error('a run has replaced a folder above the copy by a link');
@@ -63,7 +63,7 @@ export class ScratchCopy {
 
   #failure(cause: unknown): HostError {
     const problem = `${this.#source} can't be copied: ${describeSystemError(cause)}`;
-    return new HostError('OUTPUT_UNWRITABLE', `${problem}; use --in-place to run in the folder itself`, { cause });
+    return new HostError('COPY_UNUSABLE', problem, { cause });
   }
 
   /** Packages are large and rarely written, so they are only linked. */

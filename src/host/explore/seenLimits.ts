@@ -6,18 +6,8 @@ import { describeLimit, type Limit, type LimitKind, limitsFileName } from '../..
 import type { TranslatableText } from '../../model/texts/translatableText.ts';
 import { readSharedLog } from './runLogs.ts';
 
-export interface LimitListener {
-  /** Is called once, as soon as the first run that has written to a real file has ended. */
-  readonly onRealFiles?: ((warning: TranslatableText) => void) | undefined;
-}
-
 export class SeenLimits {
   readonly #names = new Map<LimitKind, Set<string>>();
-  readonly #listener: LimitListener;
-
-  constructor(listener: LimitListener) {
-    this.#listener = listener;
-  }
 
   /** Absolute paths without links, sorted. */
   get realFiles(): readonly string[] {
@@ -33,9 +23,7 @@ export class SeenLimits {
   }
 
   add(limits: readonly Limit[]): void {
-    const hasWarned = this.#names.has('realFile');
     for (const [kind, name] of limits) entryOf(this.#names, kind, () => new Set<string>()).add(name);
-    if (!hasWarned && this.#names.has('realFile')) this.#listener.onRealFiles?.(describeLimit('realFile', this.realFiles));
   }
 }
 

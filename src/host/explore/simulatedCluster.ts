@@ -14,15 +14,16 @@ import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
-import { limitsOfCommand } from './findProgram.ts';
+import { isBelow } from './allowList.ts';
+import type { Attempt } from './consent.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
-import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
+import { readLimits, SeenLimits } from './seenLimits.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
 import { type SimulatedEnd, SimulatedTrace } from './simulatedTrace.ts';
 import { type CommandRequest, type Slot, Slots } from './slots.ts';
 
-export interface ClusterRequest extends CommandRequest, LimitListener {
+export interface ClusterRequest extends CommandRequest {
   /** With `stateFields` or `instances`, every run needs the tracer. */
   readonly fields: ChosenFields;
   /** The paths of `--include`, from `cwd`. */
@@ -50,19 +51,35 @@ export class SimulatedCluster {
   readonly #addresses = findAddresses();
   /** For the traces that only `--node-state` and `--instances` need. One is enough, because the history of runs gets an entry for each. */
   #scratch: SimulatedTrace | undefined;
+  #firstSlot: Slot | undefined;
   #runs = 0;
 
   /** @throws HostError, NotSimulatedError */
   constructor(request: ClusterRequest) {
     if (!hasProcessGroups) throw new NotSimulatedError('a cluster is not simulated on Windows. It is in WSL');
     this.#request = request;
-    this.limits = new SeenLimits(request);
+    this.limits = new SeenLimits();
     this.#slots = new Slots(request);
   }
 
   /** `simulate` must have killed the processes when it settles, or they are killed without a record. */
   run<Result extends SimulatedEnd>(options: MachineOptions, simulate: (machine: Machine) => Promise<Result>): Promise<Result> {
+    const { consent, signal } = this.#request;
+    return consent.run((attempt) => this.#runInSlot(options, simulate, attempt), signal);
+  }
+
+  /** For the output of the first run, if it has failed. @throws HostError if only the copy has caused that */
+  checkCopy(output: string): void {
+    if (this.#firstSlot !== undefined) this.#slots.checkCopy(this.#firstSlot, output);
+  }
+
+  #runInSlot<Result extends SimulatedEnd>(
+    options: MachineOptions,
+    simulate: (machine: Machine) => Promise<Result>,
+    attempt: Attempt,
+  ): Promise<Result> {
     return this.#slots.use(async (slot) => {
+      this.#firstSlot ??= slot;
       const { scheduler, limitMs, signal, fields } = this.#request;
       const { trace: file, debugged, isExplained = false } = options;
       const request = this.#slots.requestIn(slot);
@@ -89,12 +106,13 @@ export class SimulatedCluster {
             scratch: slot.copy ? [this.#slots.folder] : [],
             own: [folder, dirname(scheduler), ...(contract ? [contract.folder, contract.cache] : [])],
           },
+          guard: attempt.guard,
           isExplained,
         },
-        commandLineOf: (launch, life) => {
-          const line = commandLineOf(request, slot, contract, launch, life);
-          this.limits.add(limitsOfCommand(line, request.cwd));
-          return line;
+        commandLineOf: (launch, life) => commandLineOf(request, slot, contract, launch, life),
+        admitPrograms: (names) => {
+          attempt.requirePrograms(names);
+          this.limits.add(names.map((name) => ['unseenProgram', name]));
         },
         debugged: debugged?.node ?? null,
         checksProcesses: this.#runs++ === 0 && debugged === undefined,
@@ -110,8 +128,13 @@ export class SimulatedCluster {
       } finally {
         if (debugged === undefined) killLeftovers(folder);
         disk.dispose();
-        this.limits.add([...readLimits(folder), ...disk.limits]);
+        const limits = [...readLimits(folder), ...disk.limits];
+        this.limits.add(limits);
         trace?.remove();
+        // With --in-place, the user has asked for writes to the project.
+        const writable = slot.copy ? [] : [this.#slots.cwd, this.#slots.folder];
+        const outside = limits.filter(([kind, path]) => kind !== 'realFile' || !writable.some((each) => isBelow(path, each)));
+        await attempt.review({ logs: folder, limits: outside, hasFailedEarly: false });
       }
     });
   }

@@ -7,9 +7,12 @@ import { entryOf } from '../../model/entryOf.ts';
 import { slotVariable } from '../../model/schedule/contract.ts';
 import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
 import { describeSystemError, HostError } from '../errors.ts';
+import { createFolders } from '../files/createFolders.ts';
 import type { RunRequest } from '../launch/runTraced.ts';
 import { runnerVariables, withVariables } from '../system/environment.ts';
 import { guardWithScript } from '../system/guards.ts';
+import type { Consent } from './consent.ts';
+import { findMissingInCopy } from './missingInCopy.ts';
 import { redirectPaths } from './redirectPaths.ts';
 import { ScratchCopy } from './scratchCopy.ts';
 
@@ -22,6 +25,7 @@ export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'c
   readonly isInPlace: boolean;
   /** A line for the shell, which runs before each run. It comes from the user, and never from a schedule. */
   readonly reset?: string | undefined;
+  readonly consent: Consent;
   /** Ends all runs. */
   readonly signal: AbortSignal;
 }
@@ -29,6 +33,8 @@ export interface CommandRequest extends Pick<RunRequest, 'kind' | 'command' | 'c
 export interface Slot {
   readonly logs: string;
   readonly copy: ScratchCopy | undefined;
+  /** The temporary folder of its runs. */
+  readonly temporary: string;
 }
 
 export class Slots {
@@ -70,16 +76,26 @@ export class Slots {
     return entryOf(this.#requests, slot, () => this.#createRequest(slot));
   }
 
-  #createRequest({ copy, logs }: Slot): CommandRequest {
+  #createRequest({ copy, logs, temporary }: Slot): CommandRequest {
     const { command, environment: inherited } = this.#request;
     const cwd = copy?.root ?? this.cwd;
     const redirect = (text: string): string => (copy === undefined ? text : redirectPaths(text, this.cwd, cwd));
     const variables = Object.entries(inherited).filter(([name]) => !runnerVariables.test(name));
     const environment = withVariables(Object.fromEntries(variables.map(([name, value]) => [name, value && redirect(value)])), {
       [slotVariable]: logs,
-      ...(copy && { PWD: cwd, TMPDIR: copy.temporary, TEMP: copy.temporary, TMP: copy.temporary }),
+      TMPDIR: temporary,
+      TEMP: temporary,
+      TMP: temporary,
+      ...(copy && { PWD: cwd }),
     });
     return { ...this.#request, command: command.map(redirect) as [string, ...string[]], cwd, environment };
+  }
+
+  /** For the output of a run that has failed. @throws HostError COPY_UNUSABLE if it has missed a file that only the copy lacks */
+  checkCopy({ copy }: Slot, output: string): void {
+    const missing = copy && findMissingInCopy(output, { project: this.cwd, copy: copy.root, scratch: this.folder });
+    if (missing === undefined) return;
+    throw new HostError('COPY_UNUSABLE', `the program failed because it ran in a copy of ${this.cwd}, and that copy lacks ${missing}`);
   }
 
   /** Deletes the copies when all runs have ended, and after `vacate` has ended what is left of them. */
@@ -102,6 +118,9 @@ export class Slots {
 
   #addSlot(): Slot {
     const folder = join(this.folder, String(this.#count++));
-    return { logs: join(folder, 'logs'), copy: this.#request.isInPlace ? undefined : new ScratchCopy(this.cwd, folder) };
+    const copy = this.#request.isInPlace ? undefined : new ScratchCopy(this.cwd, folder);
+    const temporary = copy?.temporary ?? join(folder, 'tmp');
+    createFolders(temporary);
+    return { logs: join(folder, 'logs'), copy, temporary };
   }
 }

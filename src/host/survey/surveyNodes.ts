@@ -1,25 +1,23 @@
-// Runs a program once without its output, to choose the nodes of `--instances auto` for the run that follows.
+// Runs a program once, guarded and without its output, to choose the nodes of `--instances auto` for the run that follows.
 
-import { readFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, observationTypes } from '../../model/facts/observations.ts';
 import type { RecordedRun } from '../../model/stored/recordedRun.ts';
 import { autoInstances, type Candidate, isAuto, maxVisits, type Visit } from '../../model/trace/survey.ts';
 import { ignoredRecords, RecordReader } from '../../model/wire/readRecords.ts';
 import type { Records } from '../../model/wire/records.ts';
-import { makeTemporaryFolder, removeOwn } from '../../ownFiles/ownFiles.ts';
+import { ScheduledCommand } from '../explore/scheduledCommand.ts';
+import type { CommandRequest } from '../explore/slots.ts';
 import { type Lifeline, lifelineOf } from '../launch/lifeline.ts';
-import { type RunRequest, runTraced } from '../launch/runTraced.ts';
+import type { RunRequest } from '../launch/runTraced.ts';
 import { readRecordedRun, readRunFolder } from '../traces/readRecordedRun.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { chooseNodes, type Ranking } from './chooseNodes.ts';
 
-export type SurveyRequest = Pick<
-  RunRequest,
-  'kind' | 'command' | 'cwd' | 'environment' | 'node' | 'preload' | 'instances' | 'includedPaths' | 'replacesOldNode' | 'lifeline'
->;
+export type SurveyRequest = Omit<CommandRequest, 'signal'> &
+  Pick<RunRequest, 'instances' | 'includedPaths' | 'replacesOldNode' | 'lifeline'>;
 
 export interface Survey extends Ranking {
   /** Whether a class or function of the program has the name `auto`, which the option then means. */
@@ -43,68 +41,66 @@ export function needsSurvey({ instances, command, cwd }: Pick<SurveyRequest, 'in
 /**
  * Stops the program when two looks in a row give the same choice, or after {@link maxSurveySeconds}.
  * @returns null if the user has stopped it
- * @throws HostError if the program can't be started
+ * @throws HostError if the program can't be started; ConsentError if it may not run, now or once more
  */
 export async function surveyNodes(request: SurveyRequest): Promise<Survey | null> {
-  const { kind, command, cwd, environment, node, preload, includedPaths = [], replacesOldNode = false, lifeline } = request;
-  const [folder, stop] = [makeTemporaryFolder(tmpdir()), createStop(lifeline)];
+  const { kind, command, cwd, environment, node, preload, scheduler, isInPlace, consent } = request;
+  const { includedPaths = [], replacesOldNode = false } = request;
+  const interruption = watchInterruption(request.lifeline);
+  const { signal } = interruption;
+  const guarded = new ScheduledCommand({ kind, command, cwd, environment, node, preload, scheduler, isInPlace, consent, signal });
+  const trace = guarded.newTracePath();
+  let stop = new AbortController();
   let timer: NodeJS.Timeout | undefined;
-  try {
-    const { trace, ended } = await runTraced({
-      ...{ kind, command, cwd, environment, node, preload, includedPaths, replacesOldNode },
-      ...{ level: 'full', isSurvey: true, recordsOutput: false, out: join(folder, 'survey.ctrace') },
-      lifeline: stop.lifeline,
-      isShielded: true,
-      onOutput: () => {},
+  const recording = (): Partial<RunRequest> => {
+    clearInterval(timer);
+    stop = new AbortController();
+    return {
+      ...{ includedPaths, replacesOldNode, replacesTool: kind === 'program', isSurvey: true, recordsOutput: false },
+      // As with Ctrl+C, the program can clean up.
+      lifeline: { ...lifelineOf(AbortSignal.any([signal, stop.signal])), signal: 'SIGINT' },
       onStart(paths) {
-        timer = setInterval(createLook(paths.folder, stop.end), lookMs);
+        timer = setInterval(createLook(paths.folder, stop), lookMs);
       },
-    });
-    if (stop.isByUser()) return null;
-    const survey = surveyOf(trace === null ? [] : readRecordedRun(trace).threads);
-    if (await stop.lifeline.isCut(0)) return { ...survey, extent: 'stopped' };
-    return ended.code === 0 && trace !== null ? survey : { ...survey, extent: 'failed' };
+    };
+  };
+  try {
+    const { ended } = await guarded.runUnscheduled({ trace, recording });
+    clearInterval(timer);
+    const hasTrace = existsSync(trace);
+    const survey = surveyOf(hasTrace ? readRecordedRun(trace).threads : []);
+    await consent.confirm(signal);
+    if (stop.signal.aborted) return { ...survey, extent: 'stopped' };
+    return ended === 0 && hasTrace ? survey : { ...survey, extent: 'failed' };
+  } catch (error) {
+    if (signal.aborted) return null;
+    throw error;
   } finally {
     clearInterval(timer);
-    stop.release();
-    removeOwn(folder);
+    await guarded.dispose();
+    interruption.release();
   }
 }
 
-function createLook(folder: string, end: () => void): () => void {
+function createLook(folder: string, stop: AbortController): () => void {
   const deadlineMs = performance.now() + maxSurveySeconds * 1000;
   let last: string | undefined;
   return () => {
     const survey = valueOrNull(() => surveyOf(readRunFolder(folder).threads));
     const choice = survey?.chosen?.instances.join();
-    if (survey?.isNameTaken || (choice !== undefined && choice === last) || performance.now() >= deadlineMs) end();
+    if (survey?.isNameTaken || (choice !== undefined && choice === last) || performance.now() >= deadlineMs) stop.abort();
     last = choice;
   };
 }
 
-interface Stop {
-  readonly lifeline: Lifeline;
-  end(): void;
-  isByUser(): boolean;
-  release(): void;
-}
-
-/** Stops the program as Ctrl+C does, so that it cleans up. The lifeline of the caller stays open for the second run. */
-function createStop(caller: Lifeline | null | undefined): Stop {
-  const [signals, ending] = [['SIGINT', 'SIGTERM', 'SIGHUP'], new AbortController()];
-  let isByUser = false;
-  const interrupt = (): void => {
-    isByUser = true;
-    ending.abort();
-  };
-  for (const signal of signals) process.on(signal, interrupt);
+/** Aborts when the user stops the command. The lifeline of the caller stays open for the second run. */
+function watchInterruption(caller: Lifeline | null | undefined): { readonly signal: AbortSignal; release(): void } {
+  const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
+  const controller = new AbortController();
+  const interrupt = (): void => controller.abort();
+  for (const name of signals) process.on(name, interrupt);
   void caller?.cut.then(interrupt);
-  return {
-    lifeline: { ...lifelineOf(ending.signal), signal: 'SIGINT' },
-    end: () => ending.abort(),
-    isByUser: () => isByUser,
-    release: () => signals.forEach((signal) => void process.off(signal, interrupt)),
-  };
+  return { signal: controller.signal, release: () => signals.forEach((name) => void process.off(name, interrupt)) };
 }
 
 function surveyOf(threads: RecordedRun['threads']): Survey {

@@ -36,6 +36,12 @@ const launchOptions: OptionTable = {
     several: 'list',
     help: 'Run this line of the shell as a node of a cluster. Repeat it for each node. Their output is printed under their names, and Ctrl+C ends all. A program after the options is their client: it starts when they listen, and its end ends the run',
   },
+  allow: {
+    group: 'launch',
+    value: 'NAME',
+    several: 'list',
+    help: 'With --instances auto: let both runs use this host, local server, file or program. Repeat it for each',
+  },
   json: { group: 'launch', help: 'Print the summary as one line of JSON' },
   quiet: { group: 'launch', help: 'Print nothing' },
   progress: { group: 'launch', help: 'Print the elapsed time, thread count and size to stderr' },

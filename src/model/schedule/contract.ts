@@ -1,9 +1,9 @@
 // The contract between the launcher and the scheduler: what decides the order in a run, and what each thread logs.
 
 import type { Choice, ChoicePlan, Footprint } from './choices.ts';
+import type { GuardContract } from './consent.ts';
 import type { WritableFolders } from './lockstep.ts';
 import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
-import type { DuplicationContract } from './trials.ts';
 
 /** Environment variable with the folder of a scheduled run. It contains the {@link SchedulerContract} and the logs. */
 export const schedulerVariable = 'TRACE_CONCURRENCY_SCHEDULER';
@@ -56,8 +56,10 @@ export interface SchedulerContract {
   /** Whether the main process of Vitest may pause after the run, instead of exiting. */
   readonly keepsRunner?: boolean;
   readonly plan: Plan;
-  /** If it is set, nothing is scheduled, and servers get copies of their requests. Only `explore --duplicate` sets it. */
-  readonly duplication?: DuplicationContract | undefined;
+  /** `duplicate`: nothing is scheduled, and servers get copies of their requests. `watch`: the program is only guarded and watched. */
+  readonly mode: 'schedule' | 'duplicate' | 'watch';
+  /** Undefined for a replay that the user has asked to run once. */
+  readonly guard: GuardContract | undefined;
   /** Whether the logs have the lines of the original sources, which slows down `await`. */
   readonly usesSourceMaps: boolean;
   /** Whether waiting takes real time, so that a timeline shows it. */

@@ -49,7 +49,8 @@ export type UnheldKind =
   | 'drivenMessage'
   | 'arrangedQueue'
   | 'actorMessage';
-export type Limit = readonly [kind: LimitKind, name: string];
+/** `created`: for a real file that did not exist, the outermost part of its path that was missing. */
+export type Limit = readonly [kind: LimitKind, name: string, created?: string | null];
 
 /** All threads of a run append to this file in the folder of its logs. Each line is a {@link Limit} as JSON. */
 export const limitsFileName = 'limits.jsonl';

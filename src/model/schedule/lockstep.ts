@@ -3,6 +3,7 @@
 import type { FieldsOf } from '../facts/observations.ts';
 import type { NodeState } from '../trace/nodes.ts';
 import type { SourceLocation } from '../trace/sourceLocation.ts';
+import type { GuardContract } from './consent.ts';
 import type { UnheldKind } from './limits.ts';
 
 /** Environment variable of a simulated process, and environment data of a simulated worker, with a {@link Membership} as JSON. */
@@ -41,6 +42,8 @@ export interface Membership {
   /** Only under a debugger: the user's own folder, of which `root` may be a copy. */
   readonly debuggedRoot?: string | undefined;
   readonly folders: WritableFolders;
+  /** For tools, which use the real network until they load user code. */
+  readonly guard: GuardContract | undefined;
   /** Whether each message and state has the line of its original source, which is slower. */
   readonly isExplained: boolean;
   /** Whether it waits for a debugger before its first line. */

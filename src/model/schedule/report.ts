@@ -3,6 +3,7 @@
 import type { FailureKind, FaultKind } from '../kinds/faultKinds.ts';
 import type { TranslatableText } from '../texts/translatableText.ts';
 import type { SourceLocation } from '../trace/sourceLocation.ts';
+import type { RealAction } from './consent.ts';
 import type { Fault } from './faults.ts';
 import type { OutsideServer } from './servers.ts';
 
@@ -186,6 +187,9 @@ export interface ExplorationProgress {
   readonly openOrders?: number;
   /** A line is repeated with what is known of a failure. Its schedule is saved, but a later report can refute it. */
   readonly report?: ExplorationReport;
-  /** A line is repeated with the outside servers when a run has reached them. With `--ask`, the search then waits for an answer. */
-  readonly servers?: readonly OutsideServer[];
+}
+
+/** With `--json --ask`, it is printed to stderr as one line, and the command waits for "y" or "n" on the standard input. */
+export interface ConsentQuestion {
+  readonly actions: readonly RealAction[];
 }

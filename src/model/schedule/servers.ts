@@ -28,7 +28,9 @@ export interface SentCommand {
 export interface Peer extends Endpoint {
   /** As the program has dialed it, such as `db.example.com:5432`. */
   readonly address: string;
+  /** True for a datagram, whose sender does not learn that. */
   readonly isOnThisMachine: boolean;
+  readonly isDatagram?: true;
 }
 
 interface Contact {
@@ -63,6 +65,16 @@ export function findOutsideServers(lines: readonly ServerLogLine[]): readonly Ou
   const withCommands = new Set(contacts.filter(({ command }) => command !== null).map(({ peer }) => peer.address));
   const telling = contacts.filter(({ peer, command }) => command !== null || !withCommands.has(peer.address));
   return mergeServers(telling.map(serverOf));
+}
+
+/** `localhost:80` or `[::1]:80`. */
+export function addressOf(host: string, port: number | null): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}
+
+/** The first peer that a run has dialed as this address. */
+export function findPeer(lines: readonly ServerLogLine[], address: string): Peer | undefined {
+  return lines.filter((line) => line.kind === 'contact').find(({ peer }) => peer.address === address)?.peer;
 }
 
 /** Returns one entry for each address. */

@@ -3,11 +3,6 @@
 // A trial is what happens to one request that may write. The server gets three copies in its place: `first` and `second` at once, and
 // the `repetition` when both have ended. The scheduler publishes each step of a trial, and the tracer records it.
 
-export interface DuplicationContract {
-  /** The hosts that the program may reach, apart from this machine. */
-  readonly allowedHosts: readonly string[];
-}
-
 /** The position is the code in files, so only append. The same holds for the steps. */
 export const copyNames = ['first', 'second', 'repetition'] as const;
 export type CopyName = (typeof copyNames)[number];
@@ -58,12 +53,3 @@ export interface TrialMessage {
 
 /** RFC 9110, section 9.2.1, and the registry of methods. */
 export const safeMethods: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE', 'PROPFIND', 'QUERY', 'REPORT', 'SEARCH'];
-
-/** All threads append to this file in the folder of the logs. Each line is a {@link RefusedConnection} as JSON. */
-export const refusalsFileName = 'refused.jsonl';
-
-export interface RefusedConnection {
-  readonly host: string;
-  /** Null if the name was not even looked up. */
-  readonly port: number | null;
-}

@@ -6,6 +6,23 @@ import { wordsOf } from '../texts/copyNames.ts';
 const shells = /^(?:ba|da|z)?sh$/;
 const commands = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|>&|[^;|&\n"'\\])+/gs;
 const quoted = /"(?:\\.|[^"\\])*"|'[^']*'/gs;
+/** A POSIX shell runs these itself, and they reach nothing but its own state and output. */
+const builtIns: readonly string[] = [
+  ':',
+  '[',
+  'cd',
+  'echo',
+  'exit',
+  'export',
+  'false',
+  'printf',
+  'pwd',
+  'set',
+  'test',
+  'true',
+  'unset',
+  'wait',
+];
 const harmlessRedirections = />&\d|>\s*\/dev\/null/g;
 /** A script for Node.js, or the wrapper that a package manager such as pnpm writes for one. */
 const nodeScript = /^#!.*(?:\bnode\b|\nbasedir=)/;
@@ -32,7 +49,7 @@ export function unseenProgramsOf(command: readonly string[], lookup: ProgramLook
   const isRefused = refusesScheduler(command, lookup.nodeOptions);
   const namesOf = (words: readonly string[], ifNotFound: readonly string[]): readonly string[] => {
     const [program, ...args] = words.filter((word) => !/^\w+=|^exec$/.test(word));
-    if (program === undefined || program === 'cd') return [];
+    if (program === undefined) return [];
     const name = nameOf(program);
     const isNode = /^node(?:js|\.exe)?$/.test(name) || program === lookup.nodePath;
     // Native code starts the script of `--run`.
@@ -46,8 +63,10 @@ export function unseenProgramsOf(command: readonly string[], lookup: ProgramLook
   if (!isShellLine(command)) return namesOf(command, lookup.isWindows ? own : []);
   return (String(command[2]).match(commands) ?? []).flatMap((part) => {
     const writesFile = part.replaceAll(quoted, '').replaceAll(harmlessRedirections, '').includes('>');
-    const hidesProgram = /\$\(|`|NODE_OPTIONS=/.test(part);
-    return [...namesOf(wordsOf(part), own), ...(writesFile || hidesProgram ? own : [])];
+    const hidesProgram = /\$\(|`|NODE_OPTIONS/.test(part);
+    const words = wordsOf(part);
+    const started = builtIns.includes(words[0] ?? '') ? [] : namesOf(words, own);
+    return [...started, ...(writesFile || hidesProgram ? own : [])];
   });
 }
 

@@ -5,7 +5,7 @@ import type { WorkerOptions } from 'node:worker_threads';
 import { withoutPreload, withPreload } from '../../model/contract/nodeOptions.ts';
 import { startedByUserVariable } from '../../model/schedule/contract.ts';
 import { refusesScheduler } from '../../model/schedule/unseenPrograms.ts';
-import { intercept, interceptNew, type Method } from '../../tracer/base/patch.ts';
+import { intercept, interceptNew } from '../../tracer/base/patch.ts';
 import type { Internals, Methods } from '../internals.ts';
 
 /** The options of the native calls that start a process. */
@@ -24,17 +24,20 @@ export interface Inheritance {
   readonly variables: NodeJS.ProcessEnv;
 }
 
-/** `listener` may change `envPairs`. */
-export function beforeSpawn({ binding }: Internals, listener: (spawned: Spawned) => void): void {
-  const call = (spawn: Method, self: object, given: unknown[]): unknown => {
-    // Newer Node.js versions pass separate arguments instead of options.
-    const [file, args, cwd, envPairs] = given;
-    const spawned = (typeof file === 'object' ? file : { file, args, cwd, envPairs }) as Spawned;
-    if (Array.isArray(spawned.envPairs) && Array.isArray(spawned.args)) listener(spawned);
-    return Reflect.apply(spawn, self, given);
-  };
-  intercept((binding('process_wrap').Process as Methods).prototype as object, 'spawn', call);
-  intercept(binding('spawn_sync'), 'spawn', call);
+/** `mayStart` can change `envPairs`. If it returns false, the start fails with EACCES. */
+export function beforeSpawn({ binding }: Internals, mayStart: (spawned: Spawned) => boolean): void {
+  const watch = (owner: object, refuse: () => unknown): unknown =>
+    intercept(owner, 'spawn', (spawn, self, given) => {
+      // Newer Node.js versions pass separate arguments instead of options.
+      const [file, args, cwd, envPairs] = given;
+      const spawned = (typeof file === 'object' ? file : { file, args, cwd, envPairs }) as Spawned;
+      const isValid = Array.isArray(spawned.envPairs) && Array.isArray(spawned.args);
+      if (!isValid || mayStart(spawned)) return Reflect.apply(spawn, self, given);
+      return refuse();
+    });
+  const error = binding('uv').UV_EACCES;
+  watch((binding('process_wrap').Process as Methods).prototype as object, () => error);
+  watch(binding('spawn_sync'), () => ({ error, status: null, signal: null, output: null, pid: 0 }));
 }
 
 export function commandOf({ file, args }: Spawned): readonly string[] {

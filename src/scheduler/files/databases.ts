@@ -1,4 +1,4 @@
-// Notices the databases of `node:sqlite`, whose native code writes files and reads the clock by itself.
+// Notices the databases of SQLite, whose native code writes files and reads the clock by itself.
 
 import type { DatabaseSync } from 'node:sqlite';
 import { fileURLToPath } from 'node:url';
@@ -37,6 +37,22 @@ export function watchDatabases({ binding }: Internals, { onOpen, onWritable }: D
   intercept(sqlite, 'backup', (backup, self, args) => {
     const result = Reflect.apply(backup, self, args);
     onWritable?.(args[1] instanceof URL ? fileURLToPath(args[1]) : String(args[1]));
+    return result;
+  });
+}
+
+/** Gets each file that better-sqlite3 is about to open for writing. Its addon is recognized by its classes, because a bundler can rename it. */
+export function watchAddonDatabases(onWritable: (path: string) => void): void {
+  intercept(process, 'dlopen', (load, self, args) => {
+    const result = Reflect.apply(load, self, args);
+    const addon = (args[0] as { readonly exports?: Methods }).exports;
+    if (typeof addon?.Database !== 'function' || typeof addon.StatementIterator !== 'function') return result;
+
+    interceptNew(addon, 'Database', (target, given, newTarget) => {
+      const [path, , isInMemory, isReadOnly] = given;
+      if (!isInMemory && !isReadOnly) onWritable(String(path));
+      return Reflect.construct(target, given, newTarget);
+    });
     return result;
   });
 }

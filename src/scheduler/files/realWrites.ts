@@ -1,10 +1,15 @@
 // Sorts the changes of files into those of real files, which are logged, and those in scratch folders.
 
+import { dirname, sep } from 'node:path';
 import type { FileChange, WritableFolders } from '../../model/schedule/lockstep.ts';
 import type { Internals } from '../internals.ts';
 import type { LogLimit } from '../limitLog.ts';
 import { FileCalls } from './fileCalls.ts';
 import { FileLookup, isInside } from './fileLookup.ts';
+
+/** Where npm, loaders and test runners keep their own logs and caches. */
+const toolCaches =
+  /\/(?:node_modules\/\.(?:cache|vite[^/]*)|\.npm|_cacache|_update-notifier-last-checked|_logs\/[^/]+-debug-\d+\.log)(?:\/|$)/;
 
 /** Call it before file operations are held. */
 export function watchWrites(
@@ -19,7 +24,14 @@ export function watchWrites(
   new FileCalls(internals, lookup, (change) => {
     if (isInside(change.path, own)) return;
     if (isInside(change.path, scratch)) onScratchChange?.(change);
-    else logLimit('realFile', change.path);
+    else if (!toolCaches.test(change.path.replaceAll(sep, '/')))
+      logLimit('realFile', change.path, findOutermostMissing(change.path, lookup));
   });
   return lookup;
+}
+
+/** Null if the path exists. */
+function findOutermostMissing(path: string, lookup: FileLookup): string | null {
+  if (path === dirname(path) || lookup.inodeOf(path, false) !== undefined) return null;
+  return findOutermostMissing(dirname(path), lookup) ?? path;
 }

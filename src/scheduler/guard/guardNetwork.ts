@@ -7,7 +7,7 @@
 //   connect(5432, 'db.example')     lookups.ts   DNS answers 192.0.2.7, which is allowed from now on
 //   connect(5432, '192.0.2.8')      sockets.ts   ECONNREFUSED, and no packet is sent
 //
-// It prevents accidents, and is no sandbox: addons and other programs don't pass through these functions.
+// It prevents accidents, and is no sandbox: addons and other programs don't pass through these functions, so `programs.ts` refuses them.
 
 import { guardLookups } from './lookups.ts';
 import { Reach } from './reach.ts';
@@ -16,18 +16,10 @@ import { guardSockets } from './sockets.ts';
 /**
  * Call this before the program starts, in each process and worker.
  * @param allowedHosts - names or addresses. A name allows the addresses that it resolves to.
- * @param onRefused - is called once for each host and port. The port is null if the lookup of a name was refused.
+ * @param onRefused - is called for each attempt. The port is null if the lookup of a name was refused.
  */
 export function guardNetwork(allowedHosts: readonly string[], onRefused: (host: string, port: number | null) => void): void {
-  const reported = new Set<string>();
-  const report = (host: string, port: number | null): void => {
-    const key = `${host} ${port}`;
-    if (reported.has(key)) return;
-    reported.add(key);
-    onRefused(host, port);
-  };
-
   const reach = new Reach(allowedHosts);
-  guardLookups(reach, report);
-  guardSockets(reach, report);
+  guardLookups(reach, onRefused);
+  guardSockets(reach, onRefused);
 }

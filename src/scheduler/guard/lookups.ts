@@ -39,7 +39,8 @@ function guardSystemLookups(binding: object, reach: Reach, refuse: Refuse): void
     const [request, name, family] = args;
     if (reach.isAllowedName(name)) allowAnswer(request, reach);
     // The system decides the order of the addresses of `localhost`.
-    if (reach.isAllowedName(name) || name === 'localhost') return lookUp.apply(self, args);
+    // It also answers from the hosts file without DNS, and a replay without the guard then has the same callbacks.
+    if (reach.isAllowedName(name) || name === 'localhost' || reach.isInHostsFile(name, family as number)) return lookUp.apply(self, args);
 
     const known = reach.addressesOf(name);
     if (known.length === 0) return refuse(request, statusOf('EAI_NONAME'), name);

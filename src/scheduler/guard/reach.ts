@@ -54,6 +54,12 @@ export class Reach {
     return listed.length === 0 && isOwnName(normalize(name)) ? ['127.0.0.1', '::1'] : listed;
   }
 
+  /** Whether the hosts file has addresses of this family for a name, all of them within reach. The family 0 stands for both. */
+  isInHostsFile(name: string, family: number): boolean {
+    const listed = readHostsFile(name.toLowerCase()).filter((address) => family === 0 || isIP(address) === family);
+    return listed.length > 0 && listed.every((address) => this.hasAddress(address));
+  }
+
   /** A proxy on this machine would forward a request to any host. It is within reach only if its host is allowed. */
   isLocalProxy(address: string, port: number): boolean {
     if (!contains(this.#local, address) || contains(this.#allowed, address)) return false;

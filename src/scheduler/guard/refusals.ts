@@ -24,7 +24,7 @@ export function complete(request: NativeRequest, ...results: unknown[]): void {
 
 export function reasonFor(host: string, isProxy = false): string {
   const subject = isProxy ? 'this proxy, which leads to other machines,' : 'other machines';
-  return `Trace Concurrency blocks ${subject} while it duplicates requests. To reach ${host}, add --allow ${host}`;
+  return `Trace Concurrency blocks ${subject} while it repeats the program or its requests. To reach ${host}, add --allow ${host}`;
 }
 
 /** For a request that holds the callback of the program, or the functions of its promise. */

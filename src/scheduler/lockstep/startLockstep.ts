@@ -5,8 +5,6 @@ import { dirname } from 'node:path';
 import { isMainThread, threadId } from 'node:worker_threads';
 import { epochMs, type Hello, membershipVariable, type Start, type TracerLink } from '../../model/schedule/lockstep.ts';
 import { createRandom } from '../../model/schedule/random.ts';
-import { beforeSpawn } from '../children/passOn.ts';
-import { findUnseenPrograms } from '../children/unseenPrograms.ts';
 import type { FileLookup } from '../files/fileLookup.ts';
 import { waitForDebugger } from '../inspect.ts';
 import { openLimitLog } from '../limitLog.ts';
@@ -81,9 +79,6 @@ export function startLockstep({ internals, project, clocks, scripts }: LockstepT
   const world = new World({ member, start, internals, parts, resources, sites, line, link }, `${membership.pid}-${threadId}`);
   const logLimit = openLimitLog(internals, dirname(membership.socket));
   const files = simulateDisk(world, logLimit);
-  beforeSpawn(internals, (spawned) => {
-    for (const name of findUnseenPrograms(spawned, files)) logLimit('unseenProgram', name);
-  });
   replaceRequestTimeouts(internals, () => time.nowMs);
   replaceSqliteDates(internals, () => wallClock.now());
   watchRealClocks(internals, logLimit);

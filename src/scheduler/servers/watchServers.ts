@@ -2,7 +2,7 @@
 
 import { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
-import { type Endpoint, type Peer, type SentCommand, type ServerLogLine, serversFileName } from '../../model/schedule/servers.ts';
+import { addressOf, type Endpoint, type Peer, type SentCommand, type ServerLogLine, serversFileName } from '../../model/schedule/servers.ts';
 import { observe, observeInstance } from '../../tracer/base/patch.ts';
 import { visitWrittenBytes } from '../../tracer/features/services/writtenBytes.ts';
 import { observeReads } from '../../tracer/sources/socketReads.ts';
@@ -43,6 +43,9 @@ export function watchServers(internals: Internals, folder: string, isProgram: ()
     logContact(handle, null);
   });
   watchCommands((handle) => peerOf(handle) !== undefined, logContact);
+  watchDatagrams(internals, (peer) => {
+    if (isProgram()) log({ kind: 'contact', peer, command: { protocol: 'UDP', name: null, effect: 'unknown' } });
+  });
   // It writes to its socket in native code.
   observe(part, prototypeOf(internals, 'http2', 'Http2Session'), 'consume', {
     before: (_, [handle]) => logContact(handle as Handle, { protocol: 'HTTP/2', name: null, effect: 'unknown' }),
@@ -53,6 +56,10 @@ function watchListeners(internals: Internals, onListen: (endpoint: Endpoint) => 
   observe<Handle>(part, prototypeOf(internals, 'tcp_wrap', 'TCP'), 'listen', {
     after: (handle, _, error) => !error && onListen(endpointOf(handle, 'getsockname')),
   });
+  for (const method of ['bind', 'bind6'])
+    observe<Handle>(part, prototypeOf(internals, 'udp_wrap', 'UDP'), method, {
+      after: (handle, _, error) => !error && onListen(endpointOf(handle, 'getsockname')),
+    });
   observe(part, prototypeOf(internals, 'pipe_wrap', 'Pipe'), 'bind', {
     after: (_, [path], error) => !error && onListen(peerAtPath(path as string)),
   });
@@ -69,6 +76,17 @@ function watchConnections(internals: Internals, onConnect: (handle: Handle, peer
   const findTcpPeer = (handle: Handle): Peer => tcpPeerOf(handle, Reflect.get(handle, internals.symbols.owner_symbol));
   for (const method of ['connect', 'connect6']) watch(prototypeOf(internals, 'tcp_wrap', 'TCP'), method, findTcpPeer);
   watch(prototypeOf(internals, 'pipe_wrap', 'Pipe'), 'connect', (_, path) => peerAtPath(path));
+}
+
+function watchDatagrams(internals: Internals, onSend: (peer: Peer) => void): void {
+  for (const method of ['send', 'send6'])
+    observe<Handle>(part, prototypeOf(internals, 'udp_wrap', 'UDP'), method, {
+      before(handle, [, , , givenPort, givenHost]) {
+        // A connected socket passes no address.
+        const { host, port } = typeof givenHost === 'string' ? { host: givenHost, port: Number(givenPort) } : endpointOf(handle, 'getpeername');
+        onSend({ host, port, address: addressOf(host, port), isOnThisMachine: true, isDatagram: true });
+      },
+    });
 }
 
 /** Reads the bytes above TLS. Node.js repeats a write that was made before the connection was established. */
@@ -96,7 +114,7 @@ function tcpPeerOf(handle: Handle, socket: NodeSocket | undefined): Peer {
   const { host, port } = endpointOf(handle, 'getpeername');
   const name = socket?._host ?? host;
   const isOnThisMachine = host.startsWith('127.') || host === endpointOf(handle, 'getsockname').host;
-  return { host, port, address: name.includes(':') ? `[${name}]:${port}` : `${name}:${port}`, isOnThisMachine };
+  return { host, port, address: addressOf(name, port), isOnThisMachine };
 }
 
 /** A name that starts with a null character is no path. */

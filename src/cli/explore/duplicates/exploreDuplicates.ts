@@ -15,9 +15,10 @@ import { printableJson } from '../../terminal/printable.ts';
 import { showPath, styleFor } from '../../terminal/style.ts';
 import { printNotice } from '../../terminal/warnings.ts';
 import { watchCancelation } from '../cancelation.ts';
+import { readAllowed, readConsent } from '../consentOptions.ts';
 import { readMs, readReset } from '../optionValues.ts';
 import { readsYes } from '../question.ts';
-import { readAllowedHosts, refuseOtherOptions } from './options.ts';
+import { refuseOtherOptions } from './options.ts';
 import { type DuplicationResult, runDuplicated } from './runDuplicated.ts';
 
 export async function exploreDuplicates(parsed: ParsedOptions, installation: Installation): Promise<void> {
@@ -26,7 +27,7 @@ export async function exploreDuplicates(parsed: ParsedOptions, installation: Ins
   const limitMs = readMs(parsed, 'timeout');
   const request = {
     ...readProgramOrCluster(parsed),
-    allowedHosts: readAllowedHosts(parsed),
+    consent: readConsent(parsed),
     isInPlace: flags.has('in-place'),
     reset: readReset(parsed),
     out: values.get('out'),
@@ -34,7 +35,7 @@ export async function exploreDuplicates(parsed: ParsedOptions, installation: Ins
   };
 
   const canceled = await watchCancelation();
-  announce(request.allowedHosts);
+  announce(readAllowed(parsed));
   if (flags.has('ask')) printNotice('Start the run? (y/n)');
   const isAgreed = !flags.has('ask') || (await readsYes(canceled));
   const signal = limitMs === null ? canceled : AbortSignal.any([canceled, AbortSignal.timeout(Math.ceil(limitMs))]);
@@ -49,14 +50,15 @@ export async function exploreDuplicates(parsed: ParsedOptions, installation: Ins
   process.exitCode = exitCodeOf(result, values.has('fail-on'));
 }
 
-function announce(allowedHosts: readonly string[]): void {
-  const reach = ['this machine', ...allowedHosts].join(', ');
+function announce(allowed: readonly string[]): void {
+  const reach = ['this machine', ...allowed].join(', ');
   printNotice('Each request that may write is sent three times, which repeats real actions such as payments and mails.');
-  printNotice(`Node.js can reach only ${reach}. That does not stop addons, other programs, or a tunnel to another machine.`);
+  printNotice(`The program can use only ${reach}. That does not stop a tunnel from this machine to another one.`);
 }
 
 function exitCodeOf(result: DuplicationResult, failsOnDoubt: boolean): number {
   if (result.findings.length > 0) return exitCodes.commandFailed;
+  if (result.refusedPrograms.length > 0) return exitCodes.wrongUsage;
   if (result.isCanceled) return exitCodes.canceled;
   const hasCheckedRoute = result.routes.some(({ verdict }) => verdict !== 'not checked');
   const hasDoubt = !hasCheckedRoute || hasUncheckedWrites(result) || result.refused.length > 0;

@@ -1,6 +1,5 @@
 // Reads the options of `explore --duplicate`.
 
-import { isIP } from 'node:net';
 import type { ParsedOptions } from '../../../host/options/parseOptions.ts';
 import { UsageError } from '../../../host/options/usageError.ts';
 
@@ -27,12 +26,4 @@ export function refuseOtherOptions({ flags, values, lists }: ParsedOptions): voi
   const failOn = values.get('fail-on');
   if (failOn !== undefined && failOn !== 'doubt')
     throw new UsageError(`--fail-on: expected doubt with --duplicate, found ${JSON.stringify(failOn)}`);
-}
-
-/** @throws UsageError for a URL, a port or a pattern, which would allow nothing */
-export function readAllowedHosts({ lists }: ParsedOptions): readonly string[] {
-  const hosts = lists?.get('allow') ?? [];
-  const wrong = hosts.find((host) => isIP(host) === 0 && !/^[\w-]+(?:\.[\w-]+)*\.?$/.test(host));
-  if (wrong === undefined) return hosts;
-  throw new UsageError(`--allow: expected one name or address without a port, such as db.example.com, found ${JSON.stringify(wrong)}`);
 }

@@ -12,13 +12,12 @@ import { replayRun } from '../../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import { fileVersion } from '../../../host/traces/tracePath.ts';
 import type { DuplicationReport } from '../../../model/schedule/duplicationReport.ts';
-import type { DuplicationContract } from '../../../model/schedule/trials.ts';
 import { endOfRun, maxLoadedRecords } from '../../../model/trace/excerpt.ts';
 import { createCheckReport, type ReportedFinding } from '../../check/checkReport.ts';
 import type { Installation } from '../../installation.ts';
 import { unlessCanceled } from '../cancelation.ts';
 
-export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, DuplicationContract {
+export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly out: string | undefined;
   readonly onOutput: (text: string) => void;
 }
@@ -30,11 +29,11 @@ export interface DuplicationResult extends DuplicationReport {
 
 /** Null if the signal has aborted before the program started. @throws HostError, also if the program has ended without a request */
 export async function runDuplicated(request: DuplicationRequest, { preload, scheduler }: Installation): Promise<DuplicationResult | null> {
-  const { cwd, signal, allowedHosts, onOutput } = request;
+  const { cwd, signal, onOutput } = request;
   const path = prepareOutputPath('trace', cwd, request.out, request.command[0]);
   const versionBefore = fileVersion(path);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
-  const run = await unlessCanceled(command.duplicate({ allowedHosts }, path, onOutput), signal).finally(() => command.dispose());
+  const run = await unlessCanceled(command.duplicate(path, onOutput), signal).finally(() => command.dispose());
   if (fileVersion(path) === versionBefore) {
     if (run === null) return null;
     throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected the trace of the run, but it could not be written`);
@@ -43,8 +42,10 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
   const recorded = readRecordedRun(path);
   const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
   const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));
-  const refused = [...new Map(command.refused.map((each) => [`${each.host} ${each.port}`, each])).values()];
-  if (routes.length === 0 && run !== null && refused.length === 0) {
+  const connections = command.refused.filter((each) => each.kind === 'host');
+  const refused = [...new Map(connections.map(({ host, port }) => [`${host} ${port}`, { host, port }])).values()];
+  const refusedPrograms = [...new Set(command.refused.filter((each) => each.kind !== 'host').map(({ name }) => name))];
+  if (routes.length === 0 && run !== null && command.refused.length === 0) {
     const problem = `expected the command to start an HTTP server in Node.js that gets a request through a socket, which app.inject() does not use, but it ended (${run.ended}) without one`;
     const hasFailedInCopy = run.ended !== 0 && !request.isInPlace;
     const advice = hasFailedInCopy ? 'if it needs files outside this folder, add --in-place' : 'to start the server too, use --start';
@@ -57,6 +58,7 @@ export async function runDuplicated(request: DuplicationRequest, { preload, sche
     findings: findings.filter(isRace),
     routes,
     refused,
+    refusedPrograms,
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
     doubts: command.limits.doubts,

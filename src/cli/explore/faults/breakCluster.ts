@@ -85,6 +85,7 @@ export async function breakCluster(request: BreakRequest, installation: Installa
 async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }: RunRules): Promise<void> {
   const { strangers, failure, values, nodes, outputs } = baseline;
   const { request, invariants } = session;
+  if (failure !== null) session.cluster.checkCopy([...outputs.values()].join('\n'));
   if (nodes.every(({ hasRun }) => !hasRun)) {
     const lastLine = [...outputs.values()].join('').trim().split('\n').at(-1)!.slice(0, 200);
     throw new NotSimulatedError(

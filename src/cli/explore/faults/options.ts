@@ -3,7 +3,7 @@
 import { relative } from 'node:path';
 import { expectationForms, keyOfField, parseExpectation, parseTypedExpectation } from '../../../explore/cluster/expectations.ts';
 import type { CheckedInvariant } from '../../../explore/cluster/judge.ts';
-import { type CommandRequest, Slots } from '../../../host/explore/slots.ts';
+import type { CommandRequest } from '../../../host/explore/slots.ts';
 import { lifelineOf } from '../../../host/launch/lifeline.ts';
 import type { OptionKinds, ParsedOptions } from '../../../host/options/parseOptions.ts';
 import { readChosenFields, readIncludedPaths } from '../../../host/options/readRecording.ts';
@@ -92,9 +92,8 @@ export function readChecks(parsed: ParsedOptions): Checks {
 export async function withFoundNodes(checks: Checks, command: CommandRequest): Promise<Checks | null> {
   const { instances, ...fields } = checks.fields;
   if (instances === undefined || !isAuto(instances)) return checks;
-  const slots = new Slots(command);
   const request = { instances, includedPaths: readIncludedPaths(checks.included ?? []), lifeline: lifelineOf(command.signal) };
-  const found = await slots.use((slot) => findNodes({ ...slots.requestIn(slot), ...request })).finally(() => slots.dispose());
+  const found = await findNodes({ ...command, ...request });
   if (!found) return found === null ? null : checks;
   if (found.chosen === undefined) return { ...checks, fields };
   const included = [...(checks.included ?? []), ...found.chosen.include];

@@ -57,9 +57,8 @@ export class Session {
     const running = first.run({ seed: 0, faults: [] }, { ...rules, untilMs: firstStatesMs });
     const run = await unlessCanceled(running, signal).finally(() => first.cluster.dispose());
     const { realFiles } = first.cluster.limits;
-    // The short run has warned of these already. A later run may not change them again, as after a deletion.
-    const onRealFiles = realFiles.length === 0 ? request.onRealFiles : undefined;
-    const session = new Session({ ...request, onRealFiles, checks: followingExpected(checks, new Set(run?.values.keys())) });
+    const session = new Session({ ...request, checks: followingExpected(checks, new Set(run?.values.keys())) });
+    // A later run may not change them again, as after a deletion.
     session.cluster.limits.add(realFiles.map((path) => ['realFile', path]));
     return session;
   }

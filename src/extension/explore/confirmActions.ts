@@ -1,0 +1,48 @@
+// Asks before a search repeats real actions, and remembers what the user always allows.
+//
+// That is kept in the editor's storage for the workspace, so that no file of a repository can give consent.
+
+import * as vscode from 'vscode';
+import type { RealAction } from '../../model/schedule/consent.ts';
+import { describeActions } from '../../report/realActions.ts';
+
+const storageKey = 'allowedActions';
+
+/** The `--allow` options for what the user always allows in this workspace. */
+export function allowOptions(state: vscode.Memento): readonly string[] {
+  return readAllowed(state).map((name) => `--allow=${name}`);
+}
+
+/** Resolves to whether the search may go on. */
+export async function confirmActions(actions: readonly RealAction[], state: vscode.Memento): Promise<boolean> {
+  const stop = vscode.l10n.t('Stop the Search');
+  const allowOnce = vscode.l10n.t('Allow for This Search');
+  const allowAlways = vscode.l10n.t('Always Allow in This Workspace');
+  const consequence = vscode.l10n.t('If you allow this, every further run does it, and nothing undoes it.');
+  const detail = [...describeActions(actions), '', consequence].join('\n');
+  const question = vscode.l10n.t('Repeat real actions in every run?');
+  // Enter chooses the first button.
+  const choice = await vscode.window.showWarningMessage(question, { modal: true, detail }, stop, allowOnce, allowAlways);
+
+  if (choice === allowAlways) await state.update(storageKey, [...readAllowed(state), ...actions.map(({ name }) => name)]);
+  return choice === allowOnce || choice === allowAlways;
+}
+
+/** Lets the user choose what a search must ask for again. */
+export async function forgetAllowedActions(state: vscode.Memento): Promise<void> {
+  const allowed = readAllowed(state);
+  if (allowed.length === 0) {
+    void vscode.window.showInformationMessage(vscode.l10n.t('No real action is always allowed in this workspace.'));
+    return;
+  }
+
+  const items = allowed.map((label) => ({ label, picked: true }));
+  const placeHolder = vscode.l10n.t('Select what a search must ask for again');
+  const forgotten = (await vscode.window.showQuickPick(items, { canPickMany: true, placeHolder })) ?? [];
+  const kept = allowed.filter((name) => !forgotten.some(({ label }) => label === name));
+  await state.update(storageKey, kept);
+}
+
+function readAllowed(state: vscode.Memento): readonly string[] {
+  return state.get<readonly string[]>(storageKey, []);
+}

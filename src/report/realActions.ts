@@ -1,0 +1,35 @@
+// Describes the real actions for which a search asks the user.
+
+import type { RealAction } from '../model/schedule/consent.ts';
+import { formatCount } from '../text/format.ts';
+import { t } from '../text/translate.ts';
+import { describeServers } from './outsideServers.ts';
+
+const maxListed = 8;
+
+/** One sentence for each action. */
+export function describeActions(actions: readonly RealAction[]): readonly string[] {
+  // Files can be many, and must not hide a host.
+  const files = actions.filter(({ kind }) => kind === 'file');
+  const others = actions.filter(({ kind }) => kind !== 'file');
+  const sentences = [...others, ...files.slice(0, maxListed)].map(describeAction);
+  if (files.length <= maxListed) return sentences;
+  return [...sentences, t('It also changed {0} more files.', formatCount(files.length - maxListed))];
+}
+
+function describeAction(action: RealAction): string {
+  switch (action.kind) {
+    case 'host':
+      return t('The program tried to reach another machine, which was blocked: {0}.', action.name);
+    case 'program':
+      return t('The program {0} was not started, because it can’t be guarded.', action.name);
+    case 'addon':
+      return t('The addon {0} was not loaded, because its connections can’t be guarded.', action.name);
+    case 'server':
+      return describeServers([action.server])[0]!;
+    case 'file':
+      return t('The program changed a file outside its copy: {0}.', action.name);
+    case 'folder':
+      return t('The program keeps creating files in a folder outside its copy: {0}.', action.name);
+  }
+}
