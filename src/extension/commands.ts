@@ -11,7 +11,7 @@ import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
 import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
-import { forgetAllowedActions } from './explore/confirmActions.ts';
+import { forgetAllowedActions, updateAllowedContext } from './explore/confirmActions.ts';
 import { exploreCommands } from './explore/exploreCommands.ts';
 import { findFailure, type Searches } from './failures/findFailure.ts';
 import { faultCommands } from './faults/faultCommands.ts';
@@ -48,6 +48,7 @@ export function commandHandlers(
   const { exploreProgram, ...ofSchedules } = exploreCommands(dependencies, timelines, debugRuns);
   const ofFaults = faultCommands(dependencies, timelines, debugRuns);
   const { duplicateRequests, ...ofDuplicates } = duplicateCommands(dependencies, timelines);
+  updateAllowedContext(context.workspaceState);
   const searches: Searches = {
     schedulesOfTest: ofSchedules.makeTestFail,
     schedulesOfFile: ofSchedules.makeFileFail,

@@ -51,11 +51,11 @@ function joinRun(folder: string): void {
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
   const user: UserCode = { isStarted: false, isStartedByUser: process.env[startedByUserVariable] !== undefined };
   const isProgram = (): boolean => user.isStarted || user.isStartedByUser;
-  if (contract.guard !== undefined) guardThread(folder, contract.guard, isProgram);
   if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
-  if (onlyStartsTests()) return;
+  const internals = onlyStartsTests() ? undefined : loadInternalsOrExit(folder);
+  if (contract.guard !== undefined) guardThread(folder, contract.guard, isProgram);
+  if (internals === undefined) return;
 
-  const internals = loadInternalsOrExit(folder);
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
   const project = new Project(contract.root);
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));

@@ -11,7 +11,9 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { nodes } from '../support/nodes.ts';
 import { commandLine, makeFolder, type Running, start } from '../unit/cli/commandLine.ts';
 import { expectRefusal, startProgram } from './support/attachedProgram.ts';
-import { longDeadlines } from './support/longLimits.ts';
+import { longDeadlines, preload } from './support/longLimits.ts';
+
+const shortDeadlines = preload('const now = performance.now.bind(performance); performance.now = () => now() * 5;');
 
 function startAttach(folder: string, ...args: readonly string[]): Running {
   return start(folder, process.execPath, [longDeadlines, commandLine, 'attach', ...args]);
@@ -96,6 +98,51 @@ describe('attach', () => {
     expect(await ask(program)).toBe('undefined undefined');
   });
 
+  /** Starts a process that is blocked in a system call until the returned function is called. */
+  async function startBlocked() {
+    const folder = makeFolder();
+    const code = `console.log('ready');
+      child_process.execSync('until [ -e continue ]; do sleep 0.05; done');
+      process.stdin.on('data', () => setImmediate(() => setImmediate(() => console.log(inspector.url()))));`;
+    const program = start(folder, process.execPath, ['--inspect-port=0', '-e', code]);
+    const unblock = () => writeFileSync(join(folder, 'continue'), '');
+    onTestFinished(unblock);
+    await program.output('ready');
+    const cli = start(folder, process.execPath, [shortDeadlines, commandLine, 'attach', String(program.child.pid)]);
+    expect(String(await once(cli.child.stderr!, 'data'))).toContain('Waiting until its inspector is closed');
+    return { program, cli, unblock };
+  }
+
+  it('stays with a process that is blocked in a system call, and closes its inspector afterwards', async () => {
+    const { program, cli, unblock } = await startBlocked();
+    unblock();
+    expect(String(await once(cli.child.stderr!, 'data'))).toContain('Recording process');
+    expect(await ask(program)).toBe('undefined');
+  });
+
+  it('says how to close the inspector if it is interrupted before it could', async () => {
+    const { cli } = await startBlocked();
+    cli.child.kill('SIGINT');
+    expect(await cli.ended).toMatchObject({ code: 125, stderr: expect.stringContaining('enter "exec process._debugEnd()"') });
+  });
+
+  it('ends if the program handles the signal itself @variant', async () => {
+    const program = await startProgram(['--inspect-port=0', preload("process.on('SIGUSR1', () => {})")]);
+    const cli = start(makeFolder(), process.execPath, [shortDeadlines, commandLine, 'attach', String(program.child.pid)]);
+    expect(await cli.ended).toMatchObject({ code: 125, stderr: expect.stringContaining('it handles SIGUSR1 itself') });
+  });
+
+  it('closes an inspector that opens on an address which the program has chosen at run time @variant', async () => {
+    const program = await startProgram([preload("import { open, close } from 'node:inspector'; open(0, '127.0.0.2'); close()")]);
+    await expectRefusal(program, 'expected 127.0.0.1, and was closed again');
+    expect(await ask(program)).toContain('inspector false');
+  });
+
+  it('does not signal a process whose options may be hidden in a file', async () => {
+    const file = join(makeFolder({ '.env': 'NODE_OPTIONS=--inspect-port=127.0.0.2:0' }), '.env');
+    await expectRefusal(await startProgram([`--env-file=${file}`]), '.env may have configured its inspector');
+  });
+
   it('does not signal a suspended process', async () => {
     const program = await startProgram();
     program.child.kill('SIGSTOP');
@@ -112,6 +159,7 @@ describe('attach', () => {
 
   it.each([
     ['--inspect-port=127.0.0.2:0', 'would listen on 127.0.0.2'],
+    ['--title=node', 'process.title has overwritten its options'],
     ['--inspect-publish-uid=stderr', 'does not publish'],
     ['--disable-sigusr1', 'does not handle SIGUSR1'],
   ])('does not signal a process with %s', async (option, reason) => {

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { isRunning } from '../../src/host/runFolder/writers.ts';
 import { contractFileName, schedulerVariable } from '../../src/model/schedule/contract.ts';
@@ -70,8 +70,9 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
 
 if (isThorough)
   it('says so if a command fails in every order, for example by running into the time limit', async () => {
-    const folder = makeFolder({ 'app.mjs': 'if (process.env.NODE_OPTIONS) for (;;);' });
-    const { code, stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs');
+    // Under the scheduler, computing takes no time.
+    const folder = makeFolder({ 'app.mjs': 'for (const end = performance.now() + 5; performance.now() < end; );' });
+    const { code, stdout } = await cli(folder, {}, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs');
     expect([code, stdout]).toEqual([
       1,
       expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
@@ -79,14 +80,14 @@ if (isThorough)
   });
 
 it('ends a run that an interval keeps going without waiting for the time limit, and the processes that it has detached @variant', async () => {
-  const pids = join(makeFolder(), 'pids');
+  const pids = join(makeFolder({ pids: '' }), 'pids');
   const folder = makeFolder({
-    'app.cjs': `if (process.env.NODE_OPTIONS) {
+    'app.cjs': `if (require('node:fs').statSync('${pids}').size === 0) {
   require('node:child_process').spawnSync('sh', ['-c', 'sleep 1000 & echo $! > ${pids}'], { detached: true, stdio: 'ignore' });
   setInterval(() => {}, 1000);
 }`,
   });
-  const { stdout } = await cli(folder, { NODE_OPTIONS: '' }, 'explore', '--runs', '1', '--timeout', '1h', 'app.cjs');
+  const { stdout } = await cli(folder, {}, 'explore', '--allow=sh', '--allow=sleep', '--runs', '1', '--timeout', '1h', 'app.cjs');
   expect(stdout).toContain('It did not end within the time limit');
   await expect.poll(() => isRunning(Number(readFileSync(pids, 'utf8')))).toBe(false);
 });
@@ -97,7 +98,10 @@ it('ends the processes of its runs and deletes their folders when it is canceled
     'app.cjs': `const { pid } = require('node:child_process').spawn('sleep', ['1000']);
 require('node:fs').writeFileSync(${JSON.stringify(pids)}, JSON.stringify([process.pid, pid]));`,
   });
-  const running = start(folder, process.execPath, [commandLine, 'explore', 'app.cjs'], { ...process.env, TMPDIR: scratch });
+  const running = start(folder, process.execPath, [commandLine, 'explore', '--allow=sleep', 'app.cjs'], {
+    ...process.env,
+    TMPDIR: scratch,
+  });
   await expect.poll(() => existsSync(pids) && readFileSync(pids, 'utf8')).toMatch(/]$/);
   running.child.kill('SIGINT');
   expect(await running.ended).toMatchObject({ code: 130, stdout: expect.stringMatching(/^Canceled/) });
@@ -116,7 +120,15 @@ if (fs.statSync(${JSON.stringify(count)}).size === 4) require('node:child_proces
 require('./store.cjs').save();
 setTimeout(() => fs.promises.stat('data'), 900);`,
   });
-  const running = start(folder, process.execPath, [commandLine, 'explore', '--jobs=1', '--timeout=1h', '--out=a.json', 'app.cjs']);
+  const running = start(folder, process.execPath, [
+    commandLine,
+    'explore',
+    '--allow=sleep',
+    '--jobs=1',
+    '--timeout=1h',
+    '--out=a.json',
+    'app.cjs',
+  ]);
   expect(await running.output('Replay it')).toMatch(/^Found a failure in 2 schedules.*ENOENT.*replay a.json\n$/s);
   expect(readFileSync(join(folder, 'a.json'), 'utf8')).not.toContain('"data"');
   running.child.kill('SIGINT');
@@ -150,9 +162,13 @@ setTimeout(() => (process.exitCode = Number(!fs.existsSync('data'))), 50);`,
 });
 
 it.each([
-  [['--', 'true'], 2, 'expected the command to run JavaScript or TypeScript from'],
+  [['--allow=true', '--', 'true'], 2, 'expected the command to run JavaScript or TypeScript from'],
   [['--', 'no-such-command'], 2, 'no-such-command: cannot be started'],
-  [['--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'], 125, "can't be scheduled: "],
+  [
+    [`--allow=${basename(process.execPath)}`, '--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'],
+    125,
+    "can't be scheduled: ",
+  ],
   [['--runs', '0', 'app.mjs'], 2, '--runs: expected a number greater than 0, found "0"'],
 ])('explore %j does not start', async (args, code, message) => {
   expect(await cli(makeFolder({ 'app.mjs': '' }), {}, 'explore', ...args)).toMatchObject({

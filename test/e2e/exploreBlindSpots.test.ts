@@ -30,7 +30,7 @@ it('explore and replay name the writes of tools and of children with their own e
     new (require('node:worker_threads').Worker)('./child.cjs', { argv: ['worker'], env: {}, execArgv: [] });
     execSync('cd . && "' + process.execPath + '" node_modules/tool/index.js "a;b>c" 2>&1; rm -f missing');`);
   const files = real('async', 'sync', 'tool', 'worker');
-  const report = JSON.parse((await launchHere(cwd, ['explore', '--runs=1', '--json', '--out=run.json', 'app.cjs'])).stdout);
+  const report = JSON.parse((await launchHere(cwd, ['explore', '--runs=1', '--allow=rm', '--json', '--out=run.json', 'app.cjs'])).stdout);
   expect(report.realFiles).toEqual(files);
   expect(report.doubts).toContainEqual(expect.objectContaining({ values: ['rm'] }));
   for (const file of files) rmdirSync(file);
@@ -90,6 +90,7 @@ it('names the programs of the command and of its scripts, and a child with the p
   const { stdout } = await launchHere(cwd, [
     'explore',
     '--runs=1',
+    ...['node', 'rm', 'touch'].map((name) => `--allow=${name}`),
     '--json',
     '--',
     'sh',

@@ -126,7 +126,7 @@ itWithGroups('leaves no runner behind if the search is killed', async () => {
   const cwd = makeProject({
     'a.test.js': `it('logs', () => require('node:fs').appendFileSync(${JSON.stringify(log)}, process.ppid + ' '));`,
   });
-  const { child } = startCli(cwd, 'explore', '--jobs=1', '--runs=40', '--', ...vitest);
+  const { child } = startCli(cwd, 'explore', '--jobs=1', '--runs=40', '--allow', log, '--', ...vitest);
   const findKept = (): string => /\b(\d+) \1 /.exec(readFileSync(log, 'utf8'))![1];
   const runner = Number(await vi.waitFor(findKept, { timeout: 100_000 }));
   child.kill('SIGKILL');

@@ -11,7 +11,8 @@ import { recordSource } from './support/instanceArrows.ts';
 import { longDeadlines, rareLooks } from './support/longLimits.ts';
 import { commandLine, makeFolder, run } from './support/runs.ts';
 
-const countsRuns = `require('node:fs').appendFileSync('runs', '.'); console.log('printed');\n`;
+/** The first run takes place in a copy, so both share another folder. */
+const countsRuns = `const shared = process.argv[2] + '/'; require('node:fs').appendFileSync(shared + 'runs', '.'); console.log('printed');\n`;
 
 async function runAuto(files: Readonly<Record<string, string>>, limits = [longDeadlines, rareLooks]) {
   const cwd = makeFolder();
@@ -19,10 +20,11 @@ async function runAuto(files: Readonly<Record<string, string>>, limits = [longDe
     mkdirSync(dirname(join(cwd, name)), { recursive: true });
     writeFileSync(join(cwd, name), name === 'main.cjs' ? countsRuns + text : text);
   }
-  const args = ['run', '--instances', 'auto', '--json', '--out', 'run.ctrace', 'main.cjs'];
+  const shared = makeFolder();
+  const args = ['run', '--instances', 'auto', '--json', '--out', 'run.ctrace', 'main.cjs', shared];
   const { stdout, stderr } = await run(process.execPath, [...limits, commandLine, ...args], { cwd });
   const notices = stderr.trim().split('\n');
-  const [report, runs] = [JSON.parse(notices.pop()!), readFileSync(join(cwd, 'runs'), 'utf8').length];
+  const [report, runs] = [JSON.parse(notices.pop()!), readFileSync(join(shared, 'runs'), 'utf8').length];
   return { stdout, notices, report, runs, arrows: arrowsOf(graphOf(loadTrace(join(cwd, 'run.ctrace')).trace)) };
 }
 
@@ -55,10 +57,7 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
       tube.empty();`,
   });
   expect([stdout, runs]).toEqual(['printed\n', 2]);
-  expect(notices).toEqual([
-    expect.stringContaining('files and services happens twice'),
-    expect.stringContaining('has chosen Chair and Member.'),
-  ]);
+  expect(notices).toEqual([expect.stringContaining('runs the program twice'), expect.stringContaining('has chosen Chair and Member.')]);
   expect(report.suggestedNodes).toMatchObject({ instances: ['Chair', 'Member'], state: ['phase'], include: [] });
   expect(report.suggestedNodes.command).toContain('--node-state phase --json --out run.ctrace main.cjs');
   expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
@@ -171,11 +170,11 @@ it.skipIf(process.platform === 'win32')(
     const files = {
       'main.cjs': `const fs = require('node:fs');
       class Peer { constructor() { this.heard = false; } greet(other) { other.hear(); } hear() { this.heard = true; } }
-      if (fs.readFileSync('runs', 'utf8') === '.') {
-        process.on('SIGINT', () => { fs.writeFileSync('cleaned', ''); process.exit(); });
+      if (fs.readFileSync(shared + 'runs', 'utf8') === '.') {
+        process.on('SIGINT', () => { fs.writeFileSync(shared + 'cleaned', ''); process.exit(); });
         new Peer().greet(new Peer());
         setInterval(() => {}, 1000);
-      } else console.log(fs.existsSync('cleaned'));`,
+      } else console.log(fs.existsSync(shared + 'cleaned'));`,
     };
     const { stdout, report } = await runAuto(files, [longDeadlines]);
     expect(stdout).toBe('printed\ntrue\n');

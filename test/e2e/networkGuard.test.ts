@@ -47,12 +47,12 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network, the 
     const unexplained = Object.values(observed.endings).filter(({ message }) => message !== undefined && !message.includes('--allow'));
     expect(unexplained).toEqual([]);
     expect(observed.endings['ECONNREFUSED: TCP']!.message).toBe(
-      'connect ECONNREFUSED 192.0.2.21:8000 (Trace Concurrency blocks other machines while it duplicates requests. To reach 192.0.2.21, add --allow 192.0.2.21)',
+      'connect ECONNREFUSED 192.0.2.21:8000 (Trace Concurrency blocks other machines while it repeats the program or its requests. To reach 192.0.2.21, add --allow 192.0.2.21)',
     );
     expect(observed.endings['ECONNREFUSED: a proxy on loopback']!.message).toContain('blocks this proxy');
   });
 
-  it('reports each host and port once', () => {
+  it('reports each host and port', () => {
     const withPort = [20, 21, 22, 23, 24, '2001:db8::25', '::ffff:192.0.2.26', 27, 28, 29, '2001:db8::30', 31];
     const lookedUp = ['pay.test', 'pay.db.test', 'listed.test', 'mail.test', '192.0.2.32', '192.0.2.33'];
     expect(observed.refused).toEqual([

@@ -1,11 +1,14 @@
 // A scheduled run names each real file that it changes, and no other.
 
-import { realpathSync, symlinkSync } from 'node:fs';
+import { readFileSync, realpathSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { Consent } from '../../src/host/explore/consent.ts';
 import { ScheduledCommand } from '../../src/host/explore/scheduledCommand.ts';
+import { quoteForShell } from '../../src/host/system/quoteForShell.ts';
 import { nodes } from '../support/nodes.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
+import { writeFiles } from './projects/project.ts';
 import { launchHere } from './support/launchHere.ts';
 
 const dist = join(import.meta.dirname, '../../dist');
@@ -38,7 +41,6 @@ it.each(nodes)('the first run names the real files that it has changed, in Node.
   const volume = realpathSync(makeFolder({ changed: '', deleted: '', renamed: '', read: '' }));
   const cwd = makeFolder({ 'app.mjs': program });
   symlinkSync(volume, join(cwd, 'link'));
-  const onRealFiles = vi.fn();
   const command = new ScheduledCommand({
     kind: 'command',
     command: [path, '--no-warnings', 'app.mjs'],
@@ -48,28 +50,52 @@ it.each(nodes)('the first run names the real files that it has changed, in Node.
     scheduler: join(dist, 'scheduler.cjs'),
     isInPlace: false,
     signal: new AbortController().signal,
-    onRealFiles,
+    consent: new Consent(),
   });
   onTestFinished(() => command.dispose());
   expect(await command.run({ seed: 0, delays: {} }, false)).toMatchObject({ ended: 0, output: '' });
   const names = ['absolute', 'callback', 'changed', 'copied', 'dangling', 'db', 'deleted', 'new/folder', 'ofChild', 'promise', 'renamed'];
   expect(command.limits.realFiles).toEqual(names.map((name) => join(volume, name)));
-  expect(onRealFiles.mock.calls).toEqual([command.limits.doubts]);
 });
 
-it.each([[[]], [['--faults=power']]])('explore %j warns of a real file before its second run, and reports it', async (options) => {
-  const file = join(realpathSync(makeFolder({ data: '' })), 'data');
-  const cwd = makeFolder({ 'app.js': `require('node:fs').rmSync(${JSON.stringify(file)}, { force: true }); process.exitCode = 1;` });
-  const { stdout, stderr } = await launchHere(cwd, [
-    'explore',
-    ...options,
-    '--runs=2',
-    '--jobs=1',
-    '--no-timeline',
-    '--json',
-    '--progress',
-    'app.js',
-  ]);
-  expect(stderr.split('\n').find((line) => !line.includes('"runs":0'))).toContain(`real and shared by all runs: ${file}.`);
-  expect(JSON.parse(stdout)).toMatchObject({ realFiles: [file], doubts: [{ values: [file] }] });
+it.each([[[]], [['--faults=power']]])(
+  'explore %j changes a real file once without consent, and reports it with consent',
+  async (options) => {
+    const file = join(realpathSync(makeFolder({ data: '' })), 'data');
+    const cwd = makeFolder({
+      'app.js': `require('node:fs').appendFileSync(${JSON.stringify(file)}, 'x');
+      const server = require('node:net').createServer().listen(0); setTimeout(() => server.close(), 50);`,
+    });
+    const explore = (...more) => launchHere(cwd, ['explore', ...options, ...more, '--runs=2', '--no-timeline', '--json', 'app.js']);
+    expect(await explore()).toMatchObject({ code: 2, stderr: expect.stringContaining(`outside its copy: ${file}.`) });
+    expect(readFileSync(file, 'utf8')).toBe('x');
+    const { stdout } = await explore('--allow', file);
+    expect(JSON.parse(stdout)).toMatchObject({
+      realFiles: [file],
+      doubts: expect.arrayContaining([expect.objectContaining({ values: [file] })]),
+    });
+  },
+);
+
+it('the files that runs create in the temporary folder need no consent, but one that was there does, also with --in-place', async () => {
+  const temporary = realpathSync(makeFolder({ existing: '' }));
+  const cwd = makeFolder({
+    'app.js': `const fs = require('node:fs');
+      const base = process.argv[2] + '/';
+      fs.appendFileSync(base + 'log', 'x');
+      fs.mkdirSync(base + 'a/b', { recursive: true });
+      for (const folder of [base + 'a', fs.mkdtempSync(base + 'random')]) fs.rmSync(folder, { recursive: true });
+      if (fs.readFileSync(base + 'log', 'utf8') === 'xx') fs.writeFileSync(base + 'existing', 'x');`,
+  });
+  const { stderr } = await launchHere(cwd, ['explore', '--in-place', 'app.js', temporary]);
+  expect(stderr.match(/--allow \S+/g)).toEqual([`--allow ${quoteForShell(join(temporary, 'existing'))}`]);
+  expect(readFileSync(join(temporary, 'log'), 'utf8')).toBe('xx');
+});
+
+it('a failure that only the copy has caused is said to be that', async () => {
+  const parent = realpathSync(
+    writeFiles(makeFolder(), { 'shared/queue.txt': '', 'project/app.js': "require('node:fs').readFileSync('../shared/queue.txt');" }),
+  );
+  const { code, stderr } = await launchHere(join(parent, 'project'), ['explore', 'app.js']);
+  expect([code, stderr]).toEqual([2, expect.stringContaining(`that copy lacks ${join(parent, 'shared')}; use --in-place`)]);
 });

@@ -203,7 +203,7 @@ describe('a simulated cluster', () => {
     const done = w.execute('breakCluster');
     await chooseCluster(w, 'pause');
     const search = await w.nextProcess();
-    const own = search.args.join(' ').replace(/ --progress| --(node|out) \S+/g, '');
+    const own = search.args.join(' ').replace(/ --ask| --progress| --(node|out) \S+/g, '');
     expect([search.cwd, own]).toEqual([w.path('takeover'), ['explore', '--json', ...searches.takeover.args].join(' ')]);
     search.end(addStoredSearch(w.folder, 'takeover'));
     await done;

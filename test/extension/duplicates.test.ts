@@ -52,7 +52,16 @@ async function endWithRefusal(w, search) {
   const trace = search.args[search.args.indexOf('--out') + 1];
   await w.run('serial', trace);
   const refused = [{ host: 'pay.test', port: null }];
-  search.end({ findings: [], routes: [{ name: 'POST /<b>', verdict: 'same' }], refused, servers: [], doubts: [], missing: [], trace });
+  search.end({
+    findings: [],
+    routes: [{ name: 'POST /<b>', verdict: 'same' }],
+    refused,
+    refusedPrograms: [],
+    servers: [],
+    doubts: [],
+    missing: [],
+    trace,
+  });
   return w.uri(trace);
 }
 
@@ -78,21 +87,21 @@ it('still offers the other orders', async () => {
 it('says what it will do, and starts nothing if the user declines', async () => {
   const w = openShop();
   const { done } = await chooseDuplicates(w);
-  const { modal, detail } = await w.answer(question);
+  const { modal, detail, buttons } = await w.answer(question);
   await done;
-  expect(modal).toBe(true);
-  expect(detail).toMatch(/twice at once.*payments and mails.*Nothing undoes.*only this machine\..*addons.*tunnel/s);
+  expect([modal, buttons[0]]).toEqual([true, 'Don’t Run']);
+  expect(detail).toMatch(/twice at once.*payments and mails.*Nothing undoes.*only this machine.*only Node\.js.*tunnel/s);
   expect(w.played).toEqual([]);
 });
 
 it('passes the hosts that the user has entered and seen, and the reset command', async () => {
   const w = openShop({ 'explore.reset': 'npm run reset' });
   const { done } = await chooseDuplicates(w);
-  await w.answer(question, 'Allow Hosts…');
-  const input = await w.answer('Names or addresses', 'db.test, ::1');
+  await w.answer(question, 'Allow Hosts or Programs…');
+  const input = await w.answer('Hosts that the program may reach', 'db.test, ::1');
   expect(['db.test:5432', '--in-place', 'https://db.test'].filter((text) => !input.validateInput(text))).toEqual([]);
   const { detail } = await w.answer(question, 'Duplicate Requests');
-  expect(detail).toMatch(/reset command runs first.*these hosts: db\.test, ::1\./s);
+  expect(detail).toMatch(/reset command runs first.*these hosts and programs: db\.test, ::1\./s);
 
   const search = await w.nextProcess();
   expect(search.args.join(' ')).toMatch(

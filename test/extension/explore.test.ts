@@ -29,6 +29,7 @@ async function answerSearch(w, name: keyof typeof searches) {
     '--json',
     '--node',
     'node',
+    '--ask',
     '--progress',
     '--out',
     out,
@@ -181,21 +182,36 @@ it('Find a Failure searches a program with the settings, and shows the error of 
   await w.prompt('Trace Concurrency: it never ends');
 });
 
-it.each([
-  ['Continue the Search', 'y\n'],
-  ['Set a Reset Command', 'n\n'],
-  [undefined, 'n\n'],
-])('a search that has reached a real server asks, and the choice %s answers %j', async (choice, answer) => {
-  const w = openBank();
+async function searchWithQuestion(w, choice) {
   const searched = w.execute('makeFileFail', w.uri('slow.ts'));
   const search = await w.nextProcess();
-  const servers = [{ address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: ['INSERT users'] }];
-  search.stderr.write(`${JSON.stringify({ phase: 'exploring', runs: 0, maxRuns: null, servers })}\n`);
-  const question = await w.answer('against a real server?', choice);
-  expect(question).toMatchObject({ modal: true, detail: expect.stringContaining('localhost:5432 (Postgres, for example INSERT users)') });
-  expect(String(await until(() => search.stdin.read()))).toBe(answer);
-  search.end(addStoredSearch(w.folder, 'fixedRace'));
+  const server = { address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: ['INSERT users'] };
+  search.stderr.write(`${JSON.stringify({ actions: [{ kind: 'server', name: server.address, server }] })}\n`);
+  const question = await w.answer('Repeat real actions', choice);
+  const answer = String(await until(() => search.stdin.read()));
+  if (answer === 'y\n') search.end(addStoredSearch(w.folder, 'fixedRace'));
+  else search.end(undefined, 2);
   await searched;
+  return { question, answer, isAllowed: search.args.includes('--allow=localhost:5432') };
+}
+
+it.each([
+  ['Allow for This Search', 'y\n'],
+  ['Stop the Search', 'n\n'],
+  [undefined, 'n\n'],
+])('a search asks before it repeats a real action, with the safe answer first, and the choice %s answers %j', async (choice, expected) => {
+  const { question, answer } = await searchWithQuestion(openBank(), choice);
+  expect(question).toMatchObject({ modal: true, detail: expect.stringContaining('localhost:5432 (Postgres, for example INSERT users)') });
+  expect([question.buttons[0], answer]).toEqual(['Stop the Search', expected]);
+});
+
+it('only an action that is always allowed is passed to later searches, until it is forgotten', async () => {
+  const w = openBank();
+  await searchWithQuestion(w, 'Allow for This Search');
+  expect(await searchWithQuestion(w, 'Always Allow in This Workspace')).toMatchObject({ isAllowed: false });
+  expect(await searchWithQuestion(w, 'Stop the Search')).toMatchObject({ isAllowed: true });
+  await Promise.all([w.execute('forgetAllowedActions'), w.answer('must ask for again', ['localhost:5432'])]);
+  expect(await searchWithQuestion(w, 'Stop the Search')).toMatchObject({ isAllowed: false });
 });
 
 it.each([

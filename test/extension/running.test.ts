@@ -1,6 +1,6 @@
 // Starting and ending a run: its terminal, its timeline, the status bar and the trace file.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { pauseFileName } from '../../src/model/contract/launch.ts';
@@ -269,13 +269,20 @@ describe('a running program', () => {
 });
 
 describe('the trace file', () => {
-  it('replaces old traces as configured, except renamed ones', async () => {
-    const names = ['2020-01-01T00-00-00-a.ctrace', '2020-01-02T00-00-00-b.ctrace', 'the one that hung.ctrace'];
-    const files = Object.fromEntries(names.map((name) => [`.trace-concurrency/${name}`, 'x']));
-    const w = openWindow({ settings: { ...quiet, keepRuns: 2 }, files });
-    const run = await w.startRun('report.ts');
-    await run.end('report');
-    expect(tracesIn(w.folder).sort()).toEqual([names[1], basename(run.file), names[2]]);
+  it('replaces the oldest of its own traces as configured, but none that it has not recorded or that was renamed', async () => {
+    const foreign = '2020-01-01T00-00-00-app.on-slow-request.ctrace';
+    const w = openWindow({ settings: { ...quiet, keepRuns: 1 }, files: { [`.trace-concurrency/${foreign}`]: 'x' } });
+    const record = async (program, stored) => {
+      const run = await w.startRun(program);
+      await run.end(stored);
+      return run.file;
+    };
+    const first = await record('report.ts', 'report');
+    const renamed = first.replace('.ctrace', '-KEEP.ctrace');
+    renameSync(first, renamed);
+    await record('two words.ts', 'words');
+    const last = await record('report.ts', 'report');
+    expect(tracesIn(w.folder).sort()).toEqual([foreign, basename(renamed), basename(last)].sort());
   });
 
   it('goes to the storage of the extension if the traces folder can’t be written', async () => {

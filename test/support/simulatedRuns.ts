@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { Checks } from '../../src/cli/explore/faults/options.ts';
 import { Session } from '../../src/cli/explore/faults/session.ts';
 import type { ClusterRun } from '../../src/explore/cluster/simulation.ts';
+import { Consent } from '../../src/host/explore/consent.ts';
 import { failureKinds } from '../../src/model/kinds/faultKinds.ts';
 import type { RunRules } from '../../src/model/schedule/faults.ts';
 
@@ -28,6 +29,7 @@ export async function withSession<Result>(
   use: (session: Session) => Promise<Result>,
 ): Promise<Result> {
   const session = new Session({
+    consent: new Consent({ ask: async () => true }),
     kind: command[0] === '--start' ? 'command' : 'program',
     command: command as [string, ...string[]],
     cwd: options.cwd ?? lockstepPrograms,

@@ -35,6 +35,7 @@ async function attach(parsed: ParsedOptions, { preload }: Installation): Promise
     usesLiveEdit: parsed.flags.has('live-edit'),
     preload,
     detach: watchInterrupts((await takeLifeline(process.env))?.cut),
+    onDelay: () => printNotice(`process ${pid} is blocked, or handles SIGUSR1 itself. Waiting until its inspector is closed again`),
     onStart: () => process.stderr.write(`Recording process ${pid}. Press Ctrl+C to detach; the process keeps running.\n`),
   });
   if (result.failure !== null) printNotice(result.failure);

@@ -1,6 +1,6 @@
 // Asks before a search repeats real actions, and remembers what the user always allows.
 //
-// That is kept in the editor's storage for the workspace, so that no file of a repository can give consent.
+// That is kept in the editor's storage for the workspace, so that it is never committed.
 
 import * as vscode from 'vscode';
 import type { RealAction } from '../../model/schedule/consent.ts';
@@ -24,23 +24,28 @@ export async function confirmActions(actions: readonly RealAction[], state: vsco
   // Enter chooses the first button.
   const choice = await vscode.window.showWarningMessage(question, { modal: true, detail }, stop, allowOnce, allowAlways);
 
-  if (choice === allowAlways) await state.update(storageKey, [...readAllowed(state), ...actions.map(({ name }) => name)]);
+  if (choice === allowAlways) await saveAllowed(state, [...readAllowed(state), ...actions.map(({ name }) => name)]);
   return choice === allowOnce || choice === allowAlways;
 }
 
 /** Lets the user choose what a search must ask for again. */
 export async function forgetAllowedActions(state: vscode.Memento): Promise<void> {
   const allowed = readAllowed(state);
-  if (allowed.length === 0) {
-    void vscode.window.showInformationMessage(vscode.l10n.t('No real action is always allowed in this workspace.'));
-    return;
-  }
-
   const items = allowed.map((label) => ({ label, picked: true }));
   const placeHolder = vscode.l10n.t('Select what a search must ask for again');
   const forgotten = (await vscode.window.showQuickPick(items, { canPickMany: true, placeHolder })) ?? [];
   const kept = allowed.filter((name) => !forgotten.some(({ label }) => label === name));
-  await state.update(storageKey, kept);
+  await saveAllowed(state, kept);
+}
+
+/** The palette offers to forget actions only if there are any. */
+export function updateAllowedContext(state: vscode.Memento): void {
+  void vscode.commands.executeCommand('setContext', 'traceConcurrency.hasAllowedActions', readAllowed(state).length > 0);
+}
+
+async function saveAllowed(state: vscode.Memento, allowed: readonly string[]): Promise<void> {
+  await state.update(storageKey, allowed);
+  updateAllowedContext(state);
 }
 
 function readAllowed(state: vscode.Memento): readonly string[] {

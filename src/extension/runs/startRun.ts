@@ -1,17 +1,16 @@
 // Runs a program with tracing: starts it in a terminal, and shows its timeline and findings.
 
-import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { accessSync, constants, existsSync } from 'node:fs';
+import { join } from 'node:path';
 import * as vscode from 'vscode';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
-import { hasGeneratedName, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
+import { makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { isAuto } from '../../model/trace/survey.ts';
-import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { recordingOf, valuesOf } from '../choices.ts';
 import type { CurrentRun } from '../currentRun.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
@@ -32,6 +31,7 @@ import type { ActiveRuns } from './activeRuns.ts';
 import { findingsText } from './findingsText.ts';
 import { rememberFoundNodes, whenNodesAreRemembered } from './foundNodes.ts';
 import { LaunchedRun } from './launchedRun.ts';
+import { addRecordedTrace } from './oldTraces.ts';
 import { openRunTimeline } from './openRunTimeline.ts';
 import type { OutputWatcher } from './outputWatcher.ts';
 import { readsInput } from './readsInput.ts';
@@ -116,7 +116,7 @@ export function trackRun(activeRun: ActiveRun, settings: Settings, dependencies:
       log().info(`${activeRun.program.name}: ended (${signal ?? code}), ${trace ? 'trace written' : 'no trace'}`);
       if (!trace) return;
       completeRunSteps(activeRun.program, activeRun.program.cwd === sampleFolder(dependencies.context));
-      deleteOldTraces(dirname(activeRun.file), settings.keepRuns);
+      addRecordedTrace(activeRun.file, settings.keepRuns, dependencies.context.workspaceState);
     })
     .catch((error: unknown) => log().warn(`Could not delete old traces: ${describeSystemError(error)}`));
   return watchFindings(activeRun, settings.findings, dependencies).catch((error: unknown) => {
@@ -188,13 +188,4 @@ function newTracePath(folder: string, program: string, now: Date): string {
     const path = join(folder, attempt === 1 ? stem : `${stem}-${attempt}`);
     if (!existsSync(runFolderOf(`${path}.ctrace`)) && !existsSync(`${path}.ctrace`)) return `${path}.ctrace`;
   }
-}
-
-/** Deletes all but the newest `keep` traces, except renamed ones; 0 keeps all. */
-function deleteOldTraces(folder: string, keep: number): void {
-  if (keep === 0) return;
-  const oldestFirst = readdirSync(folder)
-    .filter((name) => hasGeneratedName(name) && statSync(join(folder, name)).isFile())
-    .sort();
-  for (const name of oldestFirst.slice(0, Math.max(0, oldestFirst.length - keep))) removeOwn(join(folder, name));
 }

@@ -16,9 +16,9 @@ import { isAlive } from '../runFolder/writers.ts';
 import { readStat } from '../system/processes.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 import { attachError, findNodeProcess, type NodeProcess } from './nodeProcess.ts';
-import { runInProcess } from './runInProcess.ts';
+import { runInProcess, type Waiting } from './runInProcess.ts';
 
-export interface AttachRequest extends Omit<RunRequest, 'kind' | 'command' | 'node' | 'lifeline'> {
+export interface AttachRequest extends Omit<RunRequest, 'kind' | 'command' | 'node' | 'lifeline'>, Pick<Waiting, 'onDelay'> {
   readonly pid: number;
   /** Whether to add probes to the functions that the process has already loaded. */
   readonly usesLiveEdit: boolean;
@@ -36,10 +36,11 @@ export async function attachRun(request: AttachRequest): Promise<PackedRun> {
   const target = findNodeProcess(pid);
   const name = maskCommand(target.command).find((word, index) => index > 0 && !word.startsWith('-')) ?? 'node';
   const paths = makeRunFolder(request.cwd, request.out, name, new Date());
+  const waiting = { cancelled: detach, onDelay: request.onDelay };
   let contract: LaunchContract;
   try {
     ({ contract } = prepareRun(paths.folder, { ...request, command: target.command, cwd: target.cwd, adopted: target.identity }));
-    await loadTracer(target, { ...contract, attached: { launcher: process.pid, program: pid, usesLiveEdit } }, detach);
+    await loadTracer(target, { ...contract, attached: { launcher: process.pid, program: pid, usesLiveEdit } }, waiting);
   } catch (error) {
     removeRunFolder(paths.folder);
     throw attachError(pid, describeSystemError(error));
@@ -54,7 +55,7 @@ export async function attachRun(request: AttachRequest): Promise<PackedRun> {
  * Loads the tracer into a running process, after the connection to its inspector has been closed. The inspector interrupts any code, so a
  * message could damage a record that is being written. @throws Error whose message is the reason, as a part of a sentence
  */
-async function loadTracer(target: NodeProcess, contract: LaunchContract, cancelled: AbortSignal): Promise<void> {
+async function loadTracer(target: NodeProcess, contract: LaunchContract, waiting: Waiting): Promise<void> {
   const { pid } = target.identity;
   // Also proves that the executable is Node.js, and not only named so.
   chooseNode(`/proc/${pid}/exe`);
@@ -62,7 +63,7 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, cancell
   // It would get the signal when this process can no longer close the inspector.
   if (readStat(pid)?.[0]?.toUpperCase() === 'T') throw new Error('it is suspended');
   const resultFile = join(contract.folder, 'attach-result');
-  await runInProcess(target, loadingCode(contract, resultFile));
+  await runInProcess(target, loadingCode(contract, resultFile), waiting);
   writeFileSync(resultFile, '', { flag: 'wx' });
   for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; ) {
     await new Promise((resume) => setTimeout(resume, pollMs));
@@ -70,7 +71,7 @@ async function loadTracer(target: NodeProcess, contract: LaunchContract, cancell
     if (result === success) return;
     if (result !== '') throw new Error(result);
     if (!isAlive(target.identity)) throw new Error('it has ended');
-    if (cancelled.aborted) throw new Error('cancelled');
+    if (waiting.cancelled.aborted) throw new Error('cancelled');
   }
   throw new Error('its event loop is blocked, or a debugger has paused it');
 }

@@ -1,56 +1,62 @@
 // Schedules code in the event loop of another process, through its inspector.
+//
+// Every user of the machine can connect to an open inspector. So once the signal is sent, this code stays until the inspector is closed
+// again, the process has ended, or the user gives up.
 
+import { readdirSync, readFileSync } from 'node:fs';
+import { addressOf } from '../../model/schedule/servers.ts';
 import { isAlive } from '../runFolder/writers.ts';
 import { signalProcess } from '../system/processes.ts';
-import { listeningPorts } from './listeningPorts.ts';
-import { type NodeProcess, readList } from './nodeProcess.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { planInspector } from './inspectorAddress.ts';
+import { connectInspector, type InspectorClient } from './inspectorClient.ts';
+import { type Address, listeningPorts } from './listeningPorts.ts';
+import type { NodeProcess } from './nodeProcess.ts';
 
-const defaultPort = 9229;
-const openTimeoutMs = 10_000;
+const loopback = '127.0.0.1';
 const pollMs = 20;
-const timeoutMs = 30_000;
+/** A process that is not blocked opens and closes its inspector within this time. */
+const patienceMs = 5000;
 
-interface Response {
-  readonly id?: number;
-  readonly error?: { readonly message: string };
-  readonly result?: { readonly result: { readonly value?: unknown; readonly description?: string }; readonly exceptionDetails?: object };
-}
-
-interface InspectorClient {
-  /** Rejects if the expression throws, the connection closes, or there is no answer in time. */
-  evaluate(expression: string): Promise<unknown>;
-  /** Never rejects. */
-  disconnect(): Promise<unknown>;
+export interface Waiting {
+  readonly cancelled: AbortSignal;
+  /** Is called once, if the inspector is not closed again within a few seconds. */
+  readonly onDelay?: (() => void) | undefined;
 }
 
 /**
- * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before:
- * every user of the machine can connect to it.
+ * Connects only to a port that the kernel lists for this process. Closes the inspector afterwards, unless it was open before.
  * @throws Error whose message is the reason, as a part of a sentence
  */
-export async function runInProcess(target: NodeProcess, code: string): Promise<void> {
+export async function runInProcess(target: NodeProcess, code: string, waiting: Waiting): Promise<void> {
   const { pid } = target.identity;
-  const options = [...readList(pid, 'environ').filter((variable) => variable.startsWith('NODE_OPTIONS=')), ...target.command].join(' ');
-  if (/--inspect[-_]publish[-_]uid[= ](?!\S*http)/.test(options)) throw new Error('its inspector does not publish its address over HTTP');
-  const address = configuredAddress(options);
-  const wasOpen = listeningPorts(pid).own.includes(address.port);
-  const port = wasOpen ? address.port : await openInspector(target, address);
-  const client = await connectInspector(port).catch(() => {
-    throw new Error(`expected its inspector on port ${port}, which ${wasOpen ? 'has another server' : 'is now open but does not answer'}`);
+  const { port, risk } = planInspector(target);
+  const before = listeningPorts(pid);
+  const open = before.own.find((address) => address.port === port && [loopback, '0.0.0.0'].includes(address.host));
+  if (open !== undefined) return runInOpenInspector(pid, open, code, waiting.cancelled);
+
+  if (!target.handlesSignal) throw new Error('it does not handle SIGUSR1, which opens the inspector');
+  if (risk !== null) throw new Error(risk);
+  if (before.others.includes(port)) throw new Error(`another process uses port ${port}, which its inspector needs`);
+  if (waiting.cancelled.aborted) throw new Error('cancelled');
+  await new Visit(target, before.own, port, waiting).run(code);
+}
+
+async function runInOpenInspector(pid: number, { port }: Address, code: string, cancelled: AbortSignal): Promise<void> {
+  const client = await connectInspector({ host: loopback, port }, cancelled).catch(() => {
+    throw new Error(`expected its inspector on port ${port}, which has another server`);
   });
   try {
-    // The process could be a proxy for the inspector of another one. A blocked one doesn't answer, but must close its inspector later.
+    // The process could be a proxy for the inspector of another one. A blocked one doesn't answer.
     if ((await client.evaluate('process.pid').catch(() => pid)) !== pid) throw new Error(`port ${port} leads to another process`);
-    // If this closes the inspector, there is no answer.
-    await client.evaluate(schedule(code, pid, !wasOpen)).catch(() => {});
+    await client.evaluate(schedule(code, pid, '')).catch(() => {});
   } finally {
     await client.disconnect();
   }
 }
 
-/** Closes the inspector twice: if the signal has interrupted running code, Node.js opens it again when the event loop next polls. */
-function schedule(code: string, pid: number, closes: boolean): string {
-  const close = closes ? 'process._debugEnd();' : '';
+/** If the signal has interrupted running code, Node.js opens the inspector again when the event loop next polls. So `close` runs twice. */
+function schedule(code: string, pid: number, close: string): string {
   return `if (process.pid === ${pid}) {
     const { setImmediate } = process.getBuiltinModule('node:timers');
     void setImmediate(() => setImmediate(() => { ${close} ${code} }));
@@ -58,84 +64,105 @@ function schedule(code: string, pid: number, closes: boolean): string {
   }`;
 }
 
-interface Address {
-  readonly host: string;
-  /** 0 for any free port. */
-  readonly port: number;
-}
+/** Opens the inspector, uses it, and closes it. */
+class Visit {
+  readonly #target: NodeProcess;
+  readonly #waiting: Waiting;
+  readonly #port: number;
+  /** The addresses of the process that are not its inspector. */
+  readonly #ownServers: Set<string>;
+  readonly #giveUp = new AbortController();
+  #startMs = 0;
+  #cancelledMs: number | undefined;
+  #hasReportedDelay = false;
 
-/** Returns its port. */
-async function openInspector({ identity, handlesSignal }: NodeProcess, { host, port }: Address): Promise<number> {
-  const before = listeningPorts(identity.pid);
-  if (!handlesSignal) throw new Error('it does not handle SIGUSR1, which opens the inspector');
-  if (host !== '127.0.0.1') throw new Error(`its inspector would listen on ${host}, expected 127.0.0.1`);
-  if (before.others.includes(port)) throw new Error(`another process uses port ${port}, which its inspector needs`);
-  signalProcess(identity, 'SIGUSR1');
-  for (const endMs = performance.now() + openTimeoutMs; performance.now() < endMs; ) {
-    await new Promise((resume) => setTimeout(resume, pollMs));
-    if (!isAlive(identity)) throw new Error('it has ended');
-    const added = listeningPorts(identity.pid).own.filter((each) => !before.own.includes(each));
-    if (added.length > 0) return added.includes(port) ? port : added[0]!;
+  constructor(target: NodeProcess, listening: readonly Address[], port: number, waiting: Waiting) {
+    this.#target = target;
+    this.#ownServers = new Set(listening.map(nameOf));
+    this.#port = port;
+    this.#waiting = waiting;
   }
-  // `process.title` overwrites the command line, and so hides the configured address.
-  const exposed = listeningPorts(identity.pid).elsewhere.find((each) => !before.elsewhere.includes(each));
-  if (exposed !== undefined)
-    throw new Error(`it has opened port ${exposed}, but not on 127.0.0.1. If that is its inspector, it stays open: restart the process`);
-  throw new Error('SIGUSR1 did not open its inspector. It handles the signal itself, or it is blocked and will open the inspector later');
-}
 
-/** Reads options such as `--inspect=9230` and `--inspect-port 0.0.0.0:9230`. */
-function configuredAddress(options: string): Address {
-  const option = /--(?:inspect(?:[-_]brk|[-_]wait)?=|(?:inspect|debug)[-_]port[= ])"?([^\s"]+)/g;
-  const address = { host: '127.0.0.1', port: defaultPort };
-  for (const [, value] of options.matchAll(option)) {
-    const [, host, port] = /^(.*?)(?:(?:^|:)(\d+))?$/.exec(value!)!;
-    if (host) address.host = host;
-    if (port) address.port = Number(port);
+  async run(code: string): Promise<void> {
+    const { identity } = this.#target;
+    const wakeups = countWakeups(identity.pid);
+    this.#startMs = performance.now();
+    const timer = setInterval(() => this.#checkPatience(), pollMs);
+    signalProcess(identity, 'SIGUSR1');
+    try {
+      const { address, client } = await this.#awaitOpen(wakeups);
+      const isExposed = address.host !== loopback;
+      // If this closes the inspector, there is no answer.
+      await client.evaluate(schedule(isExposed ? '' : code, identity.pid, 'process._debugEnd();')).catch(() => {});
+      await this.#awaitClosed(address).finally(() => client.disconnect());
+      if (isExposed) throw new Error(`its inspector listened on ${nameOf(address)}, expected 127.0.0.1, and was closed again`);
+    } finally {
+      clearInterval(timer);
+    }
   }
-  return address;
+
+  #checkPatience(): void {
+    const nowMs = performance.now();
+    if (this.#waiting.cancelled.aborted) this.#cancelledMs ??= nowMs;
+    if (nowMs - (this.#cancelledMs ?? nowMs) > patienceMs) this.#giveUp.abort();
+    if (this.#hasReportedDelay || nowMs - this.#startMs <= patienceMs) return;
+    this.#hasReportedDelay = true;
+    this.#waiting.onDelay?.();
+  }
+
+  async #awaitOpen(wakeups: string | null): Promise<{ readonly address: Address; readonly client: InspectorClient }> {
+    const { identity } = this.#target;
+    for (;;) {
+      await sleep(pollMs);
+      if (!isAlive(identity)) throw new Error('it has ended');
+      const added = listeningPorts(identity.pid).own.filter((address) => !this.#ownServers.has(nameOf(address)));
+      const address = added.find(({ port }) => port === this.#port) ?? added[0];
+      if (this.#giveUp.signal.aborted) throw leftOpen(identity.pid, address ?? { host: loopback, port: this.#port });
+      if (address === undefined) {
+        const hasOwnHandler = this.#hasReportedDelay && wakeups !== null && wakeups === countWakeups(identity.pid);
+        if (hasOwnHandler) throw new Error('it handles SIGUSR1 itself, so its inspector did not open');
+        continue;
+      }
+
+      const client = await connectInspector(address, this.#giveUp.signal).catch(() => null);
+      if (client !== null) return { address, client };
+      // The program has opened a server of its own meanwhile.
+      if (address.port !== this.#port && !this.#giveUp.signal.aborted) this.#ownServers.add(nameOf(address));
+    }
+  }
+
+  async #awaitClosed(address: Address): Promise<void> {
+    const { pid } = this.#target.identity;
+    while (listeningPorts(pid).own.some((each) => nameOf(each) === nameOf(address))) {
+      if (this.#giveUp.signal.aborted) throw leftOpen(pid, address);
+      await sleep(pollMs);
+    }
+  }
 }
 
-/** A minimal client of the inspector protocol, which evaluates expressions. Rejects if there is no inspector on this port of 127.0.0.1. */
-async function connectInspector(port: number): Promise<InspectorClient> {
-  const list = await fetch(`http://127.0.0.1:${port}/json/list`, { redirect: 'error', signal: AbortSignal.timeout(timeoutMs) });
-  const [{ id: target }] = (await list.json()) as [{ readonly id: string }];
-  // Not the URL in the list, which could lead anywhere.
-  const socket = new WebSocket(`ws://127.0.0.1:${port}/${encodeURIComponent(target)}`);
-  await awaitEvent(socket, 'open', () => true);
-  let lastId = 0;
-  return {
-    async evaluate(expression) {
-      const id = ++lastId;
-      socket.send(JSON.stringify({ id, method: 'Runtime.evaluate', params: { expression, returnByValue: true } }));
-      const { result, error } = await awaitEvent(socket, 'message', (event) => {
-        const response = JSON.parse((event as MessageEvent).data) as Response;
-        return response.id === id ? response : undefined;
-      });
-      if (result === undefined || result.exceptionDetails !== undefined) throw new Error(error?.message ?? result?.result.description);
-      return result.result.value;
-    },
-    disconnect() {
-      socket.close();
-      return awaitEvent(socket, 'close', () => true).catch(() => {});
-    },
-  };
+function sleep(ms: number): Promise<void> {
+  return new Promise((resume) => setTimeout(resume, ms));
 }
 
-/** Resolves to the first result of `read` that is not undefined. */
-function awaitEvent<Value>(
-  socket: WebSocket,
-  type: 'open' | 'message' | 'close',
-  read: (event: Event) => Value | undefined,
-): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    const fail = (): void => reject(new Error('its inspector has closed the connection'));
-    if (socket.readyState === WebSocket.CLOSED) fail();
-    for (const end of ['close', 'error']) socket.addEventListener(end, fail);
-    setTimeout(() => reject(new Error('its inspector does not answer')), timeoutMs).unref();
-    socket.addEventListener(type, (event) => {
-      const value = read(event);
-      if (value !== undefined) resolve(value);
-    });
-  });
+function nameOf({ host, port }: Address): string {
+  return addressOf(host, port);
+}
+
+function leftOpen(pid: number, address: Address): Error {
+  const target = address.port === 0 ? `-p ${pid}` : nameOf(address);
+  return new Error(
+    `cancelled before its inspector was closed. The inspector may be open now or open later, and other users of this machine can then run code in the process. To close it, restart the process, or run "node inspect ${target}" and enter "exec process._debugEnd()"`,
+  );
+}
+
+/**
+ * Node's handler of SIGUSR1 wakes one thread, which the handler of a program does not. Returns its counts of context switches, or null
+ * while the signal is pending, and before Node.js 24, where that thread has no name.
+ */
+function countWakeups(pid: number): string | null {
+  const readStatus = (thread: string): string => valueOrNull(() => readFileSync(`/proc/${pid}/task/${thread}/status`, 'utf8')) ?? '';
+  const threads = valueOrNull(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+  const status = threads.map(readStatus).find((each) => each.startsWith('Name:\tSignalInspector\n'));
+  const isAsleep = status !== undefined && /^State:\tS/m.test(status) && /^ShdPnd:\t0+$/m.test(status);
+  return isAsleep ? status.match(/ctxt_switches:.*/g)!.join() : null;
 }

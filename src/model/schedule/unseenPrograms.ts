@@ -23,6 +23,8 @@ const builtIns: readonly string[] = [
   'unset',
   'wait',
 ];
+/** The shell runs further commands for these words. Any other plain name that is not on the PATH fails with exit code 127. */
+const runsCommands = /^(?:alias|builtin|case|command|coproc|do|elif|else|eval|for|function|if|select|source|then|time|trap|until|while)$/;
 const harmlessRedirections = />&\d|>\s*\/dev\/null/g;
 /** A script for Node.js, or the wrapper that a package manager such as pnpm writes for one. */
 const nodeScript = /^#!.*(?:\bnode\b|\nbasedir=)/;
@@ -61,11 +63,14 @@ export function unseenProgramsOf(command: readonly string[], lookup: ProgramLook
   const own = [nameOf(command[0]!)];
   // Windows has further rules for finding a program.
   if (!isShellLine(command)) return namesOf(command, lookup.isWindows ? own : []);
+  const changesPath = String(command[2]).includes('PATH');
   return (String(command[2]).match(commands) ?? []).flatMap((part) => {
     const writesFile = part.replaceAll(quoted, '').replaceAll(harmlessRedirections, '').includes('>');
     const hidesProgram = /\$\(|`|NODE_OPTIONS/.test(part);
     const words = wordsOf(part);
-    const started = builtIns.includes(words[0] ?? '') ? [] : namesOf(words, own);
+    const [first = ''] = words;
+    const isPlainName = /^\w[\w.-]*$/.test(first) && first !== 'exec' && !runsCommands.test(first) && !changesPath;
+    const started = builtIns.includes(first) ? [] : namesOf(words, isPlainName ? [] : own);
     return [...started, ...(writesFile || hidesProgram ? own : [])];
   });
 }

@@ -63,11 +63,23 @@ it('says what it will do, and runs nothing after a no', async () => {
 
 it.each([
   [['--duplicate', 'serve.mjs'], 'expected the command to start an HTTP server'],
-  [['--duplicate', '--allow=db.example:5432', 'serve.mjs'], '--allow: expected one name or address without a port'],
+  [['--duplicate', '--allow=db.example:5432', 'serve.mjs'], '--allow: expected a host without a port'],
   [['--duplicate', '--runs=5', 'serve.mjs'], "--runs can't be used with --duplicate"],
-  [['--allow=db.example', 'serve.mjs'], '--allow needs --duplicate'],
 ])('refuses %s', async (args, message) => {
   expect(await launchHere(makeProject(), ['explore', ...args])).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+});
+
+it.skipIf(process.platform === 'win32')('blocks the programs that a handler starts, names them, and exits with 2', async () => {
+  const cwd = makeProject({
+    'app.mjs': `import { spawnSync } from 'node:child_process';
+      import { post, serve } from './serve.mjs';
+      const url = await serve({ pay: () => console.log('env:', spawnSync('env', ['-i', process.execPath, '-v']).error?.code) });
+      await post(url + '/pay');`,
+  });
+  const { stdout, stderr, code } = await launchHere(cwd, ['explore', '--duplicate', 'app.mjs']);
+  expect(stderr.match(/env: \w+/g)).toEqual(['env: EACCES', 'env: EACCES', 'env: EACCES']);
+  expect(stdout).toContain('add --allow NAME:\n  env\n');
+  expect(code).toBe(2);
 });
 
 describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () => {

@@ -12,7 +12,9 @@ import { promisify } from 'node:util';
 import { guardNetwork } from '../../../src/scheduler/guard/guardNetwork.ts';
 
 const refused = [];
-guardNetwork(process.env.ALLOWED_HOSTS.split(','), (host, port) => refused.push(`${host} ${port}`));
+guardNetwork(process.env.ALLOWED_HOSTS.split(','), (host, port) => {
+  if (!refused.includes(`${host} ${port}`)) refused.push(`${host} ${port}`);
+});
 
 const get = (host, options) => once(http.get({ host, port: 8000, agent: false, ...options }), 'response');
 const resolvingTo = (...addresses) => ({ lookup: (_name, _options, done) => done(null, addresses.map(withFamily)) });

@@ -16,11 +16,11 @@ export const storedProject: string = '/home/user/project'.padEnd(48, '_');
 export const searches = {
   race: {
     cwd: 'bank',
-    args: ['--runs', '10', '--seed', '0', '--ask', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
+    args: ['--runs', '10', '--seed', '0', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
   },
   fixedRace: {
     cwd: 'bank',
-    args: ['--runs', '10', '--seed', '0', '--ask', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
+    args: ['--runs', '10', '--seed', '0', '--', 'node', '--test-name-pattern=^adds two deposits$', './bank.test.js'],
   },
   takeover: {
     cwd: 'takeover',

@@ -13,6 +13,7 @@ const folders = [
   ...['analysis', 'explore', 'extension', 'interchange', 'layout', 'model', 'protocol', 'replay', 'report', 'text', 'viewmodel'],
   ...['cli/explore', 'host/explore'],
 ].map((name) => `src/${name}`);
+const errorFiles = ['src/cli/exitCodes.ts'];
 const option = /(?:^|[\s(`])--[a-z]/;
 
 /** Why the editor may have these. An entry is a file, or a part of a text. */
@@ -20,11 +21,20 @@ const exceptions = {
   'only the command line prints them': [
     ...['src/cli/explore/help.ts', 'src/cli/explore/explorationText.ts', 'src/report/valueTexts.ts'],
     ...['src/cli/explore/duplicates/options.ts', '{} --finding 1'],
+    ...['with --node PATH', 'with --keep', 'name the class with --instances', '{} --help'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
-  'the editor never passes that option, or no such value': ['--fail-on', '--duration:', '--with-clocks:', '--reset:', "--reset can't"],
+  'the editor never passes that option, or no such value': [
+    '--fail-on',
+    '--duration:',
+    '--with-clocks:',
+    '--reset:',
+    '--allow: expected',
+    "--reset can't",
+  ],
   'the line of the report has an editorText': [
     'add --allow HOST',
+    'add --allow NAME',
     'use --reset COMMAND',
     'If it hangs, ',
     'use --in-place.',
@@ -52,10 +62,9 @@ function textsIn(file: string): readonly string[] {
   return texts.filter((text) => text.includes(' ') && option.test(text) && !text.includes('var(--'));
 }
 
-const files = globSync(
-  [...folders, 'webview'].map((folder) => `${folder}/**/*.ts`),
-  { cwd: root },
-).map((file) => file.replaceAll('\\', '/'));
+const files = globSync([...[...folders, 'webview'].map((folder) => `${folder}/**/*.ts`), ...errorFiles], { cwd: root }).map((file) =>
+  file.replaceAll('\\', '/'),
+);
 const withOptions = files
   .filter((file) => file !== 'src/text/editorWording.ts')
   .flatMap((file) => textsIn(file).map((text) => ({ file, text })));
