@@ -43,15 +43,18 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
     expect(result).toMatchObject({ status: 2, arrived: ['dns 192.0.2.53 pay.test', 'tcp 192.0.2.8 8000'] });
   });
 
-  it.each([[[]], [['--faults=all']]])('explore %j blocks the connection of a tool, and goes on unasked @variant %#', async (options) => {
-    const tool = `${pay}.catch(() => {}).then(() => require(process.cwd() + '/app.js'));`;
-    const files = {
-      'node_modules/tool/cli.js': tool,
-      'app.js': "const server = require('node:net').createServer().listen(0); setTimeout(() => server.close(), 50);",
-    };
-    const result = await runInWorld(files, 'explore', ...options, '--runs=2', '--', 'node', 'node_modules/tool/cli.js');
-    expect(result).toMatchObject({ status: 0, arrived: [] });
-  });
+  it.each([[['node_modules/tool/cli.js']], [['--faults=pause', '--start=node node_modules/tool/cli.js']]])(
+    'explore %j blocks the connection of a tool, and goes on unasked @variant %#',
+    async (options) => {
+      const tool = `${pay}.catch(() => {}).then(() => require(process.cwd() + '/app.js'));`;
+      const files = {
+        'node_modules/tool/cli.js': tool,
+        'app.js': "const server = require('node:net').createServer().listen(0); setTimeout(() => server.close(), 50);",
+      };
+      const result = await runInWorld(files, 'explore', '--runs=2', ...options);
+      expect(result).toMatchObject({ status: 0, arrived: [] });
+    },
+  );
 });
 
 describe.skipIf(process.platform === 'win32')('a program other than Node.js', () => {

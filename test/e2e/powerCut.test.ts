@@ -39,7 +39,7 @@ it.each(nodes)('after a power cut, each file has the content of its last sync, i
   const realFiles = ['log', 'log.1', 'moved'].map((name) => join(volume, name));
   expect(realFiles.slice(1).map((file) => readFileSync(file, 'utf8'))).toEqual(['precious rotated linked', 'real']);
   expect(limits.doubts).toEqual([
-    describeLimit('unseenProgram', ['echo', 'sh']),
+    describeLimit('unseenProgram', ['sh']),
     describeLimit('realFile', realFiles),
     describeLimit('rewrittenFile', ['twoDescriptors/a']),
     describeLimit('unsimulatedFile', ['ofShell', 'realFiles/a', 'sqlite/db']),
@@ -66,7 +66,7 @@ it('a power cut at a truncation keeps it, and names the files that it has simula
     // Only Linux names the file of an inherited descriptor, so elsewhere a cut keeps the output.
     expect(printedBy(run)).toBe(`${JSON.stringify(['', 'sa', process.platform === 'linux' ? '' : 'lost\n'])}\n`);
     expect(session.cluster.limits.doubts).toEqual([
-      describeLimit('unseenProgram', ['echo', 'sh']),
+      describeLimit('unseenProgram', ['sh']),
       describeLimit('partlySimulatedFile', ['mixed', 'ofBoth']),
       ...(process.platform === 'linux' ? [] : [describeLimit('unsimulatedFile', ['output'])]),
     ]);

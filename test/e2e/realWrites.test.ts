@@ -58,7 +58,7 @@ it.each(nodes)('the first run names the real files that it has changed, in Node.
   expect(command.limits.realFiles).toEqual(names.map((name) => join(volume, name)));
 });
 
-it.each([[[]], [['--faults=power']]])(
+it.each([[['app.js']], [['--faults=power', '--start=node app.js']]])(
   'explore %j changes a real file once without consent, and reports it with consent',
   async (options) => {
     const file = join(realpathSync(makeFolder({ data: '' })), 'data');
@@ -66,7 +66,7 @@ it.each([[[]], [['--faults=power']]])(
       'app.js': `require('node:fs').appendFileSync(${JSON.stringify(file)}, 'x');
       const server = require('node:net').createServer().listen(0); setTimeout(() => server.close(), 50);`,
     });
-    const explore = (...more) => launchHere(cwd, ['explore', ...options, ...more, '--runs=2', '--no-timeline', '--json', 'app.js']);
+    const explore = (...more) => launchHere(cwd, ['explore', ...more, '--runs=2', '--no-timeline', '--json', ...options]);
     expect(await explore()).toMatchObject({ code: 2, stderr: expect.stringContaining(`outside its copy: ${file}.`) });
     expect(readFileSync(file, 'utf8')).toBe('x');
     const { stdout } = await explore('--allow', file);
