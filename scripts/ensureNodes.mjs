@@ -2,7 +2,7 @@
 // It runs on Node.js 20 as well.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { installLocked } from './installLocked.mjs';
@@ -11,8 +11,11 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const here = `${process.platform}-${process.arch}`;
 const fileName = process.platform === 'win32' ? 'node.exe' : 'node';
 
-/** The versions of conda-forge's package `nodejs`. Those of the copies from npm are in the lock files below tools/nodes. */
-const condaVersions = { 20: '20.20.2', 22: '22.19.0', 24: '24.16.0', 26: '26.10.0' };
+/**
+ * The versions of conda-forge's package `nodejs`. Those of the copies from npm are in the lock files below tools/nodes.
+ * Node.js 22 and 24 have the older internals. Node.js 26 is for the newer ones, which no build of conda-forge has yet.
+ */
+const condaVersions = { 20: '20.20.2', 22: '22.19.0', 24: '24.16.0' };
 const condaPlatforms = {
   'linux-x64': 'linux-64',
   'linux-arm64': 'linux-aarch64',
@@ -36,6 +39,13 @@ function npmPathOf(major, platform) {
   return join(root, `tools/nodes/${major}/node_modules/on-${platform}/bin`, platform.startsWith('win32') ? 'node.exe' : 'node');
 }
 
+/** Whether the copy from npm was installed before its pin changed. @type {(major: number, platform: string) => boolean} */
+function isOutdated(major, platform) {
+  const read = (path) => JSON.parse(readFileSync(join(root, `tools/nodes/${major}`, path), 'utf8'));
+  const folder = `node_modules/on-${platform}`;
+  return read(`${folder}/package.json`).version !== read('package-lock.json').packages[folder].version;
+}
+
 /** Returns the version without its `v`, or undefined if the file does not start. @type {(path: string) => string | undefined} */
 function versionOf(path) {
   return spawnSync(path, ['--version'], { encoding: 'utf8' }).stdout?.match(/^v(\S+)/)?.[1];
@@ -49,7 +59,8 @@ function hasCondaBuild(major, platform) {
 /** Returns whether it has succeeded. @type {(major: number, platform: string) => boolean} */
 function installFromConda(major, platform) {
   const micromamba = process.env.MAMBA_EXE || 'micromamba';
-  if (!(platform in condaPlatforms) || spawnSync(micromamba, ['--version']).status !== 0) return false;
+  if (!(major in condaVersions && platform in condaPlatforms)) return false;
+  if (spawnSync(micromamba, ['--version']).status !== 0) return false;
   console.error(`Installing Node.js ${condaVersions[major]} from conda-forge with micromamba`);
   const folder = condaFolderOf(major, platform);
   rmSync(folder, { recursive: true, force: true });
@@ -86,7 +97,7 @@ function installFromNpm(major, platform) {
 export function installNode(major, platform) {
   const fromNpm = npmPathOf(major, platform);
   if (hasCondaBuild(major, platform)) return condaPathOf(major, platform);
-  if (existsSync(fromNpm)) return fromNpm;
+  if (existsSync(fromNpm) && !isOutdated(major, platform)) return fromNpm;
   if (installFromConda(major, platform)) return condaPathOf(major, platform);
   installFromNpm(major, platform);
   if (existsSync(fromNpm)) return fromNpm;

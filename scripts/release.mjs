@@ -21,6 +21,7 @@ const soaks = {
   'rules/levels': {},
   'explore/conformance': { RUNS: '400' },
   nodes: { TEST_THOROUGH: 'false' },
+  newest: { TEST_THOROUGH: 'false' },
 };
 const releaseList = 'docs/reference/compatibility.md';
 const out = resolve('build/release');

@@ -87,16 +87,17 @@ jobs:
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: 24
           cache: npm
+      - uses: mamba-org/setup-micromamba@v2
       - name: Install zig
         run: |
-          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/zig" --override-channels --channel conda-forge zig=0.15.2
+          "$MAMBA_EXE" create --yes --prefix "$RUNNER_TEMP/zig" --override-channels --channel conda-forge zig=0.15.2
           echo "ZIG=$RUNNER_TEMP/zig/bin/zig" >> "$GITHUB_ENV"
       - run: npm ci
       - run: npm run release

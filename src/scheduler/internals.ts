@@ -1,8 +1,12 @@
-// The internals of Node.js that the scheduler depends on, with their types, and a check that all of them exist.
+// Loads the internals of Node.js that the scheduler depends on, with their types, and checks them against privateParts.ts.
 
 import type { Runtime, Session } from 'node:inspector';
+import { entryOf } from '../model/entryOf.ts';
+import { checkShape } from '../tracer/base/checkShape.ts';
 import { followFileJobs } from '../tracer/base/fileJobs.ts';
+import { schedulerBindings, schedulerModules, schedulerObjects } from '../tracer/base/privateParts.ts';
 import { openSession, request } from './inspect.ts';
+import { orExit, watchOwnErrors } from './ownFailures.ts';
 
 export type Method = (this: never, ...args: never[]) => unknown;
 export type Methods = Record<string, unknown>;
@@ -15,8 +19,8 @@ interface TimerList {
 }
 
 export interface Internals {
-  readonly binding: (name: string) => Methods;
-  readonly module: (name: string) => Methods;
+  readonly binding: (name: keyof typeof schedulerBindings) => Methods;
+  readonly module: (name: keyof typeof schedulerModules) => Methods;
   readonly timers: {
     readonly timerListQueue: { peek(): TimerList | undefined };
     readonly immediateQueue: { readonly head: object | null };
@@ -67,46 +71,53 @@ interface TaskQueues {
 
 type Loaders = Pick<Internals, 'binding' | 'module'>;
 
-/** @throws Error that names what is missing */
+/** The guard of the network takes these from `process.binding`, and would not notice that a function is missing. */
+const guardedBindings = ['tcp_wrap', 'udp_wrap', 'cares_wrap', 'uv'] as const;
+
+/** A part that is missing or has another shape ends the thread, now or when it is first asked for. */
 export function loadInternals(): Internals {
-  const { binding, module } = findLoaders();
+  checkObject('process', process);
+  checkObject('Module', process.getBuiltinModule('node:module'));
+  checkObject('Socket', process.getBuiltinModule('node:net').Socket);
+  const loaders = findLoaders();
+  const binding = withCheck(loaders.binding, schedulerBindings, 'binding');
+  const module = withCheck(loaders.module, schedulerModules, 'module');
+  for (const name of guardedBindings) binding(name);
   followFileJobs('the file system', binding('fs'));
-  const need = <Part>(owner: Methods, name: string, members: readonly (keyof Part & string)[]): Part => {
-    const missing = members.find((member) => owner[member] === undefined);
-    if (missing !== undefined) throw new Error(`${name} has no ${missing}`);
-    return owner as Part;
-  };
-  const fromBinding = <Part>(name: string, members: readonly (keyof Part & string)[]): Part =>
-    need(binding(name), `the binding ${name}`, members);
-  const fromModule = <Part>(name: string, members: readonly (keyof Part & string)[]): Part => need(module(name), name, members);
+  watchOwnErrors(binding('errors'), module('internal/errors'));
   return {
     binding,
     module,
-    timers: fromModule('internal/timers', ['timerListQueue', 'immediateQueue', 'immediateInfoFields', 'insert', 'getTimerCallbacks']),
-    timersBinding: fromBinding('timers', [
-      'immediateInfo',
-      'timeoutInfo',
-      'getLibuvNow',
-      'scheduleTimer',
-      'toggleTimerRef',
-      'toggleImmediateRef',
-      'setupTimers',
-    ]),
-    asyncWrap: fromBinding('async_wrap', ['async_hook_fields', 'async_id_fields', 'constants', 'setCallbackTrampoline']),
-    hooks: fromModule('internal/async_hooks', ['emitBefore', 'emitAfter', 'symbols']),
-    context: fromModule('internal/async_context_frame', ['current', 'exchange']),
-    streams: fromBinding('stream_wrap', [
-      'streamBaseState',
-      'kReadBytesOrError',
-      'kArrayBufferOffset',
-      'kBytesWritten',
-      'kLastWriteWasAsync',
-    ]),
-    symbols: fromBinding('symbols', ['handle_onclose', 'owner_symbol']),
-    errors: fromModule('internal/errors', ['overrideStackTrace']),
+    timers: module('internal/timers'),
+    timersBinding: binding('timers'),
+    asyncWrap: binding('async_wrap'),
+    hooks: module('internal/async_hooks'),
+    context: module('internal/async_context_frame'),
+    streams: binding('stream_wrap'),
+    symbols: binding('symbols'),
+    errors: module('internal/errors'),
     // `process._tickCallback` is the same function, but warns or throws under `--pending-deprecation`.
-    runTicks: fromModule<TaskQueues>('internal/process/task_queues', ['setupTaskQueue']).setupTaskQueue().runNextTicks,
+    runTicks: (module('internal/process/task_queues') as unknown as TaskQueues).setupTaskQueue().runNextTicks,
+  } as unknown as Internals;
+}
+
+const checkedObjects = new Set<string>();
+
+/** Checks the first object of each kind, and ends the thread if it has another shape. */
+export function checkObject(name: keyof typeof schedulerObjects, object: object): void {
+  if (checkedObjects.has(name)) return;
+  checkedObjects.add(name);
+  orExit(() => checkShape(name, object, schedulerObjects[name]));
+}
+
+function withCheck<Name extends string>(load: (name: Name) => Methods, members: Record<Name, string>, kind: string): typeof load {
+  const loaded = new Map<Name, Methods>();
+  const loadChecked = (name: Name): Methods => {
+    const part = load(name);
+    checkShape(`${kind} ${name}`, part, members[name]);
+    return part;
   };
+  return (name) => entryOf(loaded, name, () => orExit(() => loadChecked(name)));
 }
 
 /** `--expose-internals` is not allowed in NODE_OPTIONS, but the inspector can read the closure of `process._linkedBinding`. */
@@ -124,7 +135,7 @@ function findLoaders(): Loaders {
       const objectId = variables.find((variable) => variable.name === name)?.value?.objectId;
       if (objectId === undefined) throw new Error(`its module loader has no ${name}`);
       request(session, 'Runtime.callFunctionOn', { objectId, functionDeclaration: `function () { globalThis.${key} = this; }` });
-      return Reflect.get(globalThis, key) as Loaders['binding'];
+      return Reflect.get(globalThis, key) as (name: string) => Methods;
     });
     return { binding: binding!, module: module! };
   } finally {

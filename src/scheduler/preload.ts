@@ -1,6 +1,6 @@
 // The scheduler's preload: takes over the event loop of a thread when its user code starts, or prepares it for `explore --duplicate`.
 
-import { appendFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, realpathSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
@@ -11,7 +11,6 @@ import {
   schedulerVariable,
   slotVariable,
   startedByUserVariable,
-  unsupportedFileName,
 } from '../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
 import { type DuplicationContract, refusalsFileName } from '../model/schedule/trials.ts';
@@ -21,13 +20,14 @@ import { Clocks } from './clocks.ts';
 import { shareCompiledCode } from './compileCache.ts';
 import { startDuplicating } from './duplicates/startDuplicating.ts';
 import { guardNetwork } from './guard/guardNetwork.ts';
-import { type Internals, loadInternals } from './internals.ts';
+import { loadInternals } from './internals.ts';
 import { keepRunner, logUses } from './keepRunner.ts';
 import { openLimitLog } from './limitLog.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { addEvaluatedFile } from './lockstep/loadedCode.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
+import { orExit, reportFailuresIn } from './ownFailures.ts';
 import { isEntryToUserCode, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
@@ -39,16 +39,17 @@ type Run = Pick<Thread, 'folder' | 'contract' | 'inheritance' | 'internals' | 'p
 
 const folder = process.env[schedulerVariable];
 const membership = isInternalThread ? undefined : findMembership();
-if (membership !== undefined) joinCluster(membership);
+if (membership !== undefined) orExit(() => joinCluster(membership));
 // A process can outlive its run.
-else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) joinRun(folder);
+else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) orExit(() => joinRun(folder));
 
 function joinRun(folder: string): void {
+  reportFailuresIn(folder);
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
   if (contract.duplication !== undefined) confine(folder, contract.duplication);
   if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
   if (onlyStartsTests()) return;
-  const internals = loadInternalsOrExit(folder);
+  const internals = loadInternals();
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
   const run = { folder, contract, inheritance, internals, project: new Project(contract.root) };
   if (contract.duplication === undefined) prepareScheduling(run);
@@ -73,6 +74,7 @@ function prepareDuplicating(run: Run): void {
 
 /** A tracer loads this file first, and starts it when its own hooks are in place. */
 function joinCluster(own: Membership): void {
+  reportFailuresIn(dirname(own.socket));
   const internals = loadInternals();
   const member = enter(own, internals);
   const start = (link: TracerLink): void => {
@@ -88,13 +90,13 @@ function joinCluster(own: Membership): void {
       if (isInTool) addEvaluatedFile(resolve(own.root, path));
       if (isStarted || !isEntryToUserCode(path)) return;
       isStarted = true;
-      startLockstep(thread, member, link);
+      orExit(() => startLockstep(thread, member, link));
     });
     if (isStarted) startLockstep(thread, member, link);
   };
   const link = Reflect.get(globalThis, tracerLinkGlobal) as TracerLink | undefined;
   if (link === undefined) start({});
-  else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => start(link) });
+  else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => orExit(() => start(link)) });
 }
 
 function prepareScheduling(run: Run): void {
@@ -112,7 +114,7 @@ function prepareScheduling(run: Run): void {
   };
   const onScript = (path: string): void => {
     if (isStarted || !isEntryToUserCode(path)) return;
-    start(path);
+    orExit(() => start(path));
     if (!contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
@@ -129,18 +131,6 @@ function prepareScheduling(run: Run): void {
 /** `node --test` runs each file in a child process by default. It then has no inspector, which the scheduler needs. */
 function onlyStartsTests(): boolean {
   return process.execArgv.includes('--test') && !/test-isolation[= ]none/.test(`${process.execArgv.join(' ')} ${process.env.NODE_OPTIONS}`);
-}
-
-function loadInternalsOrExit(folder: string): Internals {
-  try {
-    return loadInternals();
-  } catch (error) {
-    writeFileSync(
-      join(folder, unsupportedFileName),
-      `Node.js ${process.versions.node} can't be scheduled: ${error instanceof Error ? error.message : error}`,
-    );
-    process.exit(1);
-  }
 }
 
 /** A tool, such as npm or a test runner, is not scheduled until it loads user code. Many of its processes never do. */

@@ -72,6 +72,7 @@ import { outputSource } from './sources/output.ts';
 import { performanceMarks } from './sources/performanceMarks.ts';
 import { portSource } from './sources/ports.ts';
 import { processSource } from './sources/process.ts';
+import { shapes } from './sources/shapes.ts';
 import { sharedMemory } from './sources/sharedMemory.ts';
 import { socketSource } from './sources/sockets.ts';
 import { streamSource } from './sources/streams.ts';
@@ -84,6 +85,8 @@ import { workerSource } from './sources/workers.ts';
 
 /** The listeners of an event are called in this order. */
 const features: readonly Feature[] = [
+  // It creates its samples before the tracer patches their classes.
+  shapes,
   processSource,
   // It starts before the tracer patches emitters, and listens before a message gets its record.
   cpuProfile,

@@ -24,7 +24,10 @@ describe.each(nodes)('under Node $version', ({ path }) => {
     const file = join(makeFolder(), 'ticks.cjs');
     writeFileSync(file, ticksAroundCollection);
     const { stdout } = await record(['--level', level, '--', path, '--expose-gc', '--allow-natives-syntax', file], { node: path });
-    expect(new Set(stdout.match(/(?<=DefineKeyedOwnPropertyInLiteral )[A-Z]+/g))).toEqual(new Set(['MONOMORPHIC']));
+    // Newer versions of Node.js create a tick with a class, whose shape V8 keeps. Only the slot of that call is left in `nextTick`.
+    const hasLiteral = !/new TickObject/.test(stdout);
+    const slots = hasLiteral ? /(?<=DefineKeyedOwnPropertyInLiteral )[A-Z]+/g : /(?<=slot #\d+ Call )(?!UNINITIALIZED)[A-Z]+/g;
+    expect(new Set(stdout.match(slots))).toEqual(new Set(['MONOMORPHIC']));
   });
 
   it('recording through several windows of the file detaches no ArrayBuffer', async () => {

@@ -3,12 +3,14 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
 import { type Machine, makeMachine } from './support/oldNode.ts';
 import { root, run } from './support/runs.ts';
 
 const writeNode = (folder: string) => `/bin/mkdir -p ${folder}; /bin/cp "$HOME/new-node" ${folder}/node`;
 const micromamba = `#!/bin/sh\n[ "$1" = --version ] && exit\necho "micromamba $*" >> "$HOME/calls"\n${writeNode('"$5/bin"')}`;
-const npm = `#!/bin/sh\n[ "$1" = config ] && exit 1\necho "npm $*" >> "$HOME/calls"\n${writeNode(`node_modules/on-${process.platform}-${process.arch}/bin`)}`;
+const copy = `node_modules/on-${process.platform}-${process.arch}`;
+const npm = `#!/bin/sh\n[ "$1" = config ] && exit 1\necho "npm $*" >> "$HOME/calls"\n${writeNode(`${copy}/bin`)}\necho '{"version":"${nodeBuild?.version}"}' > ${copy}/package.json`;
 
 function makeClone(commands: Record<string, string>): Machine {
   const machine = makeMachine();

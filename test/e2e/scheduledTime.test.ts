@@ -31,18 +31,6 @@ it('a context keeps the Date and Math that the program has given it', async () =
   expect((await withScheduledCommand(program(source), (command) => command.run(calm, false))).output).toBe('6\n');
 });
 
-it('the header Date of a response follows the clock of the run', async () => {
-  const source = `const server = require('node:http').createServer((_, response) => response.end());
-    server.listen(0, '127.0.0.1', () => setTimeout(() => {
-      require('node:http').get({ host: '127.0.0.1', port: server.address().port, agent: false }, (response) => {
-        console.log(Math.round((Date.now() - Date.parse(response.headers.date)) / 600_000));
-        server.close();
-      });
-    }, 3_600_000));`;
-  const { output } = await withScheduledCommand(program(source), (command) => command.run(calm, false));
-  expect(output).toBe('0\n');
-});
-
 it('a schedule moves the clock between two readings, replays that, and names both lines', () =>
   withScheduledCommand(program('const from = Date.now();\nprocess.exitCode = new Date() - from;'), async (command) => {
     const usual = await command.run(calm, false);

@@ -11,7 +11,7 @@ import {
   logExtension,
   replayFileName,
   type SchedulerContract,
-  unsupportedFileName,
+  schedulerFailureFileName,
 } from '../../model/schedule/contract.ts';
 import type { OperationSite, Origin, ScheduleStep, ThreadSchedule, Touch, Turn, WaitingLines } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
@@ -37,13 +37,18 @@ export function prepareLogs(folder: string, contract: SchedulerContract, recorde
   for (const thread of recorded) writeFileSync(join(folder, replayFileName(thread.name)), JSON.stringify(thread));
 }
 
+/** @throws HostError NODE_NOT_USABLE if the scheduler has failed in a thread, so that the run says nothing about the program */
+export function rejectSchedulerFailure(folder: string): void {
+  const file = join(folder, schedulerFailureFileName);
+  if (existsSync(file)) throw new HostError('NODE_NOT_USABLE', readFileSync(file, 'utf8'));
+}
+
 /** The threads are sorted by name. @throws HostError NODE_NOT_USABLE if a thread could not be scheduled, or OUTPUT_UNWRITABLE */
 export function readLogs(
   folder: string,
   recordsNames = true,
 ): RunFacts & { readonly threads: ThreadSchedule[]; readonly isEndless: boolean } {
-  const unsupported = join(folder, unsupportedFileName);
-  if (existsSync(unsupported)) throw new HostError('NODE_NOT_USABLE', readFileSync(unsupported, 'utf8'));
+  rejectSchedulerFailure(folder);
   // A thread can't report that a full disk has cut its log, so this write fails in its place.
   reportAsUnwritable(folder, () => writeFileSync(join(folder, 'space'), ' '));
   const logs = readdirSync(folder).filter((name) => name.endsWith(logExtension));

@@ -17,6 +17,7 @@ import { hasProcessGroups } from '../system/processes.ts';
 import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
+import { rejectSchedulerFailure } from './runLogs.ts';
 import { type LimitListener, readLimits, SeenLimits } from './seenLimits.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
 import { type SimulatedEnd, SimulatedTrace } from './simulatedTrace.ts';
@@ -101,9 +102,10 @@ export class SimulatedCluster {
       });
       const poll = debugged && setInterval(() => debugged.onOutput(machine.readConsole()), debugPollMs);
       try {
-        const result = await simulate(machine).finally(() => {
+        const result = await simulate(machine).finally(async () => {
           clearInterval(poll);
-          return machine.dispose();
+          await machine.dispose();
+          rejectSchedulerFailure(folder);
         });
         trace?.pack(result, machine.endsMs);
         return result;

@@ -78,8 +78,8 @@ export function replayFileName(thread: string): string {
 /** How long a replay waits for a step that another thread may cause, before it continues without it. */
 export const externalTimeoutMs = 15_000;
 
-/** Contains the reason, if a version of Node.js lacks what the scheduler needs. */
-export const unsupportedFileName = 'unsupported.txt';
+/** Contains the message, if the scheduler has failed or a version of Node.js lacks what it needs. */
+export const schedulerFailureFileName = 'scheduler-failure.txt';
 
 /** Exists if a thread has ended its process, because it would have run forever. */
 export const endlessFileName = 'endless';

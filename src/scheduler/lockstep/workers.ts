@@ -5,6 +5,7 @@ import { isMainThread, MessagePort, parentPort, setEnvironmentData, type Worker,
 import { type Membership, membershipVariable } from '../../model/schedule/lockstep.ts';
 import { intercept, interceptNew } from '../../tracer/base/patch.ts';
 import { withScheduler } from '../children/passOn.ts';
+import { checkObject } from '../internals.ts';
 import type { Operation } from '../operations.ts';
 import { nameValue } from './messageNamer.ts';
 import type { NativeHandle, World } from './world.ts';
@@ -73,6 +74,7 @@ export class Workers {
       newTarget as WorkerClass,
     );
     if (!isSimulated) return worker;
+    checkObject('Worker', worker);
     const { threadId } = worker;
     const handle = Reflect.get(
       worker,

@@ -1,7 +1,7 @@
 // Timers and immediates. Node.js still keeps and runs them, but in virtual time and when the scheduler says so.
 
 import { beforeStart, type StepId } from '../../model/schedule/schedule.ts';
-import type { Internals } from '../internals.ts';
+import { checkObject, type Internals } from '../internals.ts';
 import { type Latencies, nextStepId, type Operation } from '../operations.ts';
 import type { Site } from '../sites.ts';
 import type { Steps } from '../steps.ts';
@@ -61,6 +61,7 @@ export class Timers {
   }
 
   onCreate(type: string, resource: object): void {
+    if (type === 'Timeout') checkObject('Timeout', resource);
     const operation = this.#steps.startOperation(type);
     this.#operations.set(resource, operation);
     this.#pending?.set(operation.id, resource as Timeout);

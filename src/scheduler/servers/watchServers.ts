@@ -112,6 +112,6 @@ function endpointOf(handle: Handle, method: 'getsockname' | 'getpeername'): Endp
   return { host: result.address.replace('::ffff:', ''), port: result.port };
 }
 
-function prototypeOf({ binding }: Internals, name: string, type: string): object {
+function prototypeOf({ binding }: Internals, name: Parameters<Internals['binding']>[0], type: string): object {
   return (binding(name)[type] as Methods).prototype as object;
 }

@@ -32,11 +32,8 @@ export class ThreadPool {
   }
 
   install(): void {
-    const [files, folders, names] = ['fs', 'fs_dir', 'cares_wrap'].map((name) => this.#internals.binding(name)) as [
-      Methods,
-      Methods,
-      Methods,
-    ];
+    const { binding } = this.#internals;
+    const [files, folders, names] = [binding('fs'), binding('fs_dir'), binding('cares_wrap')];
     const prototypeOf = (type: unknown): Methods => (type as Methods).prototype as Methods;
     for (const owner of [files, folders, prototypeOf(folders.DirHandle)]) {
       const methods = Object.getOwnPropertyNames(owner).filter((name) => /^[a-z]/.test(name) && name !== 'constructor');

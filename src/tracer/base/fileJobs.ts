@@ -41,10 +41,10 @@ export function findFileOfJob(job: object): JobFile | undefined {
   return dataProperty(job, fileKey) as JobFile | undefined;
 }
 
-/** As {@link findFileOfJob}. @throws Error if the file is unknown */
+/** As {@link findFileOfJob}. @throws TypeError if the file is unknown */
 export function fileOfJob(job: object): JobFile {
   const file = findFileOfJob(job);
-  if (file === undefined) throw new Error('The program used a copy of fs.readFile or fs.writeFile whose calls are not observed.');
+  if (file === undefined) throw new TypeError('The program used a copy of fs.readFile or fs.writeFile whose calls are not observed.');
   return file;
 }
 

@@ -8,6 +8,7 @@ import { getterOf, isObject } from '../base/properties.ts';
 import { minExcess } from '../resources/states.ts';
 import { otherSides, webStateOf } from '../resources/webStreamStates.ts';
 import type { Feature } from './feature.ts';
+import { checkOnce } from './shapes.ts';
 import { topicOf } from './topics.ts';
 
 const name = 'web streams';
@@ -81,7 +82,10 @@ function patchClasses(): void {
     created((branches as object[])[0], 'tee');
     created((branches as object[])[1], 'tee');
   });
-  after(web.ReadableStream.prototype, 'getReader', (self) => used(self, 'listen', 'getReader'));
+  after(web.ReadableStream.prototype, 'getReader', (self) => {
+    checkOnce('ReadableStream', self);
+    used(self, 'listen', 'getReader');
+  });
   after(web.WritableStreamDefaultWriter.prototype, 'close', (self) => used(webStateOf(self, 'stream'), 'end'));
   after(web.WritableStream.prototype, 'getWriter', (writable) => fed(otherSides.get(writable)));
   checkQueue(web.WritableStreamDefaultWriter.prototype, 'write', false);

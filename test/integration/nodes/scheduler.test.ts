@@ -10,3 +10,8 @@ it.each(nodes)('the phases of the event loop keep their order on Node $version w
   expect({ ended, output }).toEqual({ ended: 0, output: '' });
   expect(schedule.threads.flatMap(({ steps }) => steps)).not.toEqual([]);
 });
+
+it.each(nodes)('a file that a job has written has the virtual time, on Node $version', async ({ path }) => {
+  const { ended, output } = await withConformanceProgram('fileTimes.mjs', path, (command) => command.run({ seed: 0, delays: {} }, false));
+  expect({ ended, output }).toEqual({ ended: 0, output: '' });
+});

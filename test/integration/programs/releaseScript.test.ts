@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { makeFolder, root, run } from '../../e2e/support/runs.ts';
 
-/** Each real soak test has a stub. Only that of `nodes` fails, which a release runs last. */
+/** Each real soak test has a stub. Only that of `newest` fails, which a release runs last. */
 async function release(changelog: string, released = '1.0.0') {
   const cwd = makeFolder();
   const soaks = globSync('test/soak/**/*.soak.ts', { cwd: root }).map((path) => [
     path,
-    `export async function* soak() { yield { text: 'stub', hasPassed: ${!path.endsWith('nodes.soak.ts')} }; }`,
+    `export async function* soak() { yield { text: 'stub', hasPassed: ${!path.endsWith('newest.soak.ts')} }; }`,
   ]);
   const files = {
     'package.json': '{ "version": "1.1.0", "type": "module" }',
@@ -35,7 +35,7 @@ it.each(['## Unreleased\n## 1.1.0', '## 1.1.0\n## 1.1.0', '## 1.0.0'])('refuses 
 
 it('packs nothing if a soak test fails', async () => {
   const { cwd, code, stderr } = await release('## 1.1.0\n## 1.0.0');
-  expect([code, stderr]).toEqual([1, expect.stringContaining('The soak test nodes has failed')]);
+  expect([code, stderr]).toEqual([1, expect.stringContaining('The soak test newest has failed')]);
   expect(readdirSync(join(cwd, 'build/release'))).toEqual([]);
 });
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import type * as Vscode from 'vscode';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
@@ -86,7 +86,8 @@ export const hostTests: Readonly<Record<string, (host: Host) => Promise<void>>> 
     const [words, greeting] = [['one', 'with "quotes" and spaces'], 'olá'];
     await withSettings(host, { arguments: words, environment: { GREETING: greeting } }, () => startProgram(host, 'report.ts'));
     const { manifest, damage } = readRecordedRun(await traceOf(host, 'report'));
-    assert.deepEqual([damage, manifest.ended?.code, manifest.command[0]], [null, 0, join(host.workspace, 'report.ts')]);
+    // On Windows, the editor's path has the drive letter in lower case, and `relative` ignores the case.
+    assert.deepEqual([damage, manifest.ended?.code, relative(host.workspace, manifest.command[0])], [null, 0, 'report.ts']);
     assert.deepEqual(JSON.parse(readFileSync(join(host.workspace, 'report.json'), 'utf8')), { words, greeting });
   },
 
