@@ -1,6 +1,9 @@
 // Uses the command line as a program does that was written for an earlier release, and on what that release has stored.
 
+import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
@@ -22,6 +25,19 @@ import {
 import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
+
+/** Whether `fetch` opens a spare connection after an aborted request, as it does in older versions of Node.js. */
+async function reconnectsAfterAbort(): Promise<boolean> {
+  const abort = new AbortController();
+  const server = createServer((_, response) => (abort.signal.aborted ? response.end() : abort.abort()));
+  let connections = 0;
+  server.on('connection', () => connections++);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+  await fetch(url, { signal: abort.signal }).catch(() => fetch(url));
+  server.close().closeAllConnections();
+  return connections > 2;
+}
 
 /** A folder with the programs of the fixtures. */
 function makeProject(): string {
@@ -161,7 +177,10 @@ describe('what a release has stored', () => {
   it('replays the failure of a cluster', async () => {
     const schedule = join(clusterRelease, 'counter.schedule.json');
     const { code, stderr } = await runCliHere(makeProject(), 'replay', schedule, '--start', 'node counter.mjs server', 'counter.mjs');
-    expect([code, stderr]).toEqual([1, expect.stringContaining('The same failure, in the same order')]);
+    // The stored run has the second connection, whose latency moves the later events.
+    const sameUntilAbort = 'The same failure: Uncaught Error: counted twice. The run is the same for 3 events.';
+    const expected = (await reconnectsAfterAbort()) ? 'The same failure, in the same order' : sameUntilAbort;
+    expect([code, stderr]).toEqual([1, expect.stringContaining(expected)]);
   });
 
   it('replays the paths with data that release 7 took for names, also from a variation and without a failure @variant', async () => {
