@@ -85,7 +85,7 @@ import { workerSource } from './sources/workers.ts';
 
 /** The listeners of an event are called in this order. */
 const features: readonly Feature[] = [
-  // It creates its samples before the tracer patches their classes.
+  // It looks at Node.js before the tracer has patched it.
   shapes,
   processSource,
   // It starts before the tracer patches emitters, and listens before a message gets its record.

@@ -152,7 +152,11 @@ setTimeout(() => (process.exitCode = Number(!fs.existsSync('data'))), 50);`,
 it.each([
   [['--', 'true'], 2, 'expected the command to run JavaScript or TypeScript from'],
   [['--', 'no-such-command'], 2, 'no-such-command: cannot be started'],
-  [['--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'], 125, "can't be scheduled: "],
+  [
+    ['--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'],
+    125,
+    'The scheduler failed, not your program',
+  ],
   [['--runs', '0', 'app.mjs'], 2, '--runs: expected a number greater than 0, found "0"'],
 ])('explore %j does not start', async (args, code, message) => {
   expect(await cli(makeFolder({ 'app.mjs': '' }), {}, 'explore', ...args)).toMatchObject({

@@ -5,6 +5,7 @@ const dgram = require('node:dgram');
 const { once } = require('node:events');
 const http = require('node:http');
 const http2 = require('node:http2');
+const { PassThrough } = require('node:stream');
 const { test } = require('node:test');
 const { Worker } = require('node:worker_threads');
 
@@ -17,6 +18,7 @@ async function withServer(server, use) {
 test('each part', async () => {
   new BroadcastChannel('parts').close();
   new ReadableStream().getReader();
+  new PassThrough().end();
   const socket = dgram.createSocket('udp4');
   await once(socket.bind(0, '127.0.0.1'), 'listening');
   socket.close();

@@ -8,8 +8,6 @@
 //
 // The check of a shape can't see that a function takes other arguments. Only the tests of behavior on each version find that.
 
-import type { Part } from './guard.ts';
-
 const streamMethods = 'writeBuffer() writev() writeUtf8String() writeLatin1String() writeAsciiString() writeUcs2String() shutdown()';
 const fileJobs = 'ReadFileJob?.prototype.run() WriteFileJob?.prototype.run() CpDirJob?.prototype.run()';
 const removals = 'rmSync? unlink rmdir';
@@ -24,11 +22,11 @@ export const tracerParts = {
   'binding fs': [
     'the file system',
     `open() openFileHandle() close() readFileUtf8() writeFileUtf8() copyFile() rename() fstat() statValues writeBuffer() writeBuffers()
-    writeString() FileHandle.prototype.close() ${fileJobs}`,
+    writeString() FileHandle.prototype.close() ${fileJobs}` as string,
   ],
   'binding process_wrap': ['child processes', 'Process.prototype.spawn() Process.prototype.getAsyncId()'],
   'binding spawn_sync': ['synchronous child processes', 'spawn()'],
-  Timeout: ['timers', `${timeoutFields} [asyncId] [refed]`],
+  Timeout: ['timers', `${timeoutFields} [asyncId] [refed]` as string],
   AsyncHook: ['the async hooks of the program', '[init] [before] [after] [kNoPromiseHook]?'],
   AsyncLocalStorage: ['async contexts', 'prototype._enable?'],
   PerformanceObserver: ['garbage collections', 'prototype.[kMaybeBuffer]()'],
@@ -38,11 +36,12 @@ export const tracerParts = {
   BroadcastChannel: ['broadcast channels', '[kHandle]'],
   Worker: ['workers', '[kHandle].stopThread() [kHandle].onexit() [kPort] [kPublicPort]'],
   ChildProcess: ['the states of child processes', '_handle.[owner_symbol] _handle.onexit() _closesGot _closesNeeded [kChannelHandle]?'],
-  Transform: [
-    'streams',
-    `_read() _write() _destroy() [kCallback] _readableState.buffer _readableState.length _readableState.highWaterMark
-    _readableState.errored _writableState.length _writableState.ended _writableState.finished _writableState.[kBufferedValue]?`,
+  Readable: ['readable streams', '_read() _readableState.buffer _readableState.length _readableState.highWaterMark _readableState.errored'],
+  Writable: [
+    'writable streams',
+    '_write() _writableState.length _writableState.ended _writableState.finished _writableState.[kBufferedValue]?',
   ],
+  Transform: ['transform streams', '[kCallback]'],
   ReadableStream: [
     'web streams',
     '[kState].state [kState].reader [kState].disturbed [kState].controller.[kState].queue [kState].controller.[kState].highWaterMark',
@@ -52,7 +51,7 @@ export const tracerParts = {
     'sockets',
     '_writeGeneric() _destroy() _handle _parent _host _pendingData [kHandle] [kBufferCb] _peername? _httpMessage? _type?',
   ],
-  'TCP handle': ['the bytes of sockets', `${streamMethods} connect() close() reset() open() getAsyncId()`],
+  'TCP handle': ['the bytes of sockets', `${streamMethods} connect() close() reset() open() getAsyncId()` as string],
   Server: ['servers', '_handle _connectionKey? _pipeName?'],
   'UDP handle': ['UDP sockets', 'bind() bind6() send() send6() recvStart()'],
   'dgram.Socket': ['queued datagrams', '[state symbol].bindState'],
@@ -63,25 +62,25 @@ export const tracerParts = {
   'HTTP/2 session handle': ['HTTP2 sessions', 'consume()'],
   'HTTP/2 stream handle': ['HTTP2 streams', 'destroy() trailers()'],
   Http2Stream: ['HTTP2 messages', '[kHandle] session.[socket] [sent-trailers]?'],
-} as const satisfies Record<string, readonly [Part, string]>;
+} as const;
 
 /** The results of `internalBinding` that the scheduler uses. Each is checked when it is first asked for. */
 export const schedulerBindings = {
   async_wrap: 'async_hook_fields async_id_fields constants.kStackLength constants.kTriggerAsyncId setCallbackTrampoline()',
-  cares_wrap: `getaddrinfo() getnameinfo() ${inPrototype('ChannelWrap', 'queryA() queryAaaa() getServers()')}`,
+  cares_wrap: `getaddrinfo() getnameinfo() ${inPrototype('ChannelWrap', 'queryA() queryAaaa() getServers()')}` as string,
   crypto: 'RandomBytesJob() randomFillSync?()',
   errors: 'setPrepareStackTraceCallback()',
   fs: `open() openFileHandle() close() read() access() stat() lstat() fstat() readlink() realpath() readFileUtf8() writeFileUtf8()
     writeBuffer() writeBuffers() writeString() ftruncate() copyFile() fsync() fdatasync() chmod() chown() utimes() fchmod() fchown()
     futimes() lchown() lutimes() mkdir() mkdtemp() symlink() link() rename() cpSyncOverrideFile?()
-    cpSyncCopyDir?() kUsePromises FileHandle.prototype.close() StatWatcher.prototype.start() ${removals} ${fileJobs}`,
+    cpSyncCopyDir?() kUsePromises FileHandle.prototype.close() StatWatcher.prototype.start() ${removals} ${fileJobs}` as string,
   fs_dir: 'DirHandle.prototype.read()',
   fs_event_wrap: 'FSEvent.prototype.start()',
-  http2: inPrototype('Http2Session', 'consume() request()'),
+  http2: inPrototype('Http2Session', 'consume() request()') as string,
   http_parser: `HTTPParser.kOnMessageBegin ${inPrototype('HTTPParser', 'initialize() consume()')}
-    ${inPrototype('ConnectionsList', 'active() expired()')}`,
-  js_stream: inPrototype('JSStream', 'readBuffer() emitEOF() finishWrite() finishShutdown()'),
-  pipe_wrap: `constants.SOCKET PipeConnectWrap() ${inPrototype('Pipe', 'bind() listen() connect() open() setBlocking()')}`,
+    ${inPrototype('ConnectionsList', 'active() expired()')}` as string,
+  js_stream: inPrototype('JSStream', 'readBuffer() emitEOF() finishWrite() finishShutdown()') as string,
+  pipe_wrap: `constants.SOCKET PipeConnectWrap() ${inPrototype('Pipe', 'bind() listen() connect() open() setBlocking()')}` as string,
   process_wrap: 'Process.prototype.spawn()',
   spawn_sync: 'spawn()',
   sqlite: 'Database.prototype.open()|DatabaseSync.prototype.open() backup()',
@@ -89,10 +88,10 @@ export const schedulerBindings = {
   symbols: 'handle_onclose owner_symbol',
   tcp_wrap: `constants.SOCKET ${inPrototype('TCP', streamMethods)}
     ${inPrototype('TCP', 'bind() bind6() listen() connect() connect6() open() reset() close() getsockname() getpeername()')}
-    ${inPrototype('TCP', 'readStart() readStop() useUserBuffer() setKeepAlive()')}`,
+    ${inPrototype('TCP', 'readStart() readStop() useUserBuffer() setKeepAlive()')}` as string,
   timers: 'immediateInfo timeoutInfo getLibuvNow() scheduleTimer() toggleTimerRef() toggleImmediateRef() setupTimers()',
   tls_wrap: 'wrap()',
-  udp_wrap: inPrototype('UDP', 'bind() bind6() connect() connect6() send() send6() recvStart() recvStop() getsockname() close()'),
+  udp_wrap: inPrototype('UDP', 'bind() bind6() connect() connect6() send() send6() recvStart() recvStop() getsockname() close()') as string,
   uv: 'UV_EOF UV_ECONNREFUSED UV_EAI_NONAME',
 } as const;
 
@@ -119,6 +118,6 @@ export const schedulerObjects = {
   process: '_linkedBinding() _kill() _fatalException() moduleLoadList',
   Module: '_cache prototype._compile()',
   Socket: 'prototype._writeGeneric()',
-  Timeout: timeoutFields,
+  Timeout: timeoutFields as string,
   Worker: '[kHandle].stopThread() [kHandle].messagePort',
 } as const;

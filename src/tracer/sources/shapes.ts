@@ -10,6 +10,7 @@ import type { Feature, Listening, Tracer } from './feature.ts';
 type Owner = keyof typeof tracerParts;
 
 const name = 'the private parts of Node';
+const streamTypes = ['Readable', 'Writable', 'Transform'] as const;
 const checked: Partial<Record<Owner, true>> = createObject(null);
 
 export const shapes: Feature = {
@@ -41,7 +42,6 @@ function checkAtStart({ flushTimer }: Tracer): void {
   checkOnce('EventEmitter', process);
   checkOnce('EventTarget', new EventTarget());
   checkOnce('MessagePort', MessagePort);
-  checkOnce('Transform', new (process.getBuiltinModule('node:stream').Transform)());
   // The permission model forbids the bindings.
   for (const binding of ['fs', 'process_wrap', 'spawn_sync'] as const) {
     const owner = `binding ${binding}` as const;
@@ -55,7 +55,12 @@ function checkAtFirstUse({ resources }: Tracer): Listening {
   resources.onInit(name, ['HTTP2SESSION'], (_asyncId, _type, handle) => checkOnce('HTTP/2 session handle', handle));
   resources.onInit(name, ['Test'], (_asyncId, _type, test) => 'postRun' in test && checkOnce('Test of node:test', test));
   subscribe(name, 'udp.socket', ({ socket }) => checkOnce('dgram.Socket', socket));
+  const streams = process.getBuiltinModule('node:stream');
   return {
+    calling(_resource, subject, method) {
+      if (method === 'write') return;
+      for (const type of streamTypes) if (!checked[type] && subject instanceof streams[type]) checkOnce(type, subject);
+    },
     broadcastChannelCreated: (channel) => checkOnce('BroadcastChannel', channel),
     workerCreated: (worker) => checkOnce('Worker', worker),
     childSpawned: (child) => checkOnce('ChildProcess', child),
