@@ -6,6 +6,7 @@
 //     name()    a function                          a|b       one of the two, depending on the version of Node.js
 //     name?     may be missing, because only some versions or some states of the object have it
 //
+// Not checked: the binding `natives`, whose source of Node.js decides only about one blank line of a fatal error.
 // The check of a shape can't see that a function takes other arguments. Only the tests of behavior on each version find that.
 
 const streamMethods = 'writeBuffer() writev() writeUtf8String() writeLatin1String() writeAsciiString() writeUcs2String() shutdown()';

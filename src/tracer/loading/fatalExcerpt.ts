@@ -10,6 +10,7 @@ import { Script } from 'node:vm';
 import { isMainThread } from 'node:worker_threads';
 import { attempt } from '../../model/attempt.ts';
 import { lineAt } from '../../model/source/lines.ts';
+import { bindingWithoutWarning } from '../base/bindingWithoutWarning.ts';
 import { util } from '../base/nodeUtil.ts';
 import { observe } from '../base/patch.ts';
 import type { LoadedFile, LoadedSources, Position } from './loadedSources.ts';
@@ -20,7 +21,6 @@ import { withoutWarnings } from './withoutWarnings.ts';
 const { inspect, types } = util;
 
 const maxSourceBytes = 64 * 1024 * 1024;
-const isNode22 = process.versions.node.startsWith('22.');
 
 /** Errors that were passed to the program's `unhandledRejection` listeners. If one arrives as an exception, a listener has thrown it. */
 export type ReportedRejections = WeakSet<object>;
@@ -122,7 +122,13 @@ function findShownSource({ name, line }: StackLocation, files: LoadedSources): S
   const originalText = readRegularFile(name.startsWith('file:') ? fileURLToPath(name) : name, maxSourceBytes);
   // An empty or missing line: the position was probably not mapped, and refers to the compiled text.
   if (lineAt(originalText, line) === '') return undefined;
-  return { originalText, executed: originalText, suffix: isNode22 ? '\n' : '' };
+  return { originalText, executed: originalText, suffix: hasBlankLineAfterCaret() ? '\n' : '' };
+}
+
+/** Older releases of Node.js 22 print one below an excerpt from a source map. Only their own source says which do. */
+function hasBlankLineAfterCaret(): boolean {
+  const source = attempt(() => Reflect.get(bindingWithoutWarning('natives'), 'internal/source_map/prepare_stack_trace'));
+  return String(source).includes('^\\n\\n');
 }
 
 function readUneditedSource({ name }: StackLocation, files: LoadedSources): ShownSource | undefined {

@@ -14,6 +14,7 @@ const methodNames = [
   'getFileName',
   'getScriptNameOrSourceURL',
   'getFunctionName',
+  'getMethodName',
   'getTypeName',
   'getLineNumber',
   'getColumnNumber',
@@ -154,8 +155,8 @@ export class StackCorrector {
   #keep(frames: readonly object[], isHidden: readonly boolean[]): readonly object[] {
     return frames.filter((site, index) => {
       if (isHidden[index]) return false;
-      this.#correctCallSite(site, isHidden[index + 1] === true);
       const outer = frames[index + 1] as NodeJS.CallSite | undefined;
+      this.#correctCallSite(site, isHidden[index + 1] ? outer : undefined);
       if (isBodyName(this.#call('getFunctionName', site)))
         nameBody(site as NodeJS.CallSite, outer && this.#scriptOf(outer) === this.#scriptOf(site) ? outer : undefined);
       return true;
@@ -193,12 +194,13 @@ export class StackCorrector {
     return `${this.#call('getFileName', site)}:${this.#call('getLineNumber', site)}:${this.#call('getColumnNumber', site)}`;
   }
 
-  #correctCallSite(site: object, isCalledByTracer: boolean): void {
+  /** `wrapper`: the hidden frame that called it, if there is one. */
+  #correctCallSite(site: object, wrapper: object | undefined): void {
     const file = this.#scriptOf(site);
     const name = typeof file === 'string' ? file : '';
     const loaded = this.#files.get(name);
     if (loaded !== undefined) this.#correctPosition(site, loaded);
-    else if (isCalledByTracer && name.startsWith('node:')) this.#correctMethod(site);
+    else if (wrapper !== undefined && name.startsWith('node:')) this.#correctMethod(site, wrapper);
     const origin = this.#call('getEvalOrigin', site);
     if (typeof origin === 'string') this.#correctOrigin(site, origin);
   }
@@ -222,9 +224,18 @@ export class StackCorrector {
     this.#correctText(site, `:${line}:${column}`, `:${original.line}:${original.column}`);
   }
 
-  /** V8 gets a method's name from the receiver's properties. It can't find Node's `_fatalException` and `setuid`, which the tracer has replaced. */
-  #correctMethod(site: object): void {
-    if (this.#call('getTypeName', site) !== 'process') return;
+  /** V8 gets a method's name from the receiver's properties. It finds the wrapper there, and not the function that the tracer has replaced. */
+  #correctMethod(site: object, wrapper: object): void {
+    const type = this.#call('getTypeName', site);
+    if (type === 'process') return this.#correctProcessMethod(site);
+    if (this.#call('getFunctionName', site) !== null || this.#call('getMethodName', site) !== null) return;
+    const method = this.#call('getMethodName', wrapper);
+    if (method === null || this.#scriptOf(wrapper) !== this.tracerFile) return;
+    define(site, 'getMethodName', () => method);
+    this.#correctText(site, `${type}.<anonymous>`, `${type}.${method}`);
+  }
+
+  #correctProcessMethod(site: object): void {
     const name = this.#call('getFunctionName', site);
     if (name !== null && name !== 'workerOnGlobalUncaughtException') return;
     const method = String(this.#call('getFileName', site)).endsWith('/does_own_process_state') ? 'setuid' : '_fatalException';

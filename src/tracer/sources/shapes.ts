@@ -56,11 +56,12 @@ function checkAtFirstUse({ resources }: Tracer): Listening {
   resources.onInit(name, ['Test'], (_asyncId, _type, test) => 'postRun' in test && checkOnce('Test of node:test', test));
   subscribe(name, 'udp.socket', ({ socket }) => checkOnce('dgram.Socket', socket));
   const streams = process.getBuiltinModule('node:stream');
+  const checkStream = (stream: object): void => {
+    for (const type of streamTypes) if (!checked[type] && stream instanceof streams[type]) checkOnce(type, stream);
+  };
   return {
-    calling(_resource, subject, method) {
-      if (method === 'write') return;
-      for (const type of streamTypes) if (!checked[type] && subject instanceof streams[type]) checkOnce(type, subject);
-    },
+    // Writes are too frequent, and each stream is ended or destroyed.
+    calling: (_resource, subject, method) => method !== 'write' && checkStream(subject),
     broadcastChannelCreated: (channel) => checkOnce('BroadcastChannel', channel),
     workerCreated: (worker) => checkOnce('Worker', worker),
     childSpawned: (child) => checkOnce('ChildProcess', child),
