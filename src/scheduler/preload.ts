@@ -1,6 +1,6 @@
 // The scheduler's preload: guards a thread, and takes over its event loop when user code starts, unless the run is unscheduled.
 
-import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
@@ -10,7 +10,6 @@ import {
   schedulerVariable,
   slotVariable,
   startedByUserVariable,
-  unsupportedFileName,
 } from '../model/schedule/contract.ts';
 import { type Membership, membershipVariable, type TracerLink, tracerLinkGlobal } from '../model/schedule/lockstep.ts';
 import { isInPackage } from '../model/userCode.ts';
@@ -20,12 +19,13 @@ import { shareCompiledCode } from './compileCache.ts';
 import { startDuplicating } from './duplicates/startDuplicating.ts';
 import { guardThread } from './guard/guardThread.ts';
 import { ProgramGuard } from './guard/programs.ts';
-import { type Internals, loadInternals } from './internals.ts';
+import { loadInternals } from './internals.ts';
 import { keepRunner, logUses } from './keepRunner.ts';
 import { enter, findMembership } from './lockstep/enter.ts';
 import { addEvaluatedFile } from './lockstep/loadedCode.ts';
 import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
+import { orExit, reportFailuresIn } from './ownFailures.ts';
 import { isEntryToUserCode, isInRunnerPackage, Project } from './project.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
@@ -43,16 +43,17 @@ interface UserCode {
 
 const folder = process.env[schedulerVariable];
 const membership = isInternalThread ? undefined : findMembership();
-if (membership !== undefined) joinCluster(membership);
+if (membership !== undefined) orExit(() => joinCluster(membership));
 // A process can outlive its run.
-else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) joinRun(folder);
+else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) orExit(() => joinRun(folder));
 
 function joinRun(folder: string): void {
+  reportFailuresIn(folder);
   const contract = JSON.parse(readFileSync(join(folder, contractFileName), 'utf8')) as SchedulerContract;
   const user: UserCode = { isStarted: false, isStartedByUser: process.env[startedByUserVariable] !== undefined };
   const isProgram = (): boolean => user.isStarted || user.isStartedByUser;
   if (contract.compileCache !== undefined) shareCompiledCode(contract.compileCache);
-  const internals = onlyStartsTests() ? undefined : loadInternalsOrExit(folder);
+  const internals = onlyStartsTests() ? undefined : loadInternals();
   if (contract.guard !== undefined) guardThread(folder, contract.guard, isProgram);
   if (internals === undefined) return;
 
@@ -66,6 +67,7 @@ function joinRun(folder: string): void {
 
 /** A tracer loads this file first, and starts it when its own hooks are in place. */
 function joinCluster(own: Membership): void {
+  reportFailuresIn(dirname(own.socket));
   const internals = loadInternals();
   const project = new Project(own.root);
   const isInTool = isTool(project, true);
@@ -85,13 +87,13 @@ function joinCluster(own: Membership): void {
       if (isInTool) addEvaluatedFile(resolve(own.root, path));
       if (isStarted || !isEntryToUserCode(path)) return;
       isStarted = true;
-      startLockstep(thread, member, link);
+      orExit(() => startLockstep(thread, member, link));
     });
     if (isStarted) startLockstep(thread, member, link);
   };
   const link = Reflect.get(globalThis, tracerLinkGlobal) as TracerLink | undefined;
   if (link === undefined) start({});
-  else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => start(link) });
+  else Object.assign(link, { elapsedMs: () => member.clock.read(), start: () => orExit(() => start(link)) });
 }
 
 function prepareThread(watched: WatchedThread, user: UserCode): void {
@@ -116,7 +118,7 @@ function prepareThread(watched: WatchedThread, user: UserCode): void {
   const onScript = (path: string): void => {
     if (hasUserCode || !isEntryToUserCode(path)) return;
     hasUserCode = true;
-    if (!user.isStarted) start(path);
+    if (!user.isStarted) orExit(() => start(path));
     if (!isScheduled || !contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
   if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
@@ -135,18 +137,6 @@ function schedule(thread: Thread, entry: string, isInTool: boolean): void {
 /** `node --test` runs each file in a child process by default. It then has no inspector, which the scheduler needs. */
 function onlyStartsTests(): boolean {
   return process.execArgv.includes('--test') && !/test-isolation[= ]none/.test(`${process.execArgv.join(' ')} ${process.env.NODE_OPTIONS}`);
-}
-
-function loadInternalsOrExit(folder: string): Internals {
-  try {
-    return loadInternals();
-  } catch (error) {
-    writeFileSync(
-      join(folder, unsupportedFileName),
-      `Node.js ${process.versions.node} can't be scheduled: ${error instanceof Error ? error.message : error}`,
-    );
-    process.exit(1);
-  }
 }
 
 /** A tool, such as npm or a test runner, is not scheduled until it loads user code. Many of its processes never do. */

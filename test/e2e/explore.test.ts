@@ -167,7 +167,7 @@ it.each([
   [
     [`--allow=${basename(process.execPath)}`, '--', process.execPath, '--permission', '--allow-fs-read=*', '--allow-fs-write=*', 'app.mjs'],
     125,
-    "can't be scheduled: ",
+    'The scheduler failed, not your program',
   ],
   [['--runs', '0', 'app.mjs'], 2, '--runs: expected a number greater than 0, found "0"'],
 ])('explore %j does not start', async (args, code, message) => {

@@ -18,6 +18,7 @@ import { isBelow } from './allowList.ts';
 import type { Attempt } from './consent.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
+import { rejectSchedulerFailure } from './runLogs.ts';
 import { readLimits, SeenLimits } from './seenLimits.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
 import { type SimulatedEnd, SimulatedTrace } from './simulatedTrace.ts';
@@ -119,9 +120,10 @@ export class SimulatedCluster {
       });
       const poll = debugged && setInterval(() => debugged.onOutput(machine.readConsole()), debugPollMs);
       try {
-        const result = await simulate(machine).finally(() => {
+        const result = await simulate(machine).finally(async () => {
           clearInterval(poll);
-          return machine.dispose();
+          await machine.dispose();
+          rejectSchedulerFailure(folder);
         });
         trace?.pack(result, machine.endsMs);
         return result;

@@ -2,7 +2,14 @@
 
 import { Socket } from 'node:net';
 import { join, resolve } from 'node:path';
-import { addressOf, type Endpoint, type Peer, type SentCommand, type ServerLogLine, serversFileName } from '../../model/schedule/servers.ts';
+import {
+  addressOf,
+  type Endpoint,
+  type Peer,
+  type SentCommand,
+  type ServerLogLine,
+  serversFileName,
+} from '../../model/schedule/servers.ts';
 import { observe, observeInstance } from '../../tracer/base/patch.ts';
 import { visitWrittenBytes } from '../../tracer/features/services/writtenBytes.ts';
 import { observeReads } from '../../tracer/sources/socketReads.ts';
@@ -83,7 +90,8 @@ function watchDatagrams(internals: Internals, onSend: (peer: Peer) => void): voi
     observe<Handle>(part, prototypeOf(internals, 'udp_wrap', 'UDP'), method, {
       before(handle, [, , , givenPort, givenHost]) {
         // A connected socket passes no address.
-        const { host, port } = typeof givenHost === 'string' ? { host: givenHost, port: Number(givenPort) } : endpointOf(handle, 'getpeername');
+        const { host, port } =
+          typeof givenHost === 'string' ? { host: givenHost, port: Number(givenPort) } : endpointOf(handle, 'getpeername');
         onSend({ host, port, address: addressOf(host, port), isOnThisMachine: true, isDatagram: true });
       },
     });
@@ -130,6 +138,6 @@ function endpointOf(handle: Handle, method: 'getsockname' | 'getpeername'): Endp
   return { host: result.address.replace('::ffff:', ''), port: result.port };
 }
 
-function prototypeOf({ binding }: Internals, name: string, type: string): object {
+function prototypeOf({ binding }: Internals, name: Parameters<Internals['binding']>[0], type: string): object {
   return (binding(name)[type] as Methods).prototype as object;
 }
