@@ -4,10 +4,22 @@ import type { Trace } from '../model/trace/trace.ts';
 import { oncePerTrace } from './oncePerTrace.ts';
 
 const cutSearches = oncePerTrace(() => new Set<string>());
+const withLimitReached = new WeakSet<Trace>();
 
 /** `subjects`: what there were too many of, in the plural, such as `failed calls`. */
 export function noteCutSearch(trace: Trace, subjects: string): void {
-  noteUnchecked(trace, `There were too many ${subjects} to check all, so a finding may be missing, or lack a line.`);
+  noteLimit(trace, `There were too many ${subjects} to check all, so a finding may be missing, or lack a line.`);
+}
+
+/** For a limit with a sentence of its own. */
+export function noteLimit(trace: Trace, sentence: string): void {
+  withLimitReached.add(trace);
+  noteUnchecked(trace, sentence);
+}
+
+/** Valid only after the findings were collected. */
+export function hasReachedLimit(trace: Trace): boolean {
+  return withLimitReached.has(trace);
 }
 
 /** For a search that a rule has left out for another reason. */

@@ -12,7 +12,9 @@ export const exitCodes = {
   commandFailed: 1,
   notFound: 1,
   wrongUsage: 2,
+  nothingChecked: 2,
   invalidTrace: 3,
+  incomplete: 4,
   cannotStart: 125,
   canceled: 130,
 } as const;

@@ -102,6 +102,9 @@ a wait pauses for a heap snapshot, which shows what can still end the wait.
   --markdown   Print at most 2,000 tokens of Markdown, for CI or a coding agent
   --variables  With --sarif and --markdown: include the inputs of calls, if
                "run --variables" has recorded them
+  --fail-on warning|error|never
+               The lowest severity that fails the check. Default: error.
+               With never, the exit code is 0 for any trace that opens
   --ignore A,B Do not report the findings of these rules
   --invariants FILE
                Also check the functions that FILE exports, on each consistent
@@ -116,7 +119,9 @@ a wait pauses for a heap snapshot, which shows what can still end the wait.
 
 A very long run is searched in parts. A finding then counts the occurrences in
 one part, and the critical path covers the last part.
-Exits with code 1 if there is a finding of severity "error", otherwise with 0.
+Exits with code 1 if a finding has at least the severity of --fail-on. Otherwise
+it exits with 2 if nothing was recorded or no test ran, with 4 if the check is
+incomplete because detail was dropped or lost, and else with 0.
 `;
 
 export const explainHelp: string = `Usage: trace-concurrency explain [RULE]

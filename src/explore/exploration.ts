@@ -11,7 +11,7 @@ import { dependsOnRandom, explainFailure, unknownOrder } from './explainFailure.
 import { aimTicks, withNewSecond } from './newSecond.ts';
 import { outcomeOfRun } from './outcomeOfRun.ts';
 import { Outcomes } from './outcomes.ts';
-import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner, saysNoTestHasRun } from './run.ts';
+import { byOutcome, classifyRun, findUsualErrors, haveSameOutcome, orderOf, type Run, type Runner } from './run.ts';
 import { type Delay, delaysOf, planOf, Shrinker, singleDelaysFor } from './shrink.ts';
 import { aimDelays, planFor } from './strategies.ts';
 
@@ -100,7 +100,6 @@ export class Exploration {
   get doubts(): readonly TranslatableText[] {
     if (!this.hasPassed || this.failure !== undefined || this.unconfirmed.length > 0) return [];
     if (this.#hasFailed) return [canceledAfterFailure];
-    if (saysNoTestHasRun(this.baseline!)) return [translatableText('The test runner says that no test has run. Check its filter.')];
     if (this.orders > 1) return [];
     return [
       this.runs === 1

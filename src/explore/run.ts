@@ -49,11 +49,6 @@ export function hasReportOfTests(output: string): boolean {
   return linesOf(output).some((line) => summaryLine.test(line));
 }
 
-export function saysNoTestHasRun({ output }: Run): boolean {
-  const summaries = linesOf(output).filter((line) => summaryLine.test(line));
-  return summaries.length > 0 && !summaries.some((line) => /[1-9]\d* pass|pass [1-9]/.test(line));
-}
-
 /** The errors that a run prints although it passes, without their details. */
 export function findUsualErrors(output: string): readonly string[] {
   const lines = linesOf(output).filter((line) => errorLine.test(line) || failedTestLine.test(line));

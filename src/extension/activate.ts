@@ -5,6 +5,7 @@ import { cleanText } from '../model/texts/cleanText.ts';
 import { editorWording } from '../text/editorWording.ts';
 import { setLocale } from '../text/translate.ts';
 import { registerAgentTools } from './agents/registerAgentTools.ts';
+import { enableChordKeys } from './chordKeys.ts';
 import { commandHandlers } from './commands.ts';
 import { CurrentRun } from './currentRun.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
@@ -50,6 +51,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const { texts, language } = displayLanguage();
   setLocale(texts, language, editorWording);
   includeFolder(sampleFolder(context));
+  void enableChordKeys();
   let channel: vscode.LogOutputChannel | undefined;
   const log = (): vscode.LogOutputChannel => {
     if (channel === undefined) {

@@ -290,6 +290,8 @@ export interface Overview {
   readonly stopped: boolean;
   /** The number of threads of the starts that a watcher has replaced. Absent if there are none. */
   readonly replacedThreads?: number;
+  /** Set if the run is incomplete or has nothing to check: the sentence that takes the place of "No findings". */
+  readonly whyUnchecked?: string;
   /** Descriptions of missing data, one sentence each. */
   readonly gaps: readonly string[];
   /** How many of the gaps only say that an option has matched nothing. */

@@ -13,6 +13,8 @@ export function duplicationHeadline({ routes }: DuplicationReport, raceCount: nu
   const uncheckedCount = routes.filter(({ reasonCode }) => reasonCode !== undefined && uncheckedReasons[reasonCode].isDoubt).length;
   const counts = [countOf('race'), countOf('same'), uncheckedCount].map(formatCount);
   const summary = t('Routes that may write: {0} with a race, {1} the same, {2} not checked.', ...counts);
+  if (raceCount > 0 && countOf('race') === 0)
+    return { text: `${t('Found a race in code that belongs to no known route.')} ${summary}`, emphasis: 'bad' };
   if (raceCount > 0) return { text: `${t('Found a race.')} ${summary}`, emphasis: 'bad' };
   if (countOf('same') === 0) return { text: `${t('No route was checked.')} ${summary}`, emphasis: 'bad' };
   if (uncheckedCount > 0) return { text: `${t('No race in the checked routes.')} ${summary}`, emphasis: 'heading' };

@@ -12,6 +12,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatQuantity } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
 import { endingOf } from './ending.ts';
+import { describeExtent, extentOf } from './extent.ts';
 import { describeLostSamples } from './lostSamples.ts';
 
 type Run = Pick<RunTotals, 'header' | 'lanes' | 'threads'>;
@@ -88,7 +89,7 @@ export function isWhole(trace: Trace): boolean {
   return (
     endingOf(ended) === 'succeeded' &&
     excerpt === null &&
-    !trace.header.isUninstrumented &&
+    extentOf(trace) === 'checked' &&
     traceHas(trace, 'all records') &&
     gaps.length + describeCutSearches(trace).length === 0
   );
@@ -96,12 +97,13 @@ export function isWhole(trace: Trace): boolean {
 
 export function describeNoFindings(trace: Trace): string {
   const { header, tasks } = trace;
-  if (header.imported !== undefined) return t('Not checked for problems, because the trace is imported');
+  const extent = extentOf(trace);
+  if (extent !== 'checked') return describeExtent(extent);
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);
   const hasGaps = !traceHas(trace, 'no gaps') || header.gaps.length > 0 || hasUnseenSockets(trace);
-  if (hasGaps || header.isUninstrumented || describeCutSearches(trace).length > 0) return t('No problems found in what was recorded');
+  if (hasGaps || describeCutSearches(trace).length > 0) return t('No problems found in what was recorded');
   if (header.ended === null) return t('No problems found so far');
   return t('No problems found in {0}', translateCount(tasks.count, 'task', 'tasks'));
 }

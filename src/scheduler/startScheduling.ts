@@ -73,6 +73,8 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const parts = createParts(thread, log, sites, recorded, () => loop.notify());
   const { time, wallClock, operations, steps, timers } = parts;
   log.write(['start', wallClock.epochMs]);
+  // `node --test` starts each file as a program, with this variable.
+  if (isInTool || process.env.NODE_TEST_CONTEXT !== undefined) log.write(['inTool']);
   clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
   const logLimit = openLimitLog(internals, thread.folder);
   clocks.readDate = createDateReader({ ...parts, sites, log, logLimit });

@@ -102,7 +102,7 @@ function startRecording(launch: Launch, contract: LaunchContract, link: TracerLi
   recorder.start(JSON.stringify(describeThread(launch, recorder)));
   const describe = contract.recordsOutput ? describeError : nameError;
   reportFailures((part, error) => {
-    recorder.note(`Tracing of ${part} failed in this thread: ${describe(error)}`);
+    recorder.noteLoss(`Tracing of ${part} failed in this thread: ${describe(error)}`);
     if (part !== startPart) return;
     // Nothing else would write the note, and later errors only follow from this one.
     recorder.flush();

@@ -4,6 +4,7 @@ import { EvidenceMap } from '../analysis/findings/evidenceMap.ts';
 import { threadOfEvidence } from '../analysis/findings/evidenceTime.ts';
 import type { Evidence, Finding } from '../analysis/findings/finding.ts';
 import type { Pausable } from '../analysis/pausable.ts';
+import { isFailure } from '../analysis/rules/allRules.ts';
 import { applyRules } from '../analysis/rules/collectFindings.ts';
 import { earlierStartsOf } from '../layout/threads/earlierStarts.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -49,9 +50,9 @@ function splitByStart(trace: Trace, findings: readonly Finding[]): Readonly<Reco
   return { latest: latest.map((finding) => ({ ...finding, evidence: finding.evidence.filter(isLatest) })), earlier };
 }
 
-/** A warning that the program has declared as intended needs no action, so views show it last, as information. */
+/** A warning or a race that the program has declared as intended needs no action, so views show it last, as information. */
 function withoutIntendedWarnings(findings: readonly Finding[]): readonly Finding[] {
-  const isIntended = (finding: Finding): boolean => finding.isIntended === true && finding.severity !== 'error';
+  const isIntended = (finding: Finding): boolean => finding.isIntended === true && !isFailure(finding);
   const intended = findings.filter(isIntended).map((finding): Finding => ({ ...finding, severity: 'information' }));
   return [...findings.filter((finding) => !isIntended(finding)), ...intended];
 }

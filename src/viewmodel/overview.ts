@@ -13,6 +13,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import type { LaneKind } from '../model/vocabulary.ts';
 import type { Overview, RowList } from '../protocol/timelineSource.ts';
 import { endingOf } from '../report/ending.ts';
+import { describeExtent, extentOf } from '../report/extent.ts';
 import { describeEnd } from '../report/outcome.ts';
 import { titleOfRun } from '../text/runTitle.ts';
 import { titleOfTests } from '../text/testTitle.ts';
@@ -33,6 +34,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
   const lanesOf = (kind: LaneKind): number => laneOrder.filter((lane) => lanes[lane].kind === kind).length;
   const ending = verdictOf(trace) === null ? endingOf(header.ended) : 'failed';
   const opening = openingOf(trace);
+  const extent = extentOf(trace, damage !== null);
   const fields = {
     values: header.valueFields ?? [],
     states: header.stateFields ?? [],
@@ -84,6 +86,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     failed: ending === 'failed',
     stopped: ending === 'stopped' || ending === 'detached',
     ...(replacedThreads > 0 && { replacedThreads }),
+    ...(extent !== 'checked' && { whyUnchecked: describeExtent(extent) }),
     gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps.map(reword)],
     ...(header.unmatchedOptions !== undefined && { unmatchedOptions: header.unmatchedOptions }),
   };

@@ -1,9 +1,12 @@
 // Relates the tests of a trace to what else happened on their threads.
 
 import { activityCode, spanCode } from '../../model/codes.ts';
+import { testRunners } from '../../model/testRunners.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { programThreadOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { traceHas } from '../coverage.ts';
+import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 /** By start. O(spans + tests log tests). */
@@ -21,6 +24,18 @@ export const testsByRun: (trace: Trace) => ReadonlyMap<ThreadIndex, readonly Spa
 /** Whether the run of a thread has tests. */
 export function hasTests(trace: Trace, thread: ThreadIndex): boolean {
   return testsByRun(trace).has(programThreadOf(trace, thread));
+}
+
+/** Whether a test runner has ended well without running a test. False if the trace could lack one. */
+export function hasRunNoTest(trace: Trace): boolean {
+  const { ended, excerpt, hasUnseenProcesses } = trace.header;
+  const isWhole = ended?.code === 0 && excerpt === null && !hasUnseenProcesses && traceHas(trace, 'no gaps');
+  if (!isWhole || observationsOf(trace, 'detailLost').length > 0) return false;
+
+  // `node --test` and tap also take a plain script for a test, so the start of their commands says nothing.
+  const hasRunner = observationsOf(trace, 'runnerStarted').some(({ name }) => testRunners.some((runner) => runner.name === name));
+  const expectsTests = hasRunner || observationsOf(trace, 'testDefined').length > 0;
+  return expectsTests && testsOf(trace).every((test) => trace.spans.outcome[test] === activityCode.skipped);
 }
 
 /** Whether a test in the run of a thread has failed. O(tests). */

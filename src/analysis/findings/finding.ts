@@ -8,6 +8,13 @@ import type { Trace } from '../../model/trace/trace.ts';
 
 export type Severity = 'error' | 'warning' | 'information';
 
+const severities: readonly Severity[] = ['error', 'warning', 'information'];
+
+/** Negative if the first is more severe. */
+export function compareSeverity(a: Severity, b: Severity): number {
+  return severities.indexOf(a) - severities.indexOf(b);
+}
+
 /** A row of the trace that shows the problem. The index is valid only in this trace. */
 export interface Evidence {
   readonly kind: 'task' | 'wait' | 'event' | 'span';

@@ -8,7 +8,7 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { isDeepSource, isInPackage } from '../../model/userCode.ts';
 import { indexClocks } from '../clocks/clocks.ts';
 import { detailOf, recordedGaps } from '../coverage.ts';
-import { noteUnchecked } from '../cutSearches.ts';
+import { noteLimit, noteUnchecked } from '../cutSearches.ts';
 import { threadName } from '../threadNames.ts';
 import { valueLogOf } from '../values/valueLog.ts';
 import { type Conflict, findConflicts, isAtomic } from './findConflicts.ts';
@@ -36,7 +36,10 @@ const maxNamedDoubts = 3;
 /** The first one for each two sources. */
 export function findDataRaces(trace: Trace): readonly Race[] {
   const races = new Map<string, Race>();
-  const skip = (reason: string): void => noteUnchecked(trace, `Data races were not checked ${reason}.`);
+  const skip = (reason: string): void => {
+    const note = reason === reasons.budget || reason === reasons.size ? noteLimit : noteUnchecked;
+    note(trace, `Data races were not checked ${reason}.`);
+  };
   const doubtful = new Set<string>();
   for (const memory of sharedMemoryOf(trace))
     checkProcess(trace, memory, skip, (conflict) => {

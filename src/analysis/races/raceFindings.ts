@@ -4,7 +4,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { TaskIndex } from '../../model/trace/indexes.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
-import { type Access, type Finding, findingId } from '../findings/finding.ts';
+import { type Access, type Finding, findingId, type Severity } from '../findings/finding.ts';
 import type { Found } from '../findings/rule.ts';
 
 /** A call has relied on `read` for `write`, although `otherWrite` had made it stale. */
@@ -26,20 +26,22 @@ export interface Race extends Pick<Found, 'severity' | 'message' | 'suggestion' 
   readonly isInSteps?: true;
 }
 
-type Counted = Found & { count: number };
+type Counted = Found & { count: number; severity: Severity };
 
 /**
  * The first race at a location describes all of them. Each list is that of one detector. A race that an earlier detector has found at
- * one of its lines is left out, so that more recording leaves a finding as it is.
+ * one of its lines is left out, so that more recording leaves a finding as it is, unless it proves harm.
  */
 export function raceFindings(...lists: readonly Iterable<Race>[]): readonly Found[] {
   const byId = new Map<string, Counted>();
   for (const races of lists) {
     const earlier = [...byId.values()];
     const findingFor = (race: Race): Counted | null => {
-      if (earlier.some((found) => covers(found, race))) return null;
+      const covering = earlier.find((found) => covers(found, race));
       const id = findingId('readAwaitWrite', race.location, race.subject);
-      return entryOf(byId, id, () => describe(id, race));
+      const finding = covering ?? entryOf(byId, id, () => describe(id, race));
+      if (race.severity === 'error' && finding.severity === 'warning') finding.severity = 'error';
+      return covering === undefined ? finding : null;
     };
     const byRace = new Map<Race, Counted | null>();
     for (const race of races) {
@@ -52,7 +54,7 @@ export function raceFindings(...lists: readonly Iterable<Race>[]): readonly Foun
 
 /** Calls that have only overlapped in a database can still have a race in a variable at the same line. */
 function covers({ location, isUnproven }: Found, race: Race): boolean {
-  if (location === null || (isUnproven && race.severity === 'warning')) return false;
+  if (location === null || (isUnproven && race.severity !== 'information')) return false;
   return [race.location, ...(race.inHelpers ?? [])].some((each) => isSameLine(location, each));
 }
 

@@ -1,5 +1,6 @@
 // The list of all rules. A new rule is a folder beside this file, and a line here.
 
+import type { Finding } from '../findings/finding.ts';
 import type { Rule } from '../findings/rule.ts';
 import { answeredTwice } from './answered-twice/rule.ts';
 import { behindBlockingCommand } from './behind-blocking-command/rule.ts';
@@ -83,6 +84,11 @@ export const rules: readonly Rule[] = [
 ];
 
 const rulesByName: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.name, rule]));
+
+/** Whether a finding says why the program has failed or hangs. */
+export function isFailure(finding: Pick<Finding, 'rule' | 'severity'>): boolean {
+  return finding.severity === 'error' && !ruleOf(finding).isAboutResult;
+}
 
 export function ruleOf(finding: { readonly rule: string }): Rule {
   return rulesByName.get(finding.rule)!;

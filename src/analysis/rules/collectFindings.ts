@@ -10,19 +10,17 @@ import { withDeclaredReasons } from '../declared.ts';
 import { hasFailedAsExpected } from '../failures/expectedErrors.ts';
 import { EvidenceMap } from '../findings/evidenceMap.ts';
 import { threadOfEvidence } from '../findings/evidenceTime.ts';
-import type { Evidence, Finding, Severity } from '../findings/finding.ts';
+import { compareSeverity, type Evidence, type Finding } from '../findings/finding.ts';
 import type { Found, Rule } from '../findings/rule.ts';
 import { type Pausable, withoutPauses } from '../pausable.ts';
 import { onlyRacesNote, trialsOf } from '../trials/trials.ts';
-import { rules } from './allRules.ts';
+import { isFailure, rules } from './allRules.ts';
 import { withAdviceOfCause } from './consequences.ts';
 import { withPresumedCall } from './presumedCalls.ts';
 import { withLikelyCauses } from './read-await-write/likelyCauses.ts';
 import { readAwaitWrite } from './read-await-write/rule.ts';
 import { atUserLine, judgeInPackage } from './userLine.ts';
 import { withInputs } from './withInputs.ts';
-
-const severities: readonly Severity[] = ['error', 'warning', 'information'];
 
 const ruleOrder: ReadonlyMap<string, number> = new Map(rules.map(({ name }, index) => [name, index]));
 
@@ -57,7 +55,7 @@ function* runRules(trace: Trace): Pausable<readonly Finding[]> {
         ...atUserLine(trace, withPresumedCall(trace, each)),
         rule: each.rule ?? rule.name,
       };
-      found.push(isExpectedFailure(trace, each) ? { ...finding, severity: 'information', suggestion: null } : finding);
+      found.push(isExpectedFailure(trace, finding) ? { ...finding, severity: 'information', suggestion: null } : finding);
     }
     yield;
   }
@@ -73,10 +71,10 @@ function rulesFor(trace: Trace): readonly Rule[] {
   return [readAwaitWrite];
 }
 
-/** An error says why its threads have failed. A warning, such as a race, is about their code, so no test expects it. */
-function isExpectedFailure(trace: Trace, { severity, evidence }: Found): boolean {
-  const threads = new Set(evidence.map((row) => threadOfEvidence(trace, row)));
-  return severity === 'error' && threads.size > 0 && [...threads].every((thread) => hasFailedAsExpected(trace, thread));
+/** A test can expect that a thread fails. A race is about the code of that thread, so no test expects it. */
+function isExpectedFailure(trace: Trace, finding: Finding): boolean {
+  const threads = new Set(finding.evidence.map((row) => threadOfEvidence(trace, row)));
+  return isFailure(finding) && threads.size > 0 && [...threads].every((thread) => hasFailedAsExpected(trace, thread));
 }
 
 function findInCoveredThreads(trace: Trace, { needs, find }: Rule): readonly Found[] {
@@ -94,7 +92,7 @@ type Ranked = Pick<Finding, 'severity' | 'rule'>;
 
 /** Sorts the most severe first, then in the order of the rules. */
 export function compareRank(a: Ranked, b: Ranked): number {
-  return severities.indexOf(a.severity) - severities.indexOf(b.severity) || ruleOrder.get(a.rule)! - ruleOrder.get(b.rule)!;
+  return compareSeverity(a.severity, b.severity) || ruleOrder.get(a.rule)! - ruleOrder.get(b.rule)!;
 }
 
 /** Removes the findings that comments in the source silence. O(sources + findings). */

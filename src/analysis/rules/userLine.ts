@@ -25,7 +25,8 @@ export function atUserLine(trace: Trace, found: Found): Found {
  */
 export function judgeInPackage(trace: Trace, rule: Rule, found: Found): readonly Found[] {
   const { location, severity, evidence } = found;
-  if (!trace.header.isDeep || location === null || isUsers(trace, location) || severity === 'error' || rule.causes) return [found];
+  const isFailure = severity === 'error' && !rule.isAboutResult;
+  if (!trace.header.isDeep || location === null || isUsers(trace, location) || isFailure || rule.causes) return [found];
   const hasTouchedUser = rule.severity !== 'information' && evidence.some((row) => lineBehind(trace, row) !== null);
   return hasTouchedUser ? [{ ...found, severity: 'information' }] : [];
 }

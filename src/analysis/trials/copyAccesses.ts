@@ -6,13 +6,16 @@
 //     without a request    SELECT  SELECT  INSERT  INSERT  │  SELECT
 //     presumed copy        first   second  first   second  │  repetition
 
+import { spanCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findAncestor } from '../ancestors.ts';
 import { threadOf } from '../attribution/commandFacts.ts';
+import { ownerOf } from '../attribution/owners.ts';
 import type { CalledAccess } from '../databases/races/callers.ts';
 import { unitsOf } from '../databases/races/units.ts';
-import { type RowAccess, rowAccessesOf } from '../databases/rowAccesses.ts';
+import { hasChanged, type RowAccess, rowAccessesOf } from '../databases/rowAccesses.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 interface CopyAccesses {
@@ -75,6 +78,21 @@ function share(accesses: readonly RowAccess[], first: RowAccess[], second: RowAc
 function outermostCall({ callers }: CalledAccess): TaskIndex {
   return callers.at(-1)!.task;
 }
+
+/** The request that has started a task, also through a timer that fires after its response; −1 if there is none. */
+export function startingRequestOf(trace: Trace, task: TaskIndex): SpanIndex {
+  const requestOf = (each: TaskIndex): SpanIndex => {
+    const span = ownerOf(trace, each)?.span ?? -1;
+    return span >= 0 && trace.spans.kind[span] === spanCode.request ? span : -1;
+  };
+  return requestOf(findAncestor(trace, task, (each) => requestOf(each) >= 0));
+}
+
+/** By the request that has started them: the changes of calls that began after its response. */
+export const laterChangesOf: (trace: Trace) => ReadonlyMap<SpanIndex, readonly CalledAccess[]> = oncePerTrace((trace) => {
+  const changes = (accessesByRequest(trace).get(-1) ?? []).filter(hasChanged);
+  return Map.groupBy(changes, (change) => startingRequestOf(trace, outermostCall(change)));
+});
 
 const accessesByRequest = oncePerTrace((trace) => Map.groupBy(unitsOf(trace).accesses, ({ request }) => request));
 

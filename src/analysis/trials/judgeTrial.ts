@@ -12,7 +12,7 @@ import { accessesByCommand, hasChanged, isWrite, type RowAccess } from '../datab
 import { readingOf } from '../databases/statements/readings.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { macrotaskOf } from '../steps/queues.ts';
-import { isCalled } from './copyAccesses.ts';
+import { isCalled, laterChangesOf } from './copyAccesses.ts';
 import { findHarm, type Harm, isFailure, isIdempotent, isRefusedOnlyLater } from './findHarm.ts';
 import { type Copy, copiesOf, rivalOf, type Trial, trialsOf, twinOf } from './trials.ts';
 
@@ -52,6 +52,7 @@ function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined 
   const atOnce = [first, second];
   if (atOnce.some(isFailure) && !isFailure(repetition)) return 'unexplained';
   if (hasUnknownStatement(trace, trial)) return 'unknownStatement';
+  if (hasLaterWork(trace, trial)) return 'lateWork';
   if (atOnce.every(({ changes }) => changes.length === 0)) return isRefusedOnlyLater(trial) ? 'unexplained' : 'noChange';
   if (hasCalledTwice(trial)) return 'calledTwice';
   if (atOnce.some((copy) => mayMissNewRow(trace, copy, rivalOf(trial, copy)))) return 'missedRow';
@@ -60,6 +61,17 @@ function doubtSameness(trace: Trace, trial: Trial): UncheckedReason | undefined 
   if (atOnce.some(({ changes }) => changes.some(({ sentNs }) => sentNs > repetitionNs))) return 'lateWork';
   const hasTriedWorstOrder = trial.steps.has('waited') || atOnce.every((copy) => hasOverlapped(trace, copy, rivalOf(trial, copy)));
   return hasTriedWorstOrder ? undefined : 'noOverlap';
+}
+
+/** Whether a copy has started work that writes after its response, and that the trial has therefore not compared. */
+function hasLaterWork(trace: Trace, trial: Trial): boolean {
+  const compared = new Set(copiesOf(trial).flatMap(({ accesses }) => accesses));
+  const requests = [trial.first, trial.second].flatMap((copy) => copy.requests);
+  return requests.some((request) =>
+    laterChangesOf(trace)
+      .get(request)
+      ?.some((change) => !compared.has(change)),
+  );
 }
 
 function hasCalledTwice({ first, second, repetition }: Trial): boolean {

@@ -6,12 +6,11 @@ import { safeMethods } from '../../model/schedule/trials.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
-import { ownerAt } from '../attribution/owners.ts';
 import { unitsOf } from '../databases/races/units.ts';
 import { hasChanged } from '../databases/rowAccesses.ts';
 import type { Finding } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
-import { isCalled } from './copyAccesses.ts';
+import { isCalled, startingRequestOf } from './copyAccesses.ts';
 import { judgementsOf } from './judgeTrial.ts';
 import { copiesOf, requestOf, routeOf, trialAt, trialsByRequest } from './trials.ts';
 
@@ -70,14 +69,13 @@ export function judgeRoutes(trace: Trace, races: readonly Finding[]): readonly R
   );
 }
 
-/** Those of the trials in which the calls of a finding have run. */
+/** Those of the trials that have started the calls of a finding. */
 function routesOf(trace: Trace, { evidence }: Finding): readonly string[] {
   return evidence.flatMap(({ kind, index }) => {
     if (kind !== 'task') return [];
-    const createdNs = trace.tasks.createdNs.at(index);
-    const owner = ownerAt(trace, index, createdNs)?.span ?? -1;
-    const isOfRequest = owner >= 0 && trace.spans.kind[owner] === spanCode.request;
-    const trial = isOfRequest ? trialsByRequest(trace).get(owner) : trialAt(trace, trace.tasks.thread[index], createdNs);
+    const request = startingRequestOf(trace, index);
+    const trial =
+      request >= 0 ? trialsByRequest(trace).get(request) : trialAt(trace, trace.tasks.thread[index], trace.tasks.createdNs.at(index));
     return trial ? routeOf(trace, trial) : [];
   });
 }

@@ -27,6 +27,7 @@ import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { describeCpuShortage } from '../../report/cpuShortage.ts';
+import { describeExtent, type Extent, extentOf } from '../../report/extent.ts';
 import { describeMemoryGrowth } from '../../report/memoryGrowth.ts';
 import { missingFromAnalysis, uninstrumentedText } from '../../report/missing.ts';
 import { describeOutcome } from '../../report/outcome.ts';
@@ -40,18 +41,22 @@ import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
 import { detailOfStep } from './detailOfStep.ts';
 import { type IdleWait, type ReportedLeft, reportIdleWaits, reportLeft, reportOverlap } from './leftReport.ts';
+import { type FailingSeverity, type Verdict, verdictOf } from './verdict.ts';
 
 /** Fields may be added, but not removed or changed, without a new version. */
 export interface CheckReport extends ComputedReport {
   readonly version: 1;
+  readonly verdict: Verdict;
+  /** How much of the run could be checked. Unlike the verdict, it does not depend on the findings. */
+  readonly extent: Extent;
   /** Set if the trace is from another tool, so that no rule applies. */
   readonly imported?: true;
-  /** Set if none of the user's files was instrumented. The headline then says so. */
+  /** Set if none of the user's files was instrumented. */
   readonly uninstrumented?: true;
   /** Both are set if the run was recorded with `--variables`. The note says whether the trace has any values. */
   readonly hasVariables?: true;
   readonly valuesNote?: string;
-  /** The message of the first finding; without findings, the outcome. */
+  /** Why the check is incomplete or has checked nothing; otherwise the message of the first finding, or else the outcome. */
   readonly headline: string;
   /** One sentence: how the run ended, how long it took, and where most of the time went. */
   readonly outcome: string;
@@ -145,10 +150,19 @@ export function extentOfPath({ criticalPath: steps, isPathCut }: CheckReport): s
 
 const maxEvidence = 100;
 
-/** For a report without findings. A trace with missing parts does not prove that there are no problems. */
+/** Whether the check has neither passed nor failed. Its headline then says why, and starts each report. */
+export function isUndecided({ verdict }: Pick<CheckReport, 'verdict'>): boolean {
+  return verdict === 'incomplete' || verdict === 'nothing checked';
+}
+
+/** The sentences that start a report, because its findings say less than they seem to. */
+export function caveatsOf(report: CheckReport): readonly string[] {
+  return [...(isUndecided(report) ? [`${report.headline}.`] : []), ...(report.uninstrumented ? [uninstrumentedText] : [])];
+}
+
+/** For a report without findings that has passed. A trace with missing parts does not prove that there are no problems. */
 export function withoutFindings(report: CheckReport): string {
-  const { missing, waiting, failedRequests, invariants, imported, handledStop, memoryGrowth } = report;
-  if (imported) return 'Not checked for problems';
+  const { missing, waiting, failedRequests, invariants, handledStop, memoryGrowth } = report;
   if (failedRequests.length > 0) return 'No findings that explain the failed requests';
   if (missing.length > 0 || invariants?.some(({ result }) => result === 'unknown')) return 'No findings in the checked part';
   if (memoryGrowth !== undefined) return 'No findings that explain the growth of memory';
@@ -202,11 +216,14 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
     cuts,
     message: translateText(message),
   }));
+  // An imported trace has states of nodes, so its invariants can be checked.
+  const extent = trace.header.imported && invariants.length > 0 ? 'checked' : extentOf(trace, damage !== null);
   return {
     version: 1,
+    ...judge({ extent, outcome }, findings, 'error'),
+    extent,
     ...(valuesNote !== null && { hasVariables: true, valuesNote }),
     ...(trace.header.isUninstrumented && { uninstrumented: true }),
-    headline: trace.header.isUninstrumented ? uninstrumentedText : (findings[0]?.message ?? outcome),
     outcome,
     ...(stop !== null && { handledStop: stop.signal }),
     findings,
@@ -242,8 +259,18 @@ function reportWait({ message, location, count, ns, mayBeIdle }: LongWait): Repo
   return { message: translateText(message), place: location, count, ns: Math.round(ns), mayBeIdle };
 }
 
-export function withFindings(report: CheckReport, findings: readonly ReportedFinding[]): CheckReport {
-  return { ...report, headline: report.uninstrumented ? report.headline : (findings[0]?.message ?? report.outcome), findings };
+export function withFindings(report: CheckReport, findings: readonly ReportedFinding[], failOn: FailingSeverity = 'error'): CheckReport {
+  return { ...report, ...judge(report, findings, failOn), findings };
+}
+
+function judge(
+  { extent, outcome }: Pick<CheckReport, 'extent' | 'outcome'>,
+  findings: readonly ReportedFinding[],
+  failOn: FailingSeverity,
+): Pick<CheckReport, 'verdict' | 'headline'> {
+  const verdict = verdictOf(extent, findings, failOn);
+  if (verdict !== 'failed' && extent !== 'checked') return { verdict, headline: describeExtent(extent) };
+  return { verdict, headline: findings[0]?.message ?? outcome };
 }
 
 function uncheckedTexts({ fromNs, toNs, runNs }: RunExcerpt, checkedFromNs = fromNs): readonly string[] {

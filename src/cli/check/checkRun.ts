@@ -6,6 +6,7 @@ import { compareRank } from '../../analysis/rules/collectFindings.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { extentOf } from '../../report/extent.ts';
 import { describeUnseenMessages, missingTexts } from '../../report/missing.ts';
 import { type CheckReport, createCheckReport, type ReportedFinding, reportFindings, withFindings } from './checkReport.ts';
 
@@ -25,15 +26,19 @@ export function checkRun(
       findings: reportFindings(trace),
       missing: [...missingTexts(trace), ...describeCutSearches(trace), ...describeUnseenMessages(trace)],
       failedRequests: findFailedRequests(trace),
+      extent: extentOf(trace),
     };
   });
   const trace = load(parts.at(-1)!);
   const last = createCheckReport(trace, run.damage, { checkedFromNs: parts[0]!.manifest.excerpt?.fromNs });
-  if (earlier.length === 0) return { report: last, trace };
+  const hasSkippedStart = (parts[0]!.manifest.excerpt?.fromNs ?? 0) > (run.manifest.excerpt?.fromNs ?? 0);
+  const isIncomplete = hasSkippedStart || earlier.some(({ extent }) => extent === 'incomplete');
+  const extent = isIncomplete ? 'incomplete' : last.extent;
+  if (earlier.length === 0) return { report: withFindings({ ...last, extent }, last.findings), trace };
   const findings = mergeFindings([...earlier.map((part) => part.findings), reportFindings(trace)]);
   return {
     report: {
-      ...withFindings(last, findings),
+      ...withFindings({ ...last, extent }, findings),
       failedRequests: mergeFailures([...earlier, last].flatMap((part) => part.failedRequests)),
       missing: [...new Set([last, ...earlier].flatMap(({ missing }) => missing))],
     },

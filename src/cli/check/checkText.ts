@@ -3,6 +3,7 @@
 import { totalTime } from '../../analysis/path/pathParts.ts';
 import type { Prediction } from '../../analysis/path/predictions.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
+import { uninstrumentedText } from '../../report/missing.ts';
 import { adviceForWrongResult } from '../../report/valueTexts.ts';
 import { formatCount, formatDuration, formatPercent } from '../../text/format.ts';
 import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
@@ -12,10 +13,12 @@ import { formatLocation, indent, indented, moreLines, type TextStyle, textSectio
 import { type Column, tableLines } from '../terminal/table.ts';
 import {
   type CheckReport,
+  caveatsOf,
   extentOfPath,
   failedRequestsText,
   invariantTexts,
   isHang,
+  isUndecided,
   type ReportedStep,
   stepName,
   withoutFindings,
@@ -40,16 +43,12 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
   const outcomeLines = wrap(printable(outcome), style.width);
   const invariants = invariantTexts(report).flatMap((text) => wrap(printable(text), style.width));
   const predictions = report.whatIf.flatMap((each) => indented(predictionText(each, formatLocation(each.place, style)), style));
+  const advice = report.imported || next ? [] : wrap(adviceForWrongResult(report.hasVariables === true), style.width);
   return [
-    ...(report.uninstrumented ? [...wrap(report.headline, style.width), ''] : []),
-    ...(findings.length === 0
-      ? [
-          ...outcomeLines,
-          '',
-          withoutFindings(report),
-          ...(report.imported || next ? [] : wrap(adviceForWrongResult(report.hasVariables === true), style.width)),
-        ]
-      : [...findingLines(findings, style).flatMap((lines) => [...lines, '']), ...outcomeLines]),
+    ...caveatsOf(report).flatMap((text) => [...wrap(text, style.width), '']),
+    ...findingLines(findings, style).flatMap((lines) => [...lines, '']),
+    ...outcomeLines,
+    ...(findings.length === 0 && !isUndecided(report) ? ['', withoutFindings(report), ...advice] : []),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
     ...textSection(failedRequestLines(report, maxSteps, style), style),
     ...textSection(invariants, style),
@@ -65,7 +64,7 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...textSection(predictions, style),
     ...textSection(computedLines(report, maxPathLines, style), style),
     ...missingSection(
-      missing.filter((text) => text !== report.headline),
+      missing.filter((text) => text !== uninstrumentedText),
       style,
     ),
     ...textSection(nextStepLines(next, style), style),

@@ -1,5 +1,6 @@
 // Formats what is left for a terminal: all of it for `check`, and its most telling lines after `run`.
 
+import { isFailure } from '../../analysis/rules/allRules.ts';
 import { printable } from '../terminal/printable.ts';
 import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import type { CheckReport } from './checkReport.ts';
@@ -49,7 +50,7 @@ export function leftAfterRun(report: CheckReport, wasStopped: boolean, trace: st
   const entries = withoutRepeats(report).filter((entry) => (hasNotEnded || isTelling(entry)) && isNew(entry));
   const shown = entries.length > maxLinesAfterRun ? entries.slice(0, maxLinesAfterRun - 1) : entries;
   // An error cuts off the work in progress, and must stay on the screen.
-  const isCutOff = wasStopped || report.findings.some(({ severity }) => severity === 'error');
+  const isCutOff = wasStopped || report.findings.some(isFailure);
   const idle = isCutOff ? [] : (report.idleWaits ?? report.left.filter(({ kind, isUnusual }) => kind === 'wait' && !isUnusual));
   return [
     ...shown.flatMap((entry) =>

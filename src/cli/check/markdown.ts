@@ -7,9 +7,11 @@ import { joinBlocks, markdownPlace, markdownSection, markdownText } from '../out
 import { estimateTokens, fitList } from '../output/tokenBudget.ts';
 import {
   type CheckReport,
+  caveatsOf,
   extentOfPath,
   failedRequestsText,
   invariantTexts,
+  isUndecided,
   type ReportedFinding,
   type ReportedStep,
   stepName,
@@ -55,7 +57,7 @@ const maxSteps = 5;
 export function checkMarkdown(report: CheckReport, command: readonly string[], page: MarkdownPage = firstPage): string {
   const title = `### ${markdownText(command.map(baseName).join(' '), limits.command)}`;
   const outcome = joinBlocks(
-    report.uninstrumented ? report.headline : '',
+    ...caveatsOf(report),
     markdownText(report.outcome, limits.outcome),
     report.valuesNote ?? '',
     markdownText(report.memoryGrowth ?? '', limits.outcome),
@@ -100,6 +102,7 @@ function listOf(title: string, items: readonly Item[], maxTokens: number, maxIte
 
 function findingList(report: CheckReport, { offset, describeNext }: MarkdownPage, maxTokens: number): string {
   const total = report.findings.length;
+  if (total === 0 && isUndecided(report)) return '';
   if (total === 0)
     return joinBlocks(`${withoutFindings(report)}.`, report.imported ? '' : adviceForWrongResult(report.hasVariables === true));
   if (offset >= total) return `No more findings after the first ${formatCount(total)}.`;

@@ -28,7 +28,8 @@ export interface SarifContext {
   readonly program: SourceLocation;
 }
 
-export function sarifLog({ findings, missing }: CheckReport, context: SarifContext): object {
+export function sarifLog(report: CheckReport, context: SarifContext): object {
+  const { findings, missing } = report;
   const fingerprintsOf = createFingerprints(context);
   return {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
@@ -37,7 +38,9 @@ export function sarifLog({ findings, missing }: CheckReport, context: SarifConte
       {
         tool: { driver: { name: 'Trace Concurrency', semanticVersion: context.version, rules: rules.map(describeRule) } },
         originalUriBaseIds: { '%SRCROOT%': { uri: context.root } },
-        invocations: [{ executionSuccessful: true, toolExecutionNotifications: missing.map(notificationOf) }],
+        invocations: [
+          { executionSuccessful: report.verdict !== 'nothing checked', toolExecutionNotifications: missing.map(notificationOf) },
+        ],
         columnKind: 'utf16CodeUnits',
         results: findings.map((finding) => resultOf(finding, context, fingerprintsOf)),
       },

@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import { errorLine, failureToSave, linesOf, type Run } from '../../explore/run.ts';
+import { errorLine, failureToSave, hasReportOfTests, linesOf, type Run } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
@@ -24,6 +24,7 @@ import { translateText } from '../../text/translate.ts';
 import type { Installation } from '../installation.ts';
 import { Deadlocks } from './deadlocks.ts';
 import type { OutcomeFiles } from './reportOutcomes.ts';
+import { requireTests } from './requireTests.ts';
 
 export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'>, LimitListener, ServerListener {
   readonly seed: number;
@@ -61,12 +62,16 @@ export function openSession(request: ExploreRequest, { preload, scheduler }: Ins
   return { command, deadlocks: new Deadlocks(command), path, request };
 }
 
-/** The first run sets the time limit of the others, and shows whether there is anything to schedule. @throws HostError if there is not */
+/** The first run sets the time limit of the others, and shows whether there is anything to check. @throws HostError if there is not */
 export async function runFirst(start: () => Promise<ScheduledRun>, { command, request: { limitMs, cwd } }: Session): Promise<ScheduledRun> {
   const startMs = performance.now();
   const run = await start();
   command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
-  if (run.schedule.threads.length > 0) return run;
+  if (run.schedule.threads.length > 0) {
+    const mayHaveTests = run.isInTool || hasReportOfTests(run.output);
+    if (run.ended === 0 && mayHaveTests) requireTests(await command.recordCommands(run.schedule, []));
+    return run;
+  }
   const lines = linesOf(run.output);
   const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
   const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;

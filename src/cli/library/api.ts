@@ -31,6 +31,11 @@ export interface StopSignal {
 export interface Trace {
   /** The most important first. */
   findings(): Finding[];
+  /**
+   * As in `check --json`. `failed`: a finding is an error. `incomplete`: none is, but detail was dropped or lost. `nothing checked`: nothing
+   * was recorded, no test ran, or the trace is imported.
+   */
+  verdict(): 'passed' | 'failed' | 'incomplete' | 'nothing checked';
   /** What the trace lacks or what was not checked, one sentence each. */
   missing(): string[];
   tasks(): IterableIterator<Task>;

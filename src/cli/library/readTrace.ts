@@ -39,6 +39,7 @@ export function readTrace(path: string, run: RecordedRun = readRecordedRun(path)
   return {
     // In Jest, `structuredClone` returns objects of another realm, which `assert.deepEqual` tells from those of the test.
     findings: () => JSON.parse(JSON.stringify([...reportFindings(trace).values()])),
+    verdict: () => createCheckReport(trace, damage, { isBrief: true }).verdict,
     missing: () => [...createCheckReport(trace, damage, { isBrief: true }).missing],
     tasks: () => rowsOf(trace, 'task', taskLines),
     events: () => rowsOf(trace, 'event', eventLines),

@@ -25,6 +25,7 @@ import { checkRun } from '../check/checkRun.ts';
 import { checkLines } from '../check/checkText.ts';
 import { checkMarkdown } from '../check/markdown.ts';
 import { readSource, sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
+import type { FailingSeverity, Verdict } from '../check/verdict.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { checkHelp } from '../help.ts';
 import type { Installation } from '../installation.ts';
@@ -47,6 +48,13 @@ const formats: Readonly<Record<string, Format>> = {
   markdown: (report, { header }) => checkMarkdown(report, header.command),
 };
 
+const exitCodeOf: Readonly<Record<Verdict, number>> = {
+  passed: 0,
+  failed: exitCodes.foundError,
+  incomplete: exitCodes.incomplete,
+  'nothing checked': exitCodes.nothingChecked,
+};
+
 export const checkSubcommand: Subcommand = {
   help: checkHelp,
   options: {
@@ -55,6 +63,7 @@ export const checkSubcommand: Subcommand = {
     markdown: 'flag',
     variables: 'flag',
     'no-heap-snapshot': 'flag',
+    'fail-on': 'value',
     ignore: 'value',
     invariants: 'value',
     'what-if': 'value',
@@ -66,6 +75,7 @@ export const checkSubcommand: Subcommand = {
 async function check(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { positionals, flags } = parsed;
   const range = parseTimeRange(parsed);
+  const failOn = readFailOn(parsed);
   const named = traceArgument(positionals);
   const path = isProcessId(named) ? runArgument(positionals).folder : named;
   const [format, ...more] = [...flags].filter((flag) => flag in formats);
@@ -86,6 +96,7 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
   const report = withFindings(
     line === undefined ? whole : { ...whole, whatIf: [predictOption(trace, line)] },
     whole.findings.filter(({ rule }) => !ignored.includes(rule)),
+    failOn === 'never' ? 'error' : failOn,
   );
   warnOfDamage(path, run.damage);
   warnOfExcerpt(path, trace.header);
@@ -94,7 +105,14 @@ async function check(parsed: ParsedOptions, installation: Installation): Promise
       ? checkLines(report, styleFor(process.stdout), findNextStep(trace, report, path, runArgumentsOf(trace))).join('\n')
       : formats[format]!(report, trace, installation);
   process.stdout.write(`${text}\n`);
-  if (report.findings.some(({ severity }) => severity === 'error')) process.exitCode = exitCodes.foundError;
+  if (failOn !== 'never' && report.verdict !== 'passed') process.exitCode = exitCodeOf[report.verdict];
+}
+
+/** @throws UsageError */
+function readFailOn({ values }: ParsedOptions): FailingSeverity | 'never' {
+  const value = values.get('fail-on') ?? 'error';
+  if (value === 'warning' || value === 'error' || value === 'never') return value;
+  throw new UsageError(printable(`--fail-on expects warning, error or never, found ${JSON.stringify(value)}`));
 }
 
 /** A snapshot stops its process for a moment, so only those with a long wait get one. */

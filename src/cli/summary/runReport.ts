@@ -16,10 +16,10 @@ import { endOfRun, endWithAtLeast, maxLoadedRecords } from '../../model/trace/ex
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { hasEndedWell } from '../../report/ending.ts';
 import { describeLostSamples } from '../../report/lostSamples.ts';
-import { describeEmptyRun, describeUnseenMessages, missingTexts } from '../../report/missing.ts';
+import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedText } from '../../report/missing.ts';
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
-import { type CheckReport, createCheckReport } from '../check/checkReport.ts';
+import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
 import { failedRequestLines, memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
@@ -76,6 +76,7 @@ export function reportRun(
       level: levelInJson(header, options?.values.get('level')),
       gaps,
       hasVariables: header.hasVariables,
+      verdict: report.verdict,
       headline: report.headline,
       findings: report.findings,
       left: report.left,
@@ -94,7 +95,7 @@ export function reportRun(
     ? { label: 'Nodes', command: suggestedNodes.command }
     : findNextStep(trace, report, result.trace, options && argumentsToRepeat(options));
   const lines = [
-    ...(report.uninstrumented ? wrap(report.headline, style.width) : []),
+    ...(empty === null ? caveatsOf(report).flatMap((text) => wrap(text, style.width)) : []),
     ...outcome,
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
@@ -114,7 +115,7 @@ export function reportRun(
         ...describeCutSearches(trace),
         ...describeLostSamples(trace),
         ...describeUnseenMessages(trace),
-      ].filter((text) => text !== report.headline),
+      ].filter((text) => text !== uninstrumentedText),
       showPath(result.trace),
       style,
     ),

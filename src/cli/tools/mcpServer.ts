@@ -8,6 +8,11 @@ import { agentTools, inputSchemaOf, isToolName, type ToolName, toolNames } from 
 
 type CallTool = (name: ToolName, input: unknown, signal: AbortSignal) => Promise<ToolResult>;
 
+interface Refusal {
+  readonly id: string | number | null;
+  readonly error: { readonly code: number; readonly message: string };
+}
+
 /** Clients give up on a call after 60 s without progress. */
 const progressMs = 2000;
 
@@ -24,22 +29,30 @@ async function* validLines(input: Readable): AsyncGenerator<Buffer> {
     const lines = `${rest}${chunk}`.split('\n');
     rest = lines.pop()!;
     for (const line of lines.filter((each) => each.trim() !== '')) {
-      const error = errorOf(line);
-      if (error === null) yield Buffer.from(`${line}\n`);
-      else process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', id: null, error })}\n`);
+      const refusal = refusalOf(line);
+      if (refusal === null) yield Buffer.from(`${line}\n`);
+      else process.stdout.write(`${JSON.stringify({ jsonrpc: '2.0', ...refusal })}\n`);
     }
   }
 }
 
-function errorOf(line: string): { readonly code: number; readonly message: string } | null {
+/** Null for a valid message. */
+function refusalOf(line: string): Refusal | null {
+  let message: unknown;
   try {
-    parseJSONRPCMessage(JSON.parse(line));
+    message = JSON.parse(line);
+    parseJSONRPCMessage(message);
     return null;
-  } catch (error) {
-    return error instanceof SyntaxError
-      ? { code: ProtocolErrorCode.ParseError, message: 'Parse error' }
-      : { code: ProtocolErrorCode.InvalidRequest, message: 'Invalid request' };
+  } catch {
+    if (message === undefined) return { id: null, error: { code: ProtocolErrorCode.ParseError, message: 'Parse error' } };
+    return { id: requestIdOf(Object(message)), error: { code: ProtocolErrorCode.InvalidRequest, message: 'Invalid request' } };
   }
+}
+
+/** The id of a response is one of the server, so the client must not take an error with it for the response to its own request. */
+function requestIdOf({ id, result, error }: Readonly<Record<string, unknown>>): Refusal['id'] {
+  const isResponse = result !== undefined || error !== undefined;
+  return !isResponse && (typeof id === 'string' || typeof id === 'number') ? id : null;
 }
 
 function createServer(version: string, callTool: CallTool): Server {

@@ -3,7 +3,7 @@
 import { once } from 'node:events';
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import type { SourceRange } from '../../protocol/timelineSource.ts';
+import type { Overview, SourceRange } from '../../protocol/timelineSource.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
 import type { CommandHandler } from '../commandHandler.ts';
 import { showTarget } from '../editor/showTarget.ts';
@@ -95,13 +95,15 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
   const run = { program: identityOf({ args: command, cwd: manifest?.cwd ?? trace.toString() }), name, trace };
   let show: ReturnType<typeof problems.follow> | undefined;
   let count = 0;
-  let isComplete = true;
+  let none = '';
   let hasValues = false;
   const { done, stop } = readRepeatedly(traces.acquire(trace), async (source) => {
-    const [findings, overview] = await Promise.all([source.findings(), source.overview()]);
+    const findings = await source.findings();
+    // Only then is it known whether a rule has reached a limit.
+    const overview = await source.overview();
     const sources = new RecordedSources(await source.recordedFiles(), sourceAccessOf(trace));
     count = findings.length;
-    isComplete = overview.gaps.length === 0 && overview.excerpt === null;
+    none = describeNoFindings(overview, name);
     hasValues = overview.values === 'recorded';
     // The findings of another run stay if this trace is unreadable, or the user cancels.
     show ??= problems.follow(run, () => false);
@@ -109,9 +111,14 @@ async function showProblems({ traces, problems, runFindings }: RunDependencies, 
     runFindings.set(pathOf(trace), findings, overview);
   });
   if ((await showProgress(done, stop)) === 'cancelled') return;
-  const none = isComplete ? vscode.l10n.t('No findings in {0}.', name) : vscode.l10n.t('No findings in the checked part of {0}.', name);
   if (count === 0) void showNoFindings(none, trace, hasValues);
   else await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
+}
+
+function describeNoFindings({ whyUnchecked, gaps, excerpt }: Overview, name: string): string {
+  if (whyUnchecked !== undefined) return `${whyUnchecked}.`;
+  const isWhole = gaps.length === 0 && excerpt === null;
+  return isWhole ? vscode.l10n.t('No findings in {0}.', name) : vscode.l10n.t('No findings in the checked part of {0}.', name);
 }
 
 async function showNoFindings(message: string, trace: vscode.Uri, hasValues: boolean): Promise<void> {

@@ -27,6 +27,7 @@ interface RunFacts {
   readonly waitingLines: Map<string, WaitingLines>;
   readonly choices: Choice[];
   readonly notUnderstood: string[];
+  isInTool?: true;
 }
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
@@ -83,6 +84,7 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     else if (line[0] === 'origin') thread.origins[line[1]] = line[2];
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
+    else if (line[0] === 'inTool') facts.isInTool = true;
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
     else if (line[0] === 'waiting') waitingLines.set(name, line[1]);
     else if (line[0] === 'choosing') sleepsAnyTime = true;

@@ -186,7 +186,7 @@ export class ScheduledCommand {
       const ended = await (trace === undefined
         ? runner.run({ ...request, line: commandLine(request), limitMs: this.limitMs })
         : this.#record({ ...request, ...(isChosen && { tracksAccesses: true, isDeep: true }) }, trace));
-      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless } = readLogs(
+      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool } = readLogs(
         slot.logs,
         this.#request.recordsNames,
       );
@@ -196,6 +196,7 @@ export class ScheduledCommand {
         output: withOwnPaths(output),
         streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
         ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
+        ...(isInTool && { isInTool }),
         ...(hasKeptRunner && { hasKeptRunner }),
         ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),
         schedule: { seed: plan?.seed ?? 0, threads },

@@ -550,6 +550,10 @@ const rows = {
   messageData: { name: 'text', isFlag: 'flag' },
   /** With `--deep`, a file of this package runs without probes. */
   packagePartlyRecorded: { name: 'text' },
+  /** The note before it is about something that the tracer should have recorded, and could not. */
+  detailLost: {},
+  /** The thread has defined its first test of `node:test`. A filter can keep that test from running. */
+  testDefined: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -94,6 +94,7 @@ export type LogLine =
   | readonly ['origin', operation: string, origin: Origin]
   | readonly ['delay', id: string, ms: number]
   | readonly ['userBuffer']
+  | readonly ['inTool']
   | readonly ['command', step: string, turn: Turn, facts: CommandFacts]
   | readonly ['uncontrolled', name: string]
   | readonly ['waiting', lines: WaitingLines]

@@ -155,6 +155,8 @@ export interface ScheduledRun {
   readonly uncontrolled?: readonly string[];
   /** At the end of each thread. A traced run has none, because its trace says more. */
   readonly waitingLines?: WaitingLines;
+  /** Set if a tool, such as a test runner, has loaded user code. */
+  readonly isInTool?: true;
   /** Set if a trace of the run has one. */
   readonly deadlock?: Deadlock | undefined;
   /** Set if it has ended while calls of the user were waiting, but not in a deadlock. */

@@ -101,6 +101,8 @@ export interface TraceHeader {
   readonly dropped: number;
   /** Whether the replay of a thread stopped early, at a damaged record or at the limit for rows. */
   readonly hasUnreadRecords: boolean;
+  /** Set if the recording lacks records or detail for another reason than a level, a pause or a part that the user has chosen. */
+  readonly hasLostDetail?: true;
   /** Set if a process of Node.js was not traced, or may have outlived a program that ended by itself. */
   readonly hasUnseenProcesses?: true;
   /** The paths of `--include`. Absent if there are none. */

@@ -22,7 +22,7 @@ import type { RunPlace, SharedLists } from './assembleLanes.ts';
 import { type AssembledLanes, assembleLanes } from './assembleLanes.ts';
 import { describeRun, isRunning } from './describeRun.ts';
 import { describeUserCode } from './describeUserCode.ts';
-import { countLosses, describeGaps } from './gaps.ts';
+import { countLosses, describeGaps, hasLostDetail } from './gaps.ts';
 import { describeUnmatchedFields } from './unmatchedFields.ts';
 
 /** The replay of one thread, and the state of its segment. */
@@ -148,6 +148,7 @@ export function assembleMetadata(
       ...describeUserCode(manifest, known, state === 'growing'),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
+      ...(hasLostDetail(manifest, known, untraced) && { hasLostDetail: true as const }),
       ...((untraced.length > 0 || (manifest.ended?.signal === null && known.some(mayGoOn))) && { hasUnseenProcesses: true as const }),
       gaps: [...unmatched, ...gaps.map((gap) => completeAdvice(gap, sourceHints)), ...describeMalformed(known)],
       ...(unmatched.length > 0 && { unmatchedOptions: unmatched.length }),

@@ -41,6 +41,17 @@ export function countLosses({ expired }: RunManifest, threads: readonly KnownThr
   return { lost, lostAtMost: lost + unwritten, dropped };
 }
 
+/** See `TraceHeader.hasLostDetail`. */
+export function hasLostDetail(manifest: RunManifest, threads: readonly KnownThread[], untraced: readonly UntracedProcess[]): boolean {
+  const replays = threads.map(({ replay }) => replay);
+  const hasLeftFullDetail = manifest.level !== 'watch' && replays.some(({ levels }) => levels.level !== 'full');
+  const hasGap = replays.some(({ gaps }) => gaps.list.some(({ reason }) => !gapDescriptions[reason].isChosen));
+  const hasMissingParts = manifest.expired !== undefined || (manifest.pullProblems ?? []).length > 0;
+  const hasUntracedProcess = untraced.some(({ isProven, reason }) => isProven && reason !== 'watcher' && reason !== 'otherRun');
+  const hasReachedLimit = describeLimits(replays.map(({ node }) => node.refusals)).length > 0;
+  return hasLeftFullDetail || hasGap || hasMissingParts || hasUntracedProcess || hasReachedLimit;
+}
+
 /** For example `The main thread of process 7 (a.js): 120 records between 1.204 s and 1.310 s were dropped because recording was paused.` */
 function describeGap(name: string, { reason, gaps, records, fromNs, toNs }: GapSummary, isPulled: boolean): string {
   const why = isPulled && reason === 'expired' ? 'not uploaded, or their upload was not pulled' : gapDescriptions[reason].text;

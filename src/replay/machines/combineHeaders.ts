@@ -37,6 +37,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
     processes: headers.flatMap(({ processes }) => processes),
     sampler: headers.find(({ sampler }) => sampler !== null)?.sampler ?? null,
     hasUnreadRecords: headers.some(({ hasUnreadRecords }) => hasUnreadRecords),
+    ...(headers.some(({ hasLostDetail }) => hasLostDetail) && { hasLostDetail: true }),
     ...(headers.some(({ hasUnseenProcesses }) => hasUnseenProcesses) && { hasUnseenProcesses: true }),
     ...(headers.some(({ convertedFrom }) => convertedFrom === 'first') && { convertedFrom: 'first' }),
     ...(headers.some(({ isDeep }) => isDeep) && { isDeep: true }),

@@ -9,14 +9,16 @@ interface GapDescription {
   readonly text: string;
   /** What the records count as; null if they are in the file. */
   readonly countsAs: 'dropped' | 'lost' | null;
+  /** Set if the user has asked for this very gap. */
+  readonly isChosen?: true;
 }
 
 export const gapDescriptions: Readonly<Record<GapReason, GapDescription>> = {
   expired: { text: 'dropped to keep the recording within its time or size limit', countsAs: 'dropped' },
-  paused: { text: 'dropped because recording was paused', countsAs: 'dropped' },
+  paused: { text: 'dropped because recording was paused', countsAs: 'dropped', isChosen: true },
   rate: { text: 'dropped because the rate limit was exceeded', countsAs: 'dropped' },
   lost: { text: 'lost because writing them failed', countsAs: 'lost' },
-  notLoaded: { text: 'not loaded', countsAs: null },
+  notLoaded: { text: 'not loaded', countsAs: null, isChosen: true },
   diskFull: { text: 'lost because the disk was full', countsAs: 'lost' },
   noNewFile: {
     text: 'dropped because the file of the thread was full, and no new one could be created (no free descriptors, or no access after setuid)',

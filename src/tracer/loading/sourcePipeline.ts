@@ -65,6 +65,8 @@ export interface SourceDependencies {
   defineSourceFile(path: string, sites: readonly Site[]): number;
   /** Adds a note to the trace about something that is not recorded. */
   note(text: string): void;
+  /** As `note`, for user code that runs without probes. */
+  noteLoss(text: string): void;
   /** Runs work of the tracer without recording it. */
   withoutRecording<T>(body: () => T): T;
 }
@@ -97,13 +99,13 @@ export class SourcePipeline implements PrepareDependencies {
       `${transformer.version} ${isDebugged} ${stateFields ?? ''} ${instances ?? ''} ${holdsMessages} ${tracksAccesses} ${includedPaths ?? ''}`,
     );
     const cache = new ResultCache(dependencies.cache);
-    this.noteUninstrumented = createUninstrumentedNotes(note);
+    this.noteUninstrumented = createUninstrumentedNotes(dependencies.noteLoss);
     this.#dependencies = dependencies;
     this.#findObstacle = findObstacle;
     this.#triggers = triggers;
     this.#resolverBundle = new LazyBundle(join(bundles, 'resolve.cjs'), dependencies.cache);
     this.#imports = new ImportResolution(this.resolveAsTypeScript, replacesTool ? (path) => this.#resolver.preferSource(path) : undefined);
-    const transform = skipInstrumentation(cached, findObstacle, note);
+    const transform = skipInstrumentation(cached, findObstacle, dependencies.noteLoss);
     this.#instrumenting = { ...dependencies, transform, files, noteUninstrumented: this.noteUninstrumented };
     this.#typeScript = new TypeScriptFiles({
       replacesTool,

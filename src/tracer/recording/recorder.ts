@@ -201,6 +201,12 @@ export class Recorder extends TaskRecorder {
     this.mark(codeOf(markKinds, 'note'), text);
   }
 
+  /** As {@link note}, if findings can be missing because of it. The trace is then incomplete. */
+  noteLoss(text: string): void {
+    this.note(text);
+    this.observe('detailLost', 0, {}, true);
+  }
+
   /** `isAtLastReading`: whether the program has not run since the clock was read. */
   observe<Kind extends ObservationKind>(kind: Kind, site: number, fields: FieldsOf<Kind>, isAtLastReading = false): void {
     const type = observationTypes[kind];

@@ -50,6 +50,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     },
     scope,
     note: (text) => recorder.note(text),
+    noteLoss: (text) => recorder.noteLoss(text),
     // The time of a simulated cluster is virtual.
     withoutRecording: (body) => (contract.scheduler === undefined ? asOwnWork(recorder, body) : recorder.withoutRecording(body)),
     suppressRecording: () => recorder.suppressRecording(),

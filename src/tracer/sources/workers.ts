@@ -77,12 +77,12 @@ function createConstructor(tracer: Tracer): (original: Class, args: unknown[], n
     const options = (typeof args[1] === 'object' ? (args[1] ?? {}) : {}) as WorkerOptions;
     const name = nameOf(args[0], options);
     if (!isReadable(contract.preload)) {
-      recorder.note(`Worker ${name} was not traced because the tracer's files can't be read any more.`);
+      recorder.noteLoss(`Worker ${name} was not traced because the tracer's files can't be read any more.`);
       return constructUntraced(original, args, options, newTarget);
     }
     const stackMb = options.resourceLimits?.stackSizeMb;
     if (typeof stackMb === 'number' && stackMb > 0 && stackMb < minStackMb) {
-      recorder.note(`Worker ${name} was not traced because its stackSizeMb is less than ${minStackMb}.`);
+      recorder.noteLoss(`Worker ${name} was not traced because its stackSizeMb is less than ${minStackMb}.`);
       return untracedWorker(() => Reflect.construct(original, args, newTarget) as object);
     }
     const evaluated = options.eval && typeof args[0] === 'string' ? loading?.instrumentForThread(args[0]) : undefined;
@@ -100,7 +100,7 @@ function createConstructor(tracer: Tracer): (original: Class, args: unknown[], n
     const worker = readsProcessOptions(options) ? withNodeOptions(contract, construct) : construct();
     const complete = (id: number, exitNs: number, code: number): void => {
       if (segment?.complete(contract.folder, id, exitNs, code) !== false) return;
-      recorder.note(`Worker ${name} was not recorded because it could not write to the folder of the run.`);
+      recorder.noteLoss(`Worker ${name} was not recorded because it could not write to the folder of the run.`);
     };
     guarded('workers', () => recordWorker(recorder, time, worker as WorkerInternals, name, complete));
     return worker;

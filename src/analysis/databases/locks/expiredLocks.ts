@@ -18,8 +18,8 @@ export interface ExpiredLock {
   readonly release: Command;
 }
 
-const lease = /^SET (?=.*\bNX\b)(?=.*\b[EP]X)/;
-const releasing = /^(?:DEL|UNLINK|EVAL|EVALSHA|FCALL) /;
+const lease = /^SET (?!.*\bGET\b)(?=.*\bNX\b)(?=.*\b[EP]X)/;
+const releasing = /^(?:DEL|DELEX|DELIFEQ|UNLINK|EVAL|EVALSHA|FCALL) /;
 const maxLaterReleases = 16;
 
 /** O(commands × log commands). */

@@ -73,7 +73,7 @@ function rowsOfOverlap({ outward, returns }: Cycle, contest: Contest | undefined
   return hasChecked && returns.some(({ kind }) => kind === 'missed') ? contest.rows : undefined;
 }
 
-/** "Perhaps" gives no warning, and neither does a read that is stale only by a presumed isolation level. */
+/** Whether a race is at least a warning. "Perhaps" gives none, and neither does a read that is stale only by a presumed isolation level. */
 export function isWarning({ isHarmful, rows, presumedLevel, kind }: RowRace): boolean {
   return isHarmful && rows !== 'perhaps' && (presumedLevel === undefined || kind === 'readSkew');
 }

@@ -13,7 +13,7 @@ import { functionCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { lastWaitEndedBy } from '../../../model/trace/taskHistory.ts';
 import type { ValueIndex } from '../../../model/trace/values.ts';
-import { noteUnchecked } from '../../cutSearches.ts';
+import { noteLimit } from '../../cutSearches.ts';
 import { branchesOf, stackOf } from '../../values/callTree.ts';
 import { hasMissedCalls } from '../../values/missedCalls.ts';
 import type { ValueLog } from '../../values/valueLog.ts';
@@ -24,12 +24,14 @@ import { Evidence, guardsOf } from './evidence.ts';
 import { proveLoss } from './lostUpdates.ts';
 import { findWritePairs, hasAwaitedRival, isOwnRow, type Overlap, overlapOf, overlapWithStarter } from './overlaps.ts';
 import { Readers } from './readers.ts';
-import { wouldDecideOtherwise } from './retest.ts';
+import { termAt, wouldDecideOtherwise } from './retest.ts';
 
 interface Proof {
   readonly type: Extract<AnomalyType, 'lostUpdate' | 'staleCheck' | 'overwritten'>;
   readonly read: ValueIndex;
   readonly mayBeIntended?: boolean;
+  /** Of a stale check: whether the values show its harm. */
+  readonly isHarmful?: boolean;
 }
 
 export type ValueRace = Overlap & Proof;
@@ -37,10 +39,7 @@ export type ValueRace = Overlap & Proof;
 /** Linear in the number of writes. */
 export function* findValueRaces(log: ValueLog): Generator<ValueRace, void> {
   if (hasMissedCalls(log))
-    noteUnchecked(
-      log.trace,
-      'Async functions of packages ran too often to have all their values recorded, so a race in them can be missing.',
-    );
+    noteLimit(log.trace, 'Async functions of packages ran too often to have all their values recorded, so a race in them can be missing.');
   const evidence = new Evidence(log);
   const readers = new Readers(log);
   for (const pair of findWritePairs(log)) {
@@ -85,7 +84,9 @@ function proveStaleCheck(evidence: Evidence, overlap: Overlap): Proof | undefine
     const read = stale.find((each) => wouldDecideOtherwise(log, each, other))?.row;
     if (read === undefined || hasWrittenSince(log, overlap, read) || !hasOtherPassed(log, overlap, test)) continue;
     if (notesSharedWork(log, overlap, read)) return undefined;
-    return { type: 'staleCheck', read, mayBeIntended: mayBeIntended(log, overlap, read, guards[0]) };
+    // A cache that is filled twice also gets a third value, but only another object.
+    if (writesThirdValue(log, overlap, read)) return { type: 'staleCheck', read, isHarmful: typeof termAt(log, read) === 'number' };
+    return { type: 'staleCheck', read, mayBeIntended: mayBeIntended(log, overlap, guards[0]) };
   }
   return undefined;
 }
@@ -118,14 +119,18 @@ function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex
   return guardsOf(log, other.row, branch).some((each) => log.rows.spot[each] === log.rows.spot[test]);
 }
 
+/** Whether the value is neither the one that was read nor that of the other call, as a stock of −1 is. That is never intended. */
+function writesThirdValue(log: ValueLog, { own, other }: Overlap, read: ValueIndex): boolean {
+  if (own === null || own.kind === 'delete') return false;
+  return !log.isSame(own.value, other.value) && !log.isSame(own.value, read);
+}
+
 /**
- * A third value proves harm, as a stock of −1 does. Two calls that set one flag may only note how their waits have ended, unless the write
- * does not depend on that: on no result, no later test, and no choice of a callback.
+ * Two calls that set one flag may only note how their waits have ended, unless the write does not depend on that: on no result, no later
+ * test, and no choice of a callback.
  */
-function mayBeIntended(log: ValueLog, { own, other }: Overlap, read: ValueIndex, lastTest: ValueIndex): boolean {
+function mayBeIntended(log: ValueLog, { own, other }: Overlap, lastTest: ValueIndex): boolean {
   if (own === null || own.kind === 'delete') return true;
-  const isThirdValue = !log.isSame(own.value, other.value) && !log.isSame(own.value, read);
-  if (isThirdValue) return false;
   const resumed = stackOf(log, own.row).findLast((row) => log.rows.slice[row] === log.rows.slice[own.row])!;
   const isResult = log.rowsOfStatement(log.statementOf(resumed)).some((row) => row <= resumed && log.spotOf(row).role === 'await');
   const isInCallback = !functionCodes.has(log.trace.tasks.kind[log.rows.task[own.row]]);

@@ -67,7 +67,7 @@ function valueAt(log: ValueLog, row: ValueIndex): Value {
   return { term: termAt(log, row), row };
 }
 
-function termAt(log: ValueLog, row: ValueIndex): Term {
+export function termAt(log: ValueLog, row: ValueIndex): Term {
   if (row < 0 || !log.hasValue(row)) return unknownTerm;
   if (log.objectOf(row) !== 0) return `object ${log.objectOf(row)}`;
   const preview = log.previewOf(row);

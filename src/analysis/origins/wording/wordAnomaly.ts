@@ -156,7 +156,7 @@ function namesOf(log: ValueLog, row: ValueIndex, otherRow: ValueIndex): Story['c
 /** Values alone can't tell whether an order in a database has done harm. If a race at its lines proves that, its finding comes first. */
 export function messageWithProof(log: ValueLog, { message, story, withoutDoubt }: Origin, findings: readonly Finding[]): TranslatableText {
   if (story === undefined || withoutDoubt === undefined) return message;
-  const races = findings.filter(({ rule, severity }) => rule === 'read-await-write' && severity === 'warning');
+  const races = findings.filter(({ rule, severity }) => rule === 'read-await-write' && severity !== 'information');
   const proof = findingOfStory(log, story, races);
   return proof === undefined ? message : translatableText('{0} {1}', proof.message, withoutDoubt);
 }

@@ -13,7 +13,7 @@ import type { CalledAccess } from '../../databases/races/callers.ts';
 import { hasFailedRequest } from '../../databases/races/failedUnits.ts';
 import { isWarning } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
-import type { Access } from '../../findings/finding.ts';
+import type { Access, Severity } from '../../findings/finding.ts';
 import { observationsOf } from '../../observations.ts';
 import type { Race } from '../../races/raceFindings.ts';
 import { judgedRacesOf, trialOf } from '../../trials/trialRaces.ts';
@@ -85,7 +85,7 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
   const message = messageOf(trace, race, isCauseOfFailure);
   const trial = trialOf(trace, race);
   return {
-    severity: isWarning(race) ? 'warning' : 'information',
+    severity: severityOf(race),
     message: trial === undefined ? message : messageOfTrial(trace, trial, race, message),
     suggestion: adviceFor(race),
     ...(!race.isHarmful && !isCauseOfFailure && { isUnproven: true }),
@@ -104,6 +104,12 @@ export function describeRowRace(trace: Trace, race: RowRace): Race {
       ...limits.map((each) => accessOfCommand(trace, each)),
     ],
   };
+}
+
+function severityOf(race: RowRace): Severity {
+  if (!isWarning(race)) return 'information';
+  const isProven = race.rows === 'same' && !race.mayBeConstrained;
+  return isProven ? 'error' : 'warning';
 }
 
 /** Without a location if only its function is known. */

@@ -44,7 +44,6 @@ function describe(trace: Trace, conflict: Conflict, texts: Texts): Race {
   const writes = translatableText('writes {0}', subject);
   return {
     ...texts,
-    severity: 'warning',
     subject,
     location: sourceLocation(trace, write.source),
     name: trace.strings[trace.tasks.name[second.task]],
@@ -59,6 +58,7 @@ function describe(trace: Trace, conflict: Conflict, texts: Texts): Race {
 
 function textsOfFile(file: string): Texts {
   return {
+    severity: 'warning',
     message: translatableText(
       'Updates of {0} can be lost: another process or thread wrote it between this read and write.',
       baseName(file),

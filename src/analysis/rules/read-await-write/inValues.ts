@@ -45,7 +45,6 @@ function describe(log: ValueLog, race: ValueRace, guilty: ValueIndex, inHelpers:
   const rival = stackOf(log, other.row).find((row) => log.spotOf(row).siblings === log.spotOf(guilty).siblings) ?? other.row;
   return {
     ...textsOf(race, subject),
-    severity: race.mayBeIntended ? 'information' : 'warning',
     subject,
     location: log.locationOf(guilty),
     inHelpers: inHelpers.map((row) => log.locationOf(row)),
@@ -64,15 +63,17 @@ function nameOfWrite(log: ValueLog, row: ValueIndex): string {
   return method === '' ? name : siblings[receiver].name;
 }
 
-function textsOf({ type, own, mayBeIntended }: ValueRace, subject: string): Texts {
+function textsOf({ type, own, mayBeIntended, isHarmful }: ValueRace, subject: string): Texts {
   if (type === 'lostUpdate') return textsByKind.update!(subject);
   if (type === 'overwritten')
     return {
+      severity: 'warning',
       message: translatableText('Several calls share {0}, because no file declares it.', subject),
       suggestion: translatableText('Declare it with let.'),
     };
   const texts = textsByKind.act!(subject);
+  if (isHarmful) return { ...texts, severity: 'error' };
   if (!mayBeIntended) return texts;
   const message = own === null ? translatableText('{0} One of them has then thrown an error.', texts.message) : texts.message;
-  return { message: translatableText('{0} That order can be intended.', message) };
+  return { severity: 'information', message: translatableText('{0} That order can be intended.', message) };
 }

@@ -58,8 +58,8 @@ function announce(allowedHosts: readonly string[]): void {
 function exitCodeOf(result: DuplicationResult, failsOnDoubt: boolean): number {
   if (result.findings.length > 0) return exitCodes.commandFailed;
   if (result.isCanceled) return exitCodes.canceled;
-  const hasCheckedRoute = result.routes.some(({ verdict }) => verdict !== 'not checked');
-  const hasDoubt = !hasCheckedRoute || hasUncheckedWrites(result) || result.refused.length > 0;
+  if (result.routes.every(({ verdict }) => verdict === 'not checked')) return exitCodes.nothingChecked;
+  const hasDoubt = hasUncheckedWrites(result) || result.refused.length > 0;
   return failsOnDoubt && hasDoubt ? exitCodes.commandFailed : 0;
 }
 

@@ -24,7 +24,7 @@ export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'sc
 }
 
 export interface DuplicationResult extends DuplicationReport {
-  /** The warnings of the rule `read-await-write`. */
+  /** The errors and warnings of the rule `read-await-write`. */
   readonly findings: readonly ReportedFinding[];
 }
 

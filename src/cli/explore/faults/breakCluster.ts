@@ -1,5 +1,7 @@
 // Searches for faults that make a cluster fail, and saves the failure with its timelines.
 
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { formatAddress } from '../../../explore/cluster/addresses.ts';
 import { signatureOf } from '../../../explore/cluster/compareRuns.ts';
 import { doubtsOf, unreadFields } from '../../../explore/cluster/doubts.ts';
@@ -8,6 +10,7 @@ import { FaultSearch } from '../../../explore/cluster/search.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
+import { hasReportOfTests } from '../../../explore/run.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
 import { passingPathOf, prepareOutputPath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
@@ -17,7 +20,7 @@ import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { ExplorationReport, ExplorationVerdict, FoundFailure, TriedFaults } from '../../../model/schedule/report.ts';
 import { scheduleExtension } from '../../../model/schedule/scheduleFile.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
-import { removeOwn } from '../../../ownFiles/ownFiles.ts';
+import { makeTemporaryFolder, removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
 import type { Installation } from '../../installation.ts';
 import { standalonePage } from '../../output/htmlExport.ts';
@@ -25,6 +28,7 @@ import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
 import { unlessCanceled } from '../cancelation.ts';
 import { reportSeenOutcomes } from '../reportOutcomes.ts';
+import { requireTests } from '../requireTests.ts';
 import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
 import type { Checks } from './options.ts';
 import { defaultLimitMs, Session } from './session.ts';
@@ -82,7 +86,8 @@ export async function breakCluster(request: BreakRequest, installation: Installa
 }
 
 /** A search must end neither in a failure that only the simulation has, nor in an all-clear for which nothing was checked. */
-async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }: RunRules): Promise<void> {
+async function checkBaseline(baseline: ClusterRun, session: Session, rules: RunRules): Promise<void> {
+  const { failOn } = rules;
   const { strangers, failure, values, nodes, outputs } = baseline;
   const { request, invariants } = session;
   if (nodes.every(({ hasRun }) => !hasRun)) {
@@ -98,12 +103,24 @@ async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }:
       );
   if (failure !== null && !failOn.includes(failure.kind))
     throw new NotSimulatedError(`the cluster fails without any fault. ${translateText(session.tell(baseline).at(-1)!.text)}`);
+  if (failure === null && [...outputs.values()].some(hasReportOfTests)) await requireTestsIn(baseline, session, rules);
   // A run that has ended early may not have reached the assignment.
   if (failure !== null && failure.isFinal !== true) return;
   const [unread] = request.checks.expectations.flatMap((text) => unreadFields(parseExpectation(text)!, values));
   if (unread !== undefined) throw new NotSimulatedError(`--expect: ${translateText(unread)}`);
   if (invariants.length > 0 && values.size === 0)
     throw new NotSimulatedError('--invariants: no node has a state. Name its variables with --node-state');
+}
+
+async function requireTestsIn({ plan }: ClusterRun, session: Session, rules: RunRules): Promise<void> {
+  const folder = makeTemporaryFolder(tmpdir());
+  try {
+    const trace = join(folder, 'first.ctrace');
+    await session.run(plan, rules, { trace });
+    requireTests(trace);
+  } finally {
+    removeOwn(folder);
+  }
 }
 
 async function keepFailure(

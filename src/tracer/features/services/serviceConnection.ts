@@ -174,6 +174,6 @@ export class ServiceConnection implements Conversation {
     const isClosed = reason === 'lost';
     if (this.#isInTransaction || !isClosed) recorder.observe('serviceEnded', 0, { connection: this.#address.id, isClosed }, true);
     if (!isClosed)
-      recorder.note(`A connection to ${this.#address.service} had bytes that were not understood, so its later commands are missing.`);
+      recorder.noteLoss(`A connection to ${this.#address.service} had bytes that were not understood, so its later commands are missing.`);
   }
 }

@@ -26,9 +26,11 @@ interface NodeTest {
 
 export function watchNodeTest(resources: RecordedResources, tests: TestRecorder): void {
   let isPatched = false;
-  resources.onInit('tests', ['Test'], (_asyncId, _type, root) => {
-    const prototype = Object.getPrototypeOf(root) as object;
-    if (isPatched || !Object.hasOwn(prototype, 'getReportDetails')) return;
+  resources.onInit('tests', ['Test'], (_asyncId, _type, resource) => {
+    const prototype = Object.getPrototypeOf(resource) as object;
+    if (!Object.hasOwn(prototype, 'getReportDetails')) return;
+    // The first instance is the root, which Node.js creates itself.
+    if (isPatched) return tests.define();
     isPatched = true;
     // Unlike `run` and `postRun`, these methods are never on the stack of user code.
     beforeCall(prototype, 'computeInheritedHooks', (test: NodeTest) => {

@@ -37,6 +37,7 @@ export class TestRecorder {
   readonly #sites: ErrorSites;
   readonly #running = new WeakMap<object, Activity>();
   #file = '';
+  #hasDefined = false;
 
   constructor({ recorder, resources, loading, contract, stacks }: Tracer, expected: ExpectedErrors) {
     this.#expected = expected;
@@ -45,6 +46,12 @@ export class TestRecorder {
     this.#placeOf = loading!.placeOf;
     this.#recordsMessages = contract.recordsOutput;
     this.#sites = stacks.sites;
+  }
+
+  /** Records that the thread has tests, whether or not they run. */
+  define(): void {
+    if (!this.#hasDefined) this.#recorder.observe('testDefined', 0, {});
+    this.#hasDefined = true;
   }
 
   /** Records the file whose tests the thread runs now, after which a worker is named. Ignores anything but a path. */

@@ -18,13 +18,24 @@ const optionsOfVerb = new Map<string, Options>();
 function addOptions(verbs: string, start: number, words: string): void {
   for (const verb of verbs.split(' ')) optionsOfVerb.set(verb, { start, words: new Set(words.split(' ')) });
 }
-addOptions('SET', 3, 'NX XX GET KEEPTTL EX PX EXAT PXAT IFEQ IFNE');
+addOptions('SET', 3, 'NX XX GET KEEPTTL EX PX EXAT PXAT IFEQ IFNE IFDEQ IFDNE');
+addOptions('DELEX', 2, 'IFEQ IFNE IFDEQ IFDNE');
 addOptions('GETEX', 2, 'PERSIST EX PX EXAT PXAT');
 addOptions('EXPIRE PEXPIRE EXPIREAT PEXPIREAT', 3, 'NX XX GT LT');
 addOptions('ZADD', 2, 'NX XX GT LT CH INCR');
 addOptions('JSON.SET', 4, 'NX XX');
 addOptions('ZRANGE ZREVRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE', 4, 'BYSCORE BYLEX REV WITHSCORES LIMIT');
-const operandsOfOption: Readonly<Record<string, number>> = { EX: 1, PX: 1, EXAT: 1, PXAT: 1, IFEQ: 1, IFNE: 1, LIMIT: 2 };
+const operandsOfOption: Readonly<Record<string, number>> = {
+  EX: 1,
+  PX: 1,
+  EXAT: 1,
+  PXAT: 1,
+  IFEQ: 1,
+  IFNE: 1,
+  IFDEQ: 1,
+  IFDNE: 1,
+  LIMIT: 2,
+};
 
 const scripts: ReadonlySet<string> = new Set('EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO'.split(' '));
 /** These use data, although their role does not say so. */

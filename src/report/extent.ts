@@ -1,0 +1,46 @@
+// Says how much of a run the rules could check. Every verdict on a trace starts from this.
+
+import { hasRunNoTest } from '../analysis/activities/tests.ts';
+import { hasReachedLimit } from '../analysis/cutSearches.ts';
+import { observationsOf } from '../analysis/observations.ts';
+import { assertUnreachable } from '../model/assertUnreachable.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { t } from '../text/translate.ts';
+
+/**
+ * - `checked`: all that the user has chosen to record. A level, a pause and a time range are such choices.
+ * - `incomplete`: the tracer or the analysis has dropped detail by itself, or the file is damaged.
+ * - `empty`, `imported`, `no test`: there was nothing to check.
+ */
+export type Extent = 'checked' | 'incomplete' | 'empty' | 'imported' | 'no test';
+
+/** Valid only after the findings were collected. */
+export function extentOf(trace: Trace, isDamaged = false): Extent {
+  const { header } = trace;
+  if (header.imported !== undefined) return 'imported';
+  if (trace.threads.length === 0 && header.dropped === 0) return 'empty';
+  if (isDamaged || lacksDetail(trace)) return 'incomplete';
+  return hasRunNoTest(trace) ? 'no test' : 'checked';
+}
+
+function lacksDetail(trace: Trace): boolean {
+  const { hasLostDetail, hasUnreadRecords, isUninstrumented, lostAtMost } = trace.header;
+  const hasTracerFailed = observationsOf(trace, 'detailLost').length > 0;
+  return Boolean(hasLostDetail || isUninstrumented) || hasUnreadRecords || lostAtMost > 0 || hasTracerFailed || hasReachedLimit(trace);
+}
+
+/** The headline that takes the place of "No findings". */
+export function describeExtent(extent: Exclude<Extent, 'checked'>): string {
+  switch (extent) {
+    case 'incomplete':
+      return t('Incomplete: a part of the run could not be checked, so problems can be missing');
+    case 'empty':
+      return t('Not checked for problems, because nothing was recorded');
+    case 'imported':
+      return t('Not checked for problems, because the trace is imported');
+    case 'no test':
+      return t('No test ran. Check the filter of the test runner');
+    default:
+      return assertUnreachable(extent);
+  }
+}
