@@ -56,6 +56,6 @@ export const raftTemplate: string = join(root, 'src/templates/raft');
 const members = 'a=127.0.0.1:7001,b=127.0.0.1:7002,c=127.0.0.1:7003';
 export const raftServers: readonly string[] = [...'abc'].flatMap((id, at) => [
   '--start',
-  `node src/main.ts --id ${id} --members ${members} --http 127.0.0.1:${8001 + at}`,
+  `node src/main.ts --id ${id} --first-start --members ${members} --http 127.0.0.1:${8001 + at}`,
 ]);
 export const raftClients: readonly string[] = ['example/clients.ts', '8001', '8002', '8003'];

@@ -32,7 +32,17 @@ async function recordCluster(network: Network, folder: string, level: string): P
   const main = join(import.meta.dirname, '../../../src/templates/raft/src/main.ts');
   const running = servers.map((host) => {
     const [address, port] = host === 'c' ? [containerAddress, 19_100] : [hosts[host].address, 19_000];
-    const options = ['--id', host, '--members', members, '--listen', `${address}:${port + 1}`, '--http', `${address}:${port + 2}`];
+    const options = [
+      '--id',
+      host,
+      '--first-start',
+      '--members',
+      members,
+      '--listen',
+      `${address}:${port + 1}`,
+      '--http',
+      `${address}:${port + 2}`,
+    ];
     const limited = ['timeout', '--foreground', '--signal=INT', '--kill-after=20', '22'];
     return network.start(host, [...limited, ...record(host), main, ...options, '--folder', join(folder, `data-${host}-${level}`)]);
   });

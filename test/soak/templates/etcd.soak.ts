@@ -73,7 +73,7 @@ export async function* soak(): AsyncGenerator<SoakResult, void> {
   await watchRun(process.execPath, [commandLine, 'new', '--no-install', 'raft', project]);
   yield await attempt(`requests with SOAK_SEED=${seed}`, async () => {
     const command = findEtcd(folder);
-    servers.push(await startRaft(project, join(folder, 'data'), port));
+    servers.push(await startRaft(project, join(folder, 'data'), port, '--first-start'));
     servers.push(await startEtcd(command, folder));
     return `${await compare(servers[0]!, servers[1]!, seed)}, ${String(execFileSync(command, ['--version'])).split('\n')[0]}`;
   });

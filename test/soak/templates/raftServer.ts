@@ -33,7 +33,7 @@ export async function startServer(port: number, command: string, args: readonly 
 }
 
 /** A cluster of one server of the Raft template in `project`. It also uses the next port. */
-export function startRaft(project: string, folder: string, port: number): Promise<KeyValueServer> {
-  const options = ['--members', `a=127.0.0.1:${port + 1}`, '--http', `127.0.0.1:${port}`, '--folder', folder];
+export function startRaft(project: string, folder: string, port: number, ...flags: readonly string[]): Promise<KeyValueServer> {
+  const options = ['--members', `a=127.0.0.1:${port + 1}`, '--http', `127.0.0.1:${port}`, '--folder', folder, ...flags];
   return startServer(port, process.execPath, [join(project, 'src/main.ts'), ...options]);
 }

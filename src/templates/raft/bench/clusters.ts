@@ -24,7 +24,7 @@ export function startTemplate(folder: string): Promise<BenchCluster> {
   const program = join(import.meta.dirname, '../src/main.ts');
   return startCluster('this template', (id, http, members) => {
     const list = ids.map((member) => `${member}=${members[member]}`).join(',');
-    return [process.execPath, program, '--id', id, '--folder', join(folder, id), '--http', http, '--members', list];
+    return [process.execPath, program, '--id', id, '--first-start', '--folder', join(folder, id), '--http', http, '--members', list];
   });
 }
 

@@ -41,7 +41,7 @@ export async function startCluster(program: URL | string, ids: readonly string[]
   let leader: { readonly server: ChildProcess; readonly term: number } | undefined;
 
   const servers = ids.map((id, index) => {
-    const flags = ['--id', id, '--members', members, '--http', addresses[index]!, '--folder', join(folder, id)];
+    const flags = ['--id', id, '--first-start', '--members', members, '--http', addresses[index]!, '--folder', join(folder, id)];
     const server = fork(program, flags, { env: { ...process.env, RAFT_DEV_CLUSTER: '1' } });
     server.on('message', (report: Report) => {
       if (report.kind === 'elected' && report.term > (leader?.term ?? 0)) leader = { server, term: report.term };

@@ -122,7 +122,7 @@ const disk: Disk = {
 limitSpace();
 let server: Server | undefined;
 const peers = await connectPeers(id, members[id]!, receive);
-server = await startServer({ id, folder, members, send, disk, observe, ...timing() });
+server = await startServer({ id, folder, members, isFirstStart: true, send, disk, observe, ...timing() });
 // An order may have arrived meanwhile.
 Object.assign(server.node.options, timing());
 await serveHttp(server, http);

@@ -14,6 +14,7 @@ export const failures = {
   replaced: { executed: 'never', httpStatus: 503, grpcCode: 14, message: 'Another leader has replaced the command' },
   noSpace: { executed: 'never', httpStatus: 507, grpcCode: 8, message: 'There is no space left on the disk' },
   invalid: { executed: 'never', httpStatus: 400, grpcCode: 3, message: 'The request is invalid' },
+  fromBrowser: { executed: 'never', httpStatus: 403, grpcCode: 7, message: 'Requests from web pages are not allowed' },
   knownMember: {
     executed: 'never',
     httpStatus: 400,

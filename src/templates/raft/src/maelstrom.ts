@@ -34,7 +34,13 @@ function send(src: string, dest: string, body: object): void {
 async function start(id: string, ids: readonly string[]): Promise<object> {
   const folder = join(process.env['DATA_DIR'] ?? mkdtempSync(join(tmpdir(), 'maelstrom-')), id);
   const members = Object.fromEntries(ids.map((each) => [each, '']));
-  server = await startServer({ id, folder, members, send: (message) => send(id, message.to, { type: 'raft', message }) });
+  server = await startServer({
+    id,
+    folder,
+    members,
+    isFirstStart: true,
+    send: (message) => send(id, message.to, { type: 'raft', message }),
+  });
   return { type: 'init_ok' };
 }
 

@@ -6,6 +6,7 @@ import type { Entry, Message, ServerId } from './core/messages.ts';
 import type { Output } from './core/state.ts';
 import { acceptsRequests } from './core/step.ts';
 import type { FailureCode } from './errors.ts';
+import type { Introduction } from './identities.ts';
 import type { Query, Answer as StoreAnswer } from './kv/store.ts';
 import type { Replica } from './replica.ts';
 
@@ -20,7 +21,9 @@ export type Answer = StoreAnswer | { readonly kind: 'changed' };
 export type Reply = Answer | { readonly kind: 'failed'; readonly code: FailureCode };
 
 /** What servers send each other: the messages of the algorithm, and the requests that they pass on. */
-export type PeerMessage =
+export type PeerMessage = Introduction & PeerContent;
+
+type PeerContent =
   | Message
   | { readonly kind: 'request'; readonly from: ServerId; readonly to: ServerId; readonly id: number; readonly request: Request }
   | { readonly kind: 'reply'; readonly from: ServerId; readonly to: ServerId; readonly id: number; readonly reply: Reply };

@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util';
 import { nodeOf, trace } from './annotations.ts';
 import type { Entry } from './core/messages.ts';
 import { describeState, sendReport } from './devReports.ts';
+import { MissingDataError } from './identities.ts';
 import { serveHttp } from './network/http.ts';
 import { connectPeers } from './network/peers.ts';
 import type { Observe } from './observation.ts';
@@ -14,6 +15,8 @@ const options = {
   id: { type: 'string', default: 'a' },
   /** All members of a new cluster. A server that is added to an existing one needs `--listen` instead. */
   members: { type: 'string', default: '' },
+  /** Without it, a member does not start with an empty folder, because it may have lost its data. */
+  'first-start': { type: 'boolean', default: false },
   listen: { type: 'string' },
   http: { type: 'string', default: '127.0.0.1:2379' },
   folder: { type: 'string' },
@@ -35,7 +38,7 @@ export async function runServer<Machine extends StateMachine>(machine?: Synchron
   if (isDev && !process.connected) process.exit();
   if (isDev) process.once('disconnect', () => process.exit());
   const { values } = parseArgs({ options });
-  const { id, http, folder = `data/${id}` } = values;
+  const { id, http, folder = `data/${id}`, 'first-start': isFirstStart } = values;
   const members = Object.fromEntries(values.members.split(',').flatMap((member) => (member === '' ? [] : [member.split('=')])));
   const address = values.listen ?? members[id];
   if (address === undefined) {
@@ -48,7 +51,7 @@ export async function runServer<Machine extends StateMachine>(machine?: Synchron
   const applied = comparesStates && machine ? (entry: Entry) => sendReport(describeState(machine, entry)) : undefined;
   let server: Server | undefined;
   const peers = await connectPeers(id, address, (message) => server?.receive(message));
-  server = await startServer({ id, folder, members, send: peers.send, observe, applied, machine });
+  server = await startServer({ id, folder, members, isFirstStart, send: peers.send, observe, applied, machine }).catch(refuseStart);
   const stopHttp = await serveHttp(server, http);
   if (!isDev) console.log(`Server ${id} answers clients at http://${http}`);
 
@@ -61,6 +64,12 @@ export async function runServer<Machine extends StateMachine>(machine?: Synchron
   // Windows has no SIGTERM. There, use Ctrl+C, or let the parent process send the message "shutdown".
   process.once('SIGTERM', handOverAndEnd).once('SIGINT', handOverAndEnd);
   process.on('message', (message) => message === 'shutdown' && handOverAndEnd());
+}
+
+function refuseStart(error: unknown): never {
+  if (!(error instanceof MissingDataError)) throw error;
+  console.error(error.message);
+  process.exit(2);
 }
 
 function refuseMachine(message: string): void {

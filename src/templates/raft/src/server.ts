@@ -2,12 +2,15 @@
 //
 // A command goes through the algorithm (core), is saved by a majority (storage), and changes the data (kv). Then it is answered.
 
+import path from 'node:path';
 import { publishState } from './annotations.ts';
 import { realClock } from './clock.ts';
 import { type ClusterChange, transferToSuccessor } from './clusterChanges.ts';
+import { canChangeMembers } from './core/membership.ts';
 import type { Entry, Members, ServerId } from './core/messages.ts';
 import { isMember, type RaftOptions, type RaftState, type SavedState } from './core/state.ts';
 import { RequestError } from './errors.ts';
+import { createIdentity, type Identities, MissingDataError, meet } from './identities.ts';
 import type { SessionCommand } from './kv/sessions.ts';
 import type { Command } from './kv/store.ts';
 import type { Range, Transaction, TransactionResult } from './kv/transaction.ts';
@@ -17,6 +20,7 @@ import { Replica } from './replica.ts';
 import { type Answer, LeaderRequests, type PeerMessage, type Reply, type Request } from './requests.ts';
 import { checkMachine, type MachineOutput, type StateMachine } from './stateMachine.ts';
 import { type Disk, realDisk } from './storage/disk.ts';
+import type { StoredState } from './storage/format.ts';
 import { Storage } from './storage/storage.ts';
 
 interface RequiredOptions {
@@ -30,6 +34,8 @@ interface RequiredOptions {
 }
 
 const defaults = {
+  /** Lets one of the `members` start with an empty folder. It has no effect if the folder has data. */
+  isFirstStart: false,
   electionTimeoutMs: { min: 500, max: 1000 },
   heartbeatMs: 100,
   keptEntries: 5000,
@@ -42,6 +48,11 @@ const defaults = {
     console.error('The server cannot save its state:', error);
     process.exit(1);
   },
+  /** Called when another server shows that this one has run before with other data. This one has stopped by then. */
+  dataLost(error: MissingDataError): void {
+    console.error(error.message);
+    process.exit(2);
+  },
   observe: null as Observe | null,
   /** Called when the machine has the state after this entry. */
   applied: undefined as ((entry: Entry) => void) | undefined,
@@ -52,13 +63,24 @@ const defaults = {
 type Options = RequiredOptions & RaftOptions & typeof defaults;
 export type ServerOptions = RequiredOptions & Partial<typeof defaults>;
 
+/** Rejects with a MissingDataError if the folder of a member is empty, unless this is its first start. */
 export async function startServer(givenOptions: ServerOptions): Promise<Server> {
   const options = { ...defaults, ...givenOptions };
   const problem = options.machine && checkMachine(options.machine);
   if (problem !== undefined) throw new TypeError(problem);
   const storage = new Storage(options.disk, options.folder, options.diskFailed);
-  const snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, members: options.members, state: '' };
-  return new Server(options, storage, await storage.open({ currentTerm: 0, votedFor: null, snapshot, entries: [] }));
+  const saved = await storage.open(() => createState(options));
+  // A log without identities is from an earlier version of this program.
+  const identities = saved.identities ?? { [options.id]: createIdentity(false) };
+  if (saved.identities === undefined) await new Promise<void>((done) => storage.write([{ kind: 'identities', identities }], done));
+  return new Server(options, storage, saved, identities);
+}
+
+function createState({ id, folder, members, isFirstStart }: Options): StoredState {
+  const isJoining = Object.keys(members).length === 0;
+  if (!isJoining && !isFirstStart) throw new MissingDataError(id, path.resolve(folder), 'emptyFolder');
+  const snapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, members, state: '' };
+  return { currentTerm: 0, votedFor: null, snapshot, entries: [], identities: { [id]: createIdentity(isJoining) } };
 }
 
 export class Server {
@@ -70,12 +92,15 @@ export class Server {
   readonly #unanswered = new Map<number, (reply: Reply) => void>();
   /** Random, so that a late reply from before a restart does not look like the reply to another request. */
   #lastRequest = Math.floor(Math.random() * 2 ** 50);
+  #identities: Identities;
+  #hasLostData = false;
 
-  constructor(options: Options, storage: Storage, saved: SavedState) {
+  constructor(options: Options, storage: Storage, saved: SavedState, identities: Identities) {
     const { id, observe } = options;
     const observer = observe && new Observer((observation) => observe(id, observation));
     this.#options = options;
     this.#storage = storage;
+    this.#identities = identities;
     this.#replica = new Replica(options, saved, storage, realClock, {
       send: (message) => this.#send(message),
       stepped: (output) => {
@@ -133,6 +158,7 @@ export class Server {
 
   /** Takes what other servers have sent. */
   receive(message: PeerMessage): void {
+    if (!this.#admits(message)) return;
     const { kind, from: to, to: from } = message;
     if (kind === 'reply') this.#unanswered.get(message.id)?.(message.reply);
     else if (kind !== 'request') this.#replica.step({ kind: 'message', message });
@@ -148,6 +174,24 @@ export class Server {
   async close(): Promise<void> {
     this.#replica.stop();
     await this.#storage.close();
+  }
+
+  /** What the server learns here is saved before any promise that follows, because writes keep their order. */
+  #admits(message: PeerMessage): boolean {
+    if (this.#hasLostData) return false;
+    const { id, folder, dataLost } = this.#options;
+    const meeting = meet(id, this.#identities, message);
+    if (meeting.kind === 'dataLost') {
+      this.#hasLostData = true;
+      this.#replica.stop();
+      dataLost(new MissingDataError(id, path.resolve(folder), 'knownToOthers'));
+    }
+    if (meeting.kind !== 'known') return false;
+
+    const { identities } = meeting;
+    if (identities !== this.#identities) this.#storage.write([{ kind: 'identities', identities }], () => {});
+    this.#identities = identities;
+    return true;
   }
 
   #request(request: Request): Promise<Answer> {
@@ -172,6 +216,9 @@ export class Server {
   #send(message: PeerMessage): void {
     const { role, log } = this.node;
     const joining = role.kind === 'leader' && role.joining?.id === message.to ? role.joining.address : undefined;
-    this.#options.send(message, isMember(this.node, message.to) ? log.lastMembers.members[message.to] : joining);
+    // The removal of an earlier server with that id must be committed first. The next heartbeat repeats the invitation.
+    if (joining !== undefined && !canChangeMembers(this.node)) return;
+    const introduced: PeerMessage = { ...message, identities: this.#identities, ...(joining !== undefined && { isInvitation: true }) };
+    this.#options.send(introduced, isMember(this.node, message.to) ? log.lastMembers.members[message.to] : joining);
   }
 }

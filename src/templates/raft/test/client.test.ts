@@ -25,6 +25,7 @@ async function startCluster(t: TestContext): Promise<{ readonly server: Server; 
     id: 'a',
     folder,
     members: { a: '' },
+    isFirstStart: true,
     send() {},
     electionTimeoutMs: { min: 1, max: 2 },
     heartbeatMs: 1000,

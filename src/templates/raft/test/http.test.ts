@@ -23,7 +23,7 @@ class Cluster {
     this.#http = http;
     this.processes = peers.map((_, index) => {
       const id = ids[index]!;
-      const options = ['--id', id, '--members', members, '--http', http[index]!, '--folder', join(folder, id)];
+      const options = ['--id', id, '--first-start', '--members', members, '--http', http[index]!, '--folder', join(folder, id)];
       return spawn(process.execPath, [main, ...options], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
     });
     t.after(async () => {
@@ -31,6 +31,10 @@ class Cluster {
       await Promise.all(this.processes.map((child) => child.exitCode ?? child.signalCode ?? once(child, 'exit')));
       rmSync(folder, { recursive: true });
     });
+  }
+
+  addressOf(index: number): string {
+    return this.#http[index]!;
   }
 
   async ask(
@@ -152,6 +156,14 @@ test('what is wrong or not supported is refused', async (t) => {
     if (message instanceof RegExp) assert.match(error, message);
     else assert.equal(error, message);
   }
+});
+
+test('a web page cannot send a command, from another origin or with its own name for the server', async (t) => {
+  const cluster = await start(t, 1);
+  await cluster.ask(0, '/v3/kv/put', { key: 'Zm9v' });
+  for (const origin of ['https://example.com', 'null', `http://${cluster.addressOf(0)}`])
+    assert.equal((await cluster.ask(0, '/v3/kv/deleterange', { key: 'Zm9v' }, { origin })).status, 403);
+  assert.equal(((await cluster.ask(0, '/v3/kv/range', { key: 'Zm9v' })).body as { count: string }).count, '1');
 });
 
 test('a command with a session is executed once, whichever server receives it', async (t) => {

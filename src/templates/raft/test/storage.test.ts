@@ -33,7 +33,7 @@ function createFolder(t: TestContext): string {
 async function open(folder: string, disk: Disk = realDisk, failed: (error: unknown) => void = assert.ifError) {
   const storage = new Storage(disk, folder, failed);
   opened.push(storage);
-  const saved = await storage.open(initial);
+  const saved = await storage.open(() => initial);
   const write = (...writes: Write[]) => new Promise<void>((resolve) => storage.write(writes, resolve));
   return { storage, saved, write };
 }

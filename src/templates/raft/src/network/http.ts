@@ -93,6 +93,7 @@ export async function serveHttp(server: Server, address: string): Promise<() => 
 
 async function answer(server: Server, request: IncomingMessage, response: ServerResponse): Promise<void> {
   try {
+    if (isFromBrowser(request)) throw new RequestError('fromBrowser');
     // The last word of /v3/apply/acquire only names the request in traces and logs.
     const path = request.url!.startsWith('/v3/apply/') ? '/v3/apply' : request.url!;
     const tables = [server.hasOwnMachine ? machineHandlers : keyValueHandlers, clusterHandlers];
@@ -111,6 +112,14 @@ async function answer(server: Server, request: IncomingMessage, response: Server
     const { httpStatus, grpcCode, executed } = failures[code];
     respond(response, httpStatus, { error: message, message, code: grpcCode, reason: code, executed });
   }
+}
+
+/**
+ * Any web page can make a browser send a POST to this machine. The browser adds `Origin` to each one, and the page can't remove it.
+ * It is not compared with `Host`, because a page can point its own host name at this server (DNS rebinding).
+ */
+function isFromBrowser({ headers }: IncomingMessage): boolean {
+  return headers.origin !== undefined;
 }
 
 function respond(response: ServerResponse, status: number, body: object): void {

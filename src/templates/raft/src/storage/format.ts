@@ -2,10 +2,16 @@
 
 import { crc32 } from 'node:zlib';
 import type { SavedState, Write } from '../core/state.ts';
+import type { Identities } from '../identities.ts';
+
+/** Identities replace all earlier ones. */
+export type StoredWrite = Write | { readonly kind: 'identities'; readonly identities: Identities };
+
+export type StoredState = SavedState & { readonly identities?: Identities };
 
 const checksumLength = 8;
 
-export function encodeBatch(writes: readonly Write[]): Buffer {
+export function encodeBatch(writes: readonly StoredWrite[]): Buffer {
   const json = Buffer.from(JSON.stringify(writes));
   return Buffer.concat([Buffer.from(`${checksum(json)} ${json.length} `), json, Buffer.from('\n')]);
 }
@@ -16,7 +22,7 @@ function checksum(json: Buffer): string {
 
 interface Batch {
   /** Null if the batch is damaged. */
-  readonly writes: readonly Write[] | null;
+  readonly writes: readonly StoredWrite[] | null;
   /** Where the next batch starts. */
   readonly end: number;
 }
@@ -29,7 +35,7 @@ function decodeBatch(bytes: Buffer, start: number): Batch {
   const jsonEnd = jsonStart + Number(header[2]);
   const json = bytes.subarray(jsonStart, jsonEnd);
   const isWhole = bytes[jsonEnd] === lineBreak && checksum(json) === header[1];
-  return { writes: isWhole ? (JSON.parse(json.toString()) as Write[]) : null, end: jsonEnd + 1 };
+  return { writes: isWhole ? (JSON.parse(json.toString()) as StoredWrite[]) : null, end: jsonEnd + 1 };
 }
 
 const lineBreak = 10;
@@ -40,8 +46,8 @@ const lineBreak = 10;
  * A batch is written when the one before it is on disk. So a power cut can only damage the last one, on which no other server relies yet. Any other
  * damage may have destroyed votes and entries that the cluster relies on. Then this throws.
  */
-export function decodeLog(path: string, bytes: Buffer): { readonly saved: SavedState; readonly length: number } {
-  const writes: Write[] = [];
+export function decodeLog(path: string, bytes: Buffer): { readonly saved: StoredState; readonly length: number } {
+  const writes: StoredWrite[] = [];
   let length = 0;
   while (length < bytes.length) {
     const batch = decodeBatch(bytes, length);
@@ -57,15 +63,16 @@ export function decodeLog(path: string, bytes: Buffer): { readonly saved: SavedS
   return { saved: replay(writes), length };
 }
 
-function replay([first, ...later]: readonly Write[]): SavedState {
-  let { currentTerm, votedFor } = first as SavedState;
+function replay([first, ...later]: readonly StoredWrite[]): StoredState {
+  let { currentTerm, votedFor, identities } = first as StoredState;
   const { snapshot, entries: firstEntries } = first as SavedState;
   const entries = [...firstEntries];
   for (const write of later) {
     if (write.kind === 'vote') ({ currentTerm, votedFor } = write);
+    if (write.kind === 'identities') ({ identities } = write);
     if (write.kind !== 'entries') continue;
     entries.length = write.entries[0]!.index - snapshot.lastIncludedIndex - 1;
     for (const entry of write.entries) entries.push(entry);
   }
-  return { currentTerm, votedFor, snapshot, entries };
+  return { currentTerm, votedFor, snapshot, entries, ...(identities && { identities }) };
 }

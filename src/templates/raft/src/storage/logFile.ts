@@ -4,9 +4,8 @@
 
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SavedState, Write } from '../core/state.ts';
 import type { Disk, DiskFile } from './disk.ts';
-import { decodeLog, encodeBatch } from './format.ts';
+import { decodeLog, encodeBatch, type StoredState, type StoredWrite } from './format.ts';
 
 /** A smaller file needs no snapshot. */
 const minSnapshotBytes = 8 * 1024 * 1024;
@@ -30,10 +29,11 @@ export class LogFile {
     return this.#length > Math.max(minSnapshotBytes, 2 * this.#snapshotLength);
   }
 
-  /** Returns what was saved before, or else creates the file with `initial`. */
-  async open(initial: SavedState): Promise<SavedState> {
+  /** Returns what was saved before, or else creates the file with the result of `create`. */
+  async open(create: () => StoredState): Promise<StoredState> {
     const bytes = this.#disk.read(this.#path);
     if (bytes === null) {
+      const initial = create();
       if (await this.replace([{ kind: 'snapshot', ...initial }])) return initial;
       throw new Error(`There is no space for ${this.#path}`);
     }
@@ -43,7 +43,7 @@ export class LogFile {
   }
 
   /** Returns false if there is no space. */
-  async append(writes: readonly Write[]): Promise<boolean> {
+  async append(writes: readonly StoredWrite[]): Promise<boolean> {
     const batch = encodeBatch(writes);
     const isSaved = await save(this.#file!, batch, this.#length);
     if (isSaved) this.#length += batch.length;
@@ -51,7 +51,7 @@ export class LogFile {
   }
 
   /** Starts a new file, which gets the name of the old one when it is complete. Returns false if there is no space. */
-  async replace(writes: readonly Write[]): Promise<boolean> {
+  async replace(writes: readonly StoredWrite[]): Promise<boolean> {
     const batch = encodeBatch(writes);
     const file = this.#disk.open(`${this.#path}.new`);
     file.truncate(0);

@@ -1,12 +1,12 @@
 // Saves what a server has promised to remember. Everything that waits for the disk is saved together.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { SavedState, Write } from '../core/state.ts';
 import type { Disk } from './disk.ts';
+import type { StoredState, StoredWrite } from './format.ts';
 import { LogFile } from './logFile.ts';
 
 const retryWhenFullMs = 500;
-const isSnapshot = ({ kind }: Write): boolean => kind === 'snapshot';
+const isSnapshot = ({ kind }: StoredWrite): boolean => kind === 'snapshot';
 
 export class Storage {
   /** Whether writes wait because the disk has no space left. */
@@ -15,10 +15,12 @@ export class Storage {
   becameFull: () => void = () => {};
   readonly #file: LogFile;
   readonly #failed: (error: unknown) => void;
-  #waiting: { readonly writes: readonly Write[]; readonly saved: () => void }[] = [];
+  #waiting: { readonly writes: readonly StoredWrite[]; readonly saved: () => void }[] = [];
   #saving: Promise<void> | null = null;
   #isSnapshotWaiting = false;
   #isClosed = false;
+  /** The last such write, if there is one. A snapshot does not contain it, so each new file repeats it. */
+  #identities: readonly StoredWrite[] = [];
 
   /** Calls `failed` if the disk fails. It is unknown then what the disk contains, so nothing is saved any more, and the server must end. */
   constructor(disk: Disk, folder: string, failed: (error: unknown) => void) {
@@ -26,9 +28,11 @@ export class Storage {
     this.#failed = failed;
   }
 
-  /** Returns what was saved before, or else `initial`. */
-  open(initial: SavedState): Promise<SavedState> {
-    return this.#file.open(initial);
+  /** Returns what was saved before, or else the result of `create`. If that throws, nothing is written. */
+  async open(create: () => StoredState): Promise<StoredState> {
+    const saved = await this.#file.open(create);
+    if (saved.identities !== undefined) this.#identities = [{ kind: 'identities', identities: saved.identities }];
+    return saved;
   }
 
   get needsSnapshot(): boolean {
@@ -36,7 +40,7 @@ export class Storage {
   }
 
   /** Calls `saved` when these writes and all before them are on disk. */
-  write(writes: readonly Write[], saved: () => void): void {
+  write(writes: readonly StoredWrite[], saved: () => void): void {
     if (this.#isClosed) return;
     if (this.#saving === null && writes.length === 0) return saved();
     this.#waiting.push({ writes, saved });
@@ -62,9 +66,10 @@ export class Storage {
     this.#saving = null;
   }
 
-  async #save(writes: readonly Write[]): Promise<void> {
+  async #save(writes: readonly StoredWrite[]): Promise<void> {
     const snapshot = writes.findLastIndex(isSnapshot);
-    const save = () => (snapshot === -1 ? this.#file.append(writes) : this.#file.replace(writes.slice(snapshot)));
+    this.#identities = [...this.#identities, ...writes.filter(({ kind }) => kind === 'identities')].slice(-1);
+    const save = () => (snapshot === -1 ? this.#file.append(writes) : this.#file.replace([...writes.slice(snapshot), ...this.#identities]));
     while (writes.length > 0 && !this.#isClosed && !(await save())) {
       if (!this.isFull) this.becameFull();
       this.isFull = true;

@@ -17,6 +17,8 @@ export class LocalCluster {
   readonly disks = new Map<ServerId, FaultyDisk>();
   /** Servers that neither send nor receive. */
   readonly isolated = new Set<ServerId>();
+  /** Why a server has refused to continue. */
+  readonly refusals = new Map<ServerId, string>();
   readonly #random = new Random(1);
   readonly #closing: unknown[] = [];
   readonly #folder = mkdtempSync(join(tmpdir(), 'raft-'));
@@ -36,19 +38,25 @@ export class LocalCluster {
     return cluster;
   }
 
-  async add(id: ServerId, members: Members): Promise<Server> {
+  async add(id: ServerId, members: Members, options: Partial<ServerOptions> = {}): Promise<Server> {
     const disk = new FaultyDisk();
     const server = await startServer({
       id,
       folder: join(this.#folder, id),
       members,
+      isFirstStart: true,
       disk,
+      dataLost: ({ message }) => {
+        this.refusals.set(id, message);
+        this.end(id);
+      },
       diskFailed: () => this.end(id),
       send: (message) => this.#send(message),
       electionTimeoutMs: { min: 50, max: 100 },
       heartbeatMs: 10,
       random: () => this.#random.between(0, 1),
       ...this.#options,
+      ...options,
     });
     this.servers.set(id, server);
     this.disks.set(id, disk);
@@ -64,6 +72,13 @@ export class LocalCluster {
   end(id: ServerId): void {
     this.#closing.push(this.servers.get(id)?.close());
     this.servers.delete(id);
+  }
+
+  /** Ends a server, and deletes its folder. */
+  async loseData(id: ServerId): Promise<void> {
+    this.end(id);
+    await Promise.all(this.#closing);
+    rmSync(join(this.#folder, id), { recursive: true });
   }
 
   /** Waits for a server that all others follow. */
