@@ -18,15 +18,16 @@ export type Extent = 'checked' | 'incomplete' | 'empty' | 'imported' | 'no test'
 export function extentOf(trace: Trace, isDamaged = false): Extent {
   const { header } = trace;
   if (header.imported !== undefined) return 'imported';
+  if (isDamaged || header.hasUnreadRecords) return 'incomplete';
   if (trace.threads.length === 0 && header.dropped === 0) return 'empty';
-  if (isDamaged || lacksDetail(trace)) return 'incomplete';
+  if (lacksDetail(trace)) return 'incomplete';
   return hasRunNoTest(trace) ? 'no test' : 'checked';
 }
 
 function lacksDetail(trace: Trace): boolean {
-  const { hasLostDetail, hasUnreadRecords, isUninstrumented, lostAtMost } = trace.header;
+  const { hasLostDetail, isUninstrumented, lostAtMost } = trace.header;
   const hasTracerFailed = observationsOf(trace, 'detailLost').length > 0;
-  return Boolean(hasLostDetail || isUninstrumented) || hasUnreadRecords || lostAtMost > 0 || hasTracerFailed || hasReachedLimit(trace);
+  return Boolean(hasLostDetail || isUninstrumented) || lostAtMost > 0 || hasTracerFailed || hasReachedLimit(trace);
 }
 
 /** The headline that takes the place of "No findings". */

@@ -36,8 +36,8 @@ it('warns of the races of synchronous statements, and of no look-alike', async (
   const { trace } = await recordProgram(program, [join(folder, 'shop.db')], { services: {}, folder });
   const announced = readFileSync(program, 'utf8')
     .split('\n')
-    .flatMap((line, at) => (line.includes('// warning') ? at + 1 : []));
-  const warnings = collectFindings(trace).filter(({ rule, severity }) => rule === 'read-await-write' && severity === 'warning');
+    .flatMap((line, at) => (/\/\/ (?:error|warning):/.test(line) ? at + 1 : []));
+  const warnings = collectFindings(trace).filter(({ rule, severity }) => rule === 'read-await-write' && severity !== 'information');
   expect(warnings.map(({ location }) => location.line).sort()).toEqual(announced);
 });
 
@@ -74,7 +74,7 @@ it('says that a hot loop has left commands unchecked @variant', async () => {
 it('warns of no generated run that is serializable', async () => {
   const results = await judgeGenerated('sqlite', seed, byEffort(60, 250), { services: {}, folder: makeFolder() });
   expect(falseAmong(results)).toEqual([]);
-  expect(results.filter(({ told }) => told === 'warning')).not.toEqual([]);
+  expect(results.filter(({ told }) => told === 'error')).not.toEqual([]);
 });
 
 it('says that a driver whose statements are not recorded was not checked', async () => {

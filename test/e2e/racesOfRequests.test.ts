@@ -87,7 +87,7 @@ const run = lazily(async () => {
 const raceOf = async (route) => (await run()).races.find(({ place }) => place.line === lineOf(route));
 
 it('warns of a check in a middleware that calls the handler', async () =>
-  expect(await raceOf('next')).toMatchObject({ severity: 'warning', message: expect.stringContaining('A check of seats.guest') }));
+  expect(await raceOf('next')).toMatchObject({ severity: 'error', message: expect.stringContaining('A check of seats.guest') }));
 
 it('only informs of a cycle if nothing shows that the write has relied on the read', async () =>
   expect(await raceOf('quiet')).toMatchObject({ severity: 'information', isUnproven: true }));

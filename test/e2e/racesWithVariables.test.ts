@@ -17,7 +17,7 @@ const others = corpus.filter(
 );
 
 function racesOf(trace) {
-  const races = findingsWithoutInputs(trace).filter(({ rule, severity }) => rule === 'read-await-write' && severity === 'warning');
+  const races = findingsWithoutInputs(trace).filter(({ rule, severity }) => rule === 'read-await-write' && severity !== 'information');
   return races.map(({ location, message }) => `${location.line} ${message.english}`).sort();
 }
 

@@ -34,9 +34,9 @@ const startsItself = (start, meanwhile) =>
 /** The first value, the body of two overlapping calls, and the finding. */
 const examples = [
   ['a check of a text', "'free'", "if (look() === 'taken') return; await wait(); place('taken');", 'warning: Several calls passed'],
-  ['a check of a length', '[]', 'const all = look(); if (all.length < 1) { await wait(); all.push(n); }', 'warning: Several calls passed'],
-  ['a copied list', '[]', 'const old = look(); await wait(); place([...old, n]);', 'warning: An update'],
-  ['a resolved promise', '1', 'const old = await Promise.resolve(look()); await wait(); place(old + n);', 'warning: An update'],
+  ['a check of a length', '[]', 'const all = look(); if (all.length < 1) { await wait(); all.push(n); }', 'error: Several calls passed'],
+  ['a copied list', '[]', 'const old = look(); await wait(); place([...old, n]);', 'error: An update'],
+  ['a resolved promise', '1', 'const old = await Promise.resolve(look()); await wait(); place(old + n);', 'error: An update'],
   ['an undeclared counter', '0', 'for (k = 0; k < 2; k++) await wait();', 'warning: Several calls share'],
   [
     'a second call that fails',
@@ -44,7 +44,7 @@ const examples = [
     "const box = look(); if (box.until < 5) { await wait(); if (n === 2) throw new Error('used'); box.until = 9; }",
     'information: Several calls passed',
   ],
-  ['a call that it has started', '1', startsItself('job(0);', 'await wait(); await wait();'), 'warning: An update'],
+  ['a call that it has started', '1', startsItself('job(0);', 'await wait(); await wait();'), 'error: An update'],
   [
     'a started call that it awaits before its write',
     '1',
@@ -67,7 +67,7 @@ const examples = [
   ['a flag of success', 'false', 'if (look()) return; await wait(); if (n > 0) place(true);', 'information: Several calls passed'],
   ['a flag of a result', 'false', 'if (look()) return; place(await wait().then(() => true));', 'information: Several calls passed'],
   ['a flag in a callback', 'false', 'if (look()) return; await wait().then(() => place(true));', 'information: Several calls passed'],
-  ['an approved sale', '1', 'if (look() < 1) return; await wait(); if (n > 0) place(look() - 1);', 'warning: Several calls passed'],
+  ['an approved sale', '1', 'if (look() < 1) return; await wait(); if (n > 0) place(look() - 1);', 'error: Several calls passed'],
   ['a limiter', '0', 'if (look() >= 2) return; place(look() + 1); await wait(); place(look() - 1);', undefined],
   ['a retry', '1', 'for (;;) { const old = look(); await wait(); if (look() === old) return place(old + n); }', undefined],
   ['a maximum', '1', 'const bid = look() + n; await wait(); if (bid > look()) place(bid);', undefined],

@@ -109,7 +109,7 @@ export function judgeAnomalies(server, level, options) {
 
 const urlOf = (name) => pathToFileURL(join(import.meta.dirname, `../programs/databases/${name}.mjs`));
 
-/** For each scenario: `truth` is `serializable` or `anomaly`, and `told` is `warning`, `information` or `nothing`. */
+/** For each scenario: `truth` is `serializable` or `anomaly`, and `told` is a severity or `nothing`. */
 async function judge(server, scenarios, options, sources = []) {
   const file = join(options.folder, 'transactions.mjs');
   const imports = `import { begin, connect } from '${urlOf('connect')}';\nimport { runScenarios } from '${urlOf('interleave')}';`;
@@ -129,9 +129,9 @@ async function judge(server, scenarios, options, sources = []) {
   }));
 }
 
-/** The warnings about runs that are serializable, and any finding about a serial run. */
+/** The errors and warnings about runs that are serializable, and any finding about a serial run. */
 export function falseAmong(results) {
   const isFalse = ({ truth, told, toldOfSerialRuns }) =>
-    (truth === 'serializable' && told === 'warning') || toldOfSerialRuns.some((each) => each !== 'nothing');
+    (truth === 'serializable' && (told === 'error' || told === 'warning')) || toldOfSerialRuns.some((each) => each !== 'nothing');
   return results.filter(isFalse);
 }

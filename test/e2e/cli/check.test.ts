@@ -59,6 +59,8 @@ describe('check', () => {
       left: [expect.objectContaining({ kind: 'wait', message: 'lock still waits. Nothing can settle its promise any more.' })],
       leftNotes: [],
       version: 1,
+      verdict: 'failed',
+      extent: 'checked',
       headline: 'Unhandled rejection in save: TypeError: read-only <b>|',
       outcome: expect.stringMatching(/^Exit code 13 after .*\.$/),
       criticalPath: expect.any(Array),
@@ -178,8 +180,9 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
       ]),
     });
     for (const { stdout, code } of [await check(), await check('--markdown')]) {
-      expect(code).toBe(0);
-      expect(stdout).toMatch(/No findings in the checked part\.?\n/);
+      expect(code).toBe(4);
+      expect(stdout).toMatch(/^Incomplete: /m);
+      expect(stdout).not.toContain('No findings');
       expect(stdout).toContain('The trace is damaged.');
     }
   });

@@ -144,10 +144,16 @@ it.each(['2025-11-25', ...onlyThorough('2026-07-28')])(
 
 it('answers invalid messages with errors, and exits when its input ends', async () => {
   const { child, output, ended } = startCli(makeFolder(), 'mcp');
-  const valid = ['"id":1,"method":"a\u2028b"', '"method":"a"', '"id":2,"method":"tools/call","params":{"name":"a"}'];
-  child.stdin!.write(`{\nnull\n${valid.map((fields) => `{"jsonrpc":"2.0",${fields}}\n`).join('')}`);
+  const messages = [
+    '"id":"x","method":7',
+    '"id":1,"method":"a\u2028b"',
+    '"method":"a"',
+    '"id":2,"method":"tools/call","params":{"name":"a"}',
+  ];
+  child.stdin!.write(`{\nnull\n${messages.map((fields) => `{"jsonrpc":"2.0",${fields}}\n`).join('')}`);
   await output('"id":2');
   child.stdin!.end();
   const { stdout, code } = await ended;
-  expect([code, stdout.match(/-32\d+/g)]).toEqual([0, ['-32700', '-32600', '-32601', '-32602']]);
+  expect([code, stdout.match(/-32\d+/g)]).toEqual([0, ['-32700', '-32600', '-32600', '-32601', '-32602']]);
+  expect(stdout.split('\n', 3).map((line) => JSON.parse(line).id)).toEqual([null, null, 'x']);
 });

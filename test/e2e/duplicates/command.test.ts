@@ -42,15 +42,25 @@ it.skipIf(process.platform === 'win32')(
   },
 );
 
-it('resets the data first, and fails with --fail-on doubt if a route was not checked', async () => {
+it('resets the data first, and exits with 2 if no route was checked', async () => {
   const cwd = makeProject({
     'app.mjs': `${server} await import('./made.cjs'); await post(url + '/ping');`,
     'reset.cjs': "require('node:fs').writeFileSync('made.cjs', '');",
   });
   const reset = `--reset="${process.execPath}" reset.cjs`;
-  const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', '--markdown', '--fail-on=doubt', reset, 'app.mjs']);
+  const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', '--markdown', reset, 'app.mjs']);
   expect(stdout).toContain('**No route was checked.');
-  expect(code).toBe(1);
+  expect(code).toBe(2);
+});
+
+it('counts work after a response for its route, which is never "the same", and fails on that with --fail-on doubt', async () => {
+  const cwd = makeProject();
+  const verdictsOf = async (route: string): Promise<unknown> => {
+    const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', '--json', '--fail-on=doubt', 'laterJobs.mjs', route]);
+    return [code, ...JSON.parse(stdout).routes.map(({ verdict, reasonCode }) => reasonCode ?? verdict)];
+  };
+  expect(await verdictsOf('racing')).toEqual([1, 'same', 'race']);
+  expect(await verdictsOf('atomic')).toEqual([1, 'same', 'lateWork']);
 });
 
 it('says what it will do, and runs nothing after a no', async () => {

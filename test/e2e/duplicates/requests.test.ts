@@ -42,6 +42,6 @@ it('passes on streams, uploads, TLS and HTTP/2, and lists them as not checked', 
     'POST /http2': 'http2',
     'POST /tls': 'tls',
   });
-  // The program has exited with 7.
-  expect(code).toBe(0);
+  // The program has exited with 7, and no route was checked.
+  expect(code).toBe(2);
 });

@@ -21,8 +21,9 @@ it('every report first says that none of the files was instrumented', async () =
   const { stdout } = await runCliHere(cwd, 'check', 'run.ctrace');
   const { trace } = loadTrace(`${cwd}/run.ctrace`);
   const { headline, missing } = createCheckReport(trace, null);
-  for (const text of [stderr, stdout, headline, missing[0], headlineOf(trace, [], [])])
-    expect(text).toMatch(/^\s*None of your files was instrumented.*--include/s);
+  expect(headline).toMatch(/^Incomplete/);
+  for (const text of [stderr, stdout]) expect(text).toMatch(/^\s*Incomplete[^.]*\.\s+None of your files was instrumented.*--include/s);
+  for (const text of [missing[0], headlineOf(trace, [], [])]) expect(text).toMatch(/^None of your files was instrumented.*--include/s);
   expect(isWhole(trace)).toBe(false);
 });
 

@@ -93,7 +93,5 @@ it('the summary and check give no all-clear for a run with a doubled inner funct
     expect.stringMatching(/a module in a data: URL, because/),
   ]);
   expect(stderr).toMatch(/missing: Not instrumented:\s.*plugin\.js/s);
-  expect((await runCliHere(cwd, 'check', 'run.ctrace')).stdout).toMatch(
-    /No findings in the checked part.*Not instrumented:\s.*plugin\.js/s,
-  );
+  expect((await runCliHere(cwd, 'check', 'run.ctrace')).stdout).toMatch(/^Incomplete.*Not instrumented:\s.*plugin\.js/s);
 });

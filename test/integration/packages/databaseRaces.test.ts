@@ -39,7 +39,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
     const { trace } = await recordCases('races', ['remedies'], options);
     const races = collectFindings(trace).filter(({ rule }) => rule === 'read-await-write');
     expect(races.map(({ severity }) => severity)).toContain('information');
-    expect(races.filter(({ severity }) => severity === 'warning')).toEqual([]);
+    expect(races.filter(({ severity }) => severity !== 'information')).toEqual([]);
   });
 
   it('warns only if the sessions of both calls see the same rows, and says so if that is unknown', async () => {

@@ -25,12 +25,12 @@ export async function runRaces(query) {
     async lostUpdate(n, both) {
       const [{ id, balance }] = await query("SELECT id, balance FROM accounts WHERE email = 'a'");
       await both();
-      await query('UPDATE accounts SET balance = ? WHERE id = ?', [balance + n, id]); // warning: An update of accounts.balance was lost
+      await query('UPDATE accounts SET balance = ? WHERE id = ?', [balance + n, id]); // error: An update of accounts.balance was lost
     },
     async lostInHelpers(n, both) {
       const sum = n + (await balanceOf(1));
       await both();
-      await store(1, sum); // warning: An update of accounts.balance was lost
+      await store(1, sum); // error: An update of accounts.balance was lost
     },
     async wholeRowInHelper(n, both) {
       const add = (account) => account.balance + n;
@@ -47,7 +47,7 @@ export async function runRaces(query) {
     async wholeRow(n, both) {
       const account = await find(1);
       await both();
-      await save({ ...account, [n === 1 ? 'note' : 'guest']: 'new' }); // warning: An update of accounts.
+      await save({ ...account, [n === 1 ? 'note' : 'guest']: 'new' }); // error: An update of accounts.
     },
     async overdraft(_, both) {
       if ((await balanceOf(1)) < 80) return;
@@ -57,12 +57,12 @@ export async function runRaces(query) {
     async seat(n, both) {
       if ((await find(1)).guest) return;
       await both();
-      await query('UPDATE accounts SET guest = ? WHERE id = 1', [`guest ${n}`]); // warning: A check of accounts.guest
+      await query('UPDATE accounts SET guest = ? WHERE id = 1', [`guest ${n}`]); // error: A check of accounts.guest
     },
     async claim(_, both) {
       const [job] = await query('SELECT id FROM accounts WHERE done = 0 ORDER BY id LIMIT 1');
       await both();
-      await query('UPDATE accounts SET done = 1 WHERE id = ?', [job.id]); // warning: A check of accounts.done
+      await query('UPDATE accounts SET done = 1 WHERE id = ?', [job.id]); // error: A check of accounts.done
       await query('INSERT INTO bills (number) VALUES (?)', [job.id]);
     },
     async firstSight(n, both) {
@@ -73,12 +73,12 @@ export async function runRaces(query) {
     async duplicate(_, both) {
       const rows = await query('SELECT post FROM tags WHERE name = ?', ['red']);
       await both();
-      if (rows.length === 0) await query('INSERT INTO tags (name) VALUES (?)', ['red']); // warning: Two calls passed the check
+      if (rows.length === 0) await query('INSERT INTO tags (name) VALUES (?)', ['red']); // error: Two calls passed the check
     },
     async nextNumber(_, both) {
       const [{ top }] = await query('SELECT max(number) AS top FROM bills');
       await both();
-      await query('INSERT INTO bills (number) VALUES (?)', [top + 1]); // warning: Two calls computed
+      await query('INSERT INTO bills (number) VALUES (?)', [top + 1]); // error: Two calls computed
     },
     async skew(n, both) {
       const [{ free }] = await query('SELECT count(*) AS free FROM accounts WHERE done = 0');
@@ -88,21 +88,21 @@ export async function runRaces(query) {
     async voucher(n, both) {
       if (!(await find(2))) return;
       await both();
-      await query('DELETE FROM accounts WHERE id = 2'); // warning: Two calls acted
+      await query('DELETE FROM accounts WHERE id = 2'); // error: Two calls acted
       await query('INSERT INTO bills (number) VALUES (?)', [n]);
     },
     async webhook(_, both) {
       if ((await query("SELECT name FROM names WHERE name = 'event'")).length > 0) return;
       await both();
       await query('UPDATE accounts SET balance = balance + 5 WHERE id = 1');
-      await query("INSERT INTO names (name) VALUES ('event')").catch(() => {}); // warning: Two calls acted
+      await query("INSERT INTO names (name) VALUES ('event')").catch(() => {}); // error: Two calls acted
     },
     async total(n, both) {
       if (n === 2) await both();
       await query("INSERT INTO tags (name, post) VALUES ('vote', 9)");
       const [{ votes }] = await query('SELECT count(*) AS votes FROM tags WHERE post = 9');
       if (n === 1) await both().then(() => stored.promise);
-      await store(1, votes); // warning: UPDATE accounts stored a stale result
+      await store(1, votes); // error: UPDATE accounts stored a stale result
       stored.resolve();
     },
     async joined(_, both) {
@@ -113,12 +113,12 @@ export async function runRaces(query) {
     async updateOrInsert(n, both) {
       const answer = await query("UPDATE tags SET post = ? WHERE name = 'blue'", [n]);
       await both();
-      if (!answer.changes) await query("INSERT INTO tags (name, post) VALUES ('blue', ?)", [n]); // warning: Two calls passed the check
+      if (!answer.changes) await query("INSERT INTO tags (name, post) VALUES ('blue', ?)", [n]); // error: Two calls passed the check
     },
     async limitOfTwoRows(n, both) {
       const [{ funds }] = await query('SELECT sum(balance) AS funds FROM accounts WHERE id IN (1, 2)');
       await both();
-      if (funds >= 150) await query('UPDATE accounts SET balance = balance - 150 WHERE id = ?', [n]); // warning: Write skew
+      if (funds >= 150) await query('UPDATE accounts SET balance = balance - 150 WHERE id = ?', [n]); // error: Write skew
     },
     async sumOfTwoStates(n, both) {
       if (n === 2) {
@@ -129,7 +129,7 @@ export async function runRaces(query) {
       const first = await balanceOf(1);
       await both().then(() => moved.promise);
       const second = await balanceOf(2);
-      await query('INSERT INTO bills (number) VALUES (?)', [first + second]); // warning: Read skew
+      await query('INSERT INTO bills (number) VALUES (?)', [first + second]); // error: Read skew
     },
     async sameNights(_, both) {
       const clashes = await query('SELECT room FROM stays WHERE room = 1 AND begins < ? AND ends > ?', [12, 10]);
@@ -164,7 +164,7 @@ export async function runRaces(query) {
     async resetToken(n, both) {
       const [row] = await query("SELECT id FROM accounts WHERE balance > 50 AND note = 'old' AND id = 1");
       await both();
-      if (row) await query('UPDATE accounts SET balance = NULL, note = NULL, guest = ? WHERE id = 1', [`guest ${n}`]); // warning: A check of accounts.
+      if (row) await query('UPDATE accounts SET balance = NULL, note = NULL, guest = ? WHERE id = 1', [`guest ${n}`]); // error: A check of accounts.
     },
     async computedCheck(_, both) {
       const rows = await query('SELECT * FROM (SELECT room, abs(ends) AS night FROM stays WHERE room = 4) AS own WHERE night = 2');
@@ -195,7 +195,7 @@ export async function runRaces(query) {
     async sameItem(n, both) {
       const rows = await query('SELECT * FROM stays WHERE room = 12');
       await both();
-      if (!rows.some((row) => row.begins === 5)) await query('INSERT INTO stays (room, begins, ends) VALUES (12, 5, ?)', [5 + n]); // warning: Two calls passed
+      if (!rows.some((row) => row.begins === 5)) await query('INSERT INTO stays (room, begins, ends) VALUES (12, 5, ?)', [5 + n]); // error: Two calls passed
     },
     async lastOfItsKind(n, both) {
       const [{ others }] = await query('SELECT count(*) AS others FROM accounts WHERE done = 0 AND id <> ?', [n]);
@@ -266,12 +266,12 @@ export async function runRaces(query) {
     async firstByCount(_, both) {
       if (!(await isUnused(20))) return;
       await both();
-      await query("INSERT INTO tags (post, name) VALUES (20, 'first')"); // warning: Two calls passed the check
+      await query("INSERT INTO tags (post, name) VALUES (20, 'first')"); // error: Two calls passed the check
     },
     async roomLeft(_, both) {
       const [{ free }] = await query('SELECT 1 - count(*) AS free FROM tags WHERE post = 21');
       await both();
-      if (free > 0) await query("INSERT INTO tags (post, name) VALUES (21, 'last')"); // warning: Two calls passed the check
+      if (free > 0) await query("INSERT INTO tags (post, name) VALUES (21, 'last')"); // error: Two calls passed the check
     },
     async behindCounter(_, both) {
       if ((await countOf(22)) >= 100) return;
@@ -285,7 +285,7 @@ export async function runRaces(query) {
       await both();
       const answer = await query('UPDATE accounts SET balance = balance - 1 WHERE id = 2 AND balance > 0');
       if (answer.changes === 0) return;
-      await query("INSERT INTO tags (post, name) VALUES (23, 'seat')"); // warning: Two calls passed the check
+      await query("INSERT INTO tags (post, name) VALUES (23, 'seat')"); // error: Two calls passed the check
     },
     async billedEitherWay(n, both) {
       const rows = await query("SELECT name FROM names WHERE name = 'guest'");
@@ -309,7 +309,7 @@ export async function runRaces(query) {
     async rightJoin(n, both) {
       const [{ balance }] = await query('SELECT a.balance FROM names t RIGHT JOIN accounts a ON t.name = a.email WHERE a.id = 1');
       await both();
-      await query('UPDATE accounts SET balance = ? WHERE id IN (1)', [balance + n]); // warning: An update of accounts.balance was lost
+      await query('UPDATE accounts SET balance = ? WHERE id IN (1)', [balance + n]); // error: An update of accounts.balance was lost
     },
     async uniqueIndex(_, both) {
       if ((await query("SELECT name FROM names WHERE name = 'red'")).length > 0) return;

@@ -1,4 +1,4 @@
-// Races with the synchronous statements of SQLite, and with its temporary tables. A comment marks each line with a warning.
+// Races with the synchronous statements of SQLite, and with its temporary tables. A comment marks each line with a race.
 
 import { DatabaseSync } from 'node:sqlite';
 import { overlap } from './sqlRaces.mjs';
@@ -16,7 +16,7 @@ await overlap(async function onlyIfNew(n, both) {
   const row = find.get('a');
   await both();
   if (row) return;
-  add.run('a'); // warning: Two calls acted
+  add.run('a'); // error: Two calls acted
   give.run(n);
 });
 const pay = database.prepare('UPDATE purses SET coins = coins - ? WHERE id = 1');
@@ -66,7 +66,7 @@ await overlap(async function onlyTheFirst(_, both) {
   const { taken } = database.prepare('SELECT count(*) AS taken FROM seats WHERE show = 2').get();
   await both();
   if (taken > 0) return;
-  database.prepare('INSERT INTO seats (show) VALUES (2)').run(); // warning: Two calls passed the check
+  database.prepare('INSERT INTO seats (show) VALUES (2)').run(); // error: Two calls passed the check
 });
 await overlap(async function inOwnTable(_, both) {
   const own = new DatabaseSync(file);

@@ -97,6 +97,15 @@ it.each(everydaySql.map((entry) => entry.split(/(?<=^\w+): |\n/)))('reads the sh
 
 it.each([
   ['SET $1 $2 PX $3 NX', 'update key==1 value=2 conditional'],
+  ['SET $1 $2 IFEQ $3', 'update key==1 value=2 conditional'],
+  ['SET $1 $2 IFDNE $3 EX $4', 'update key==1 value=2 conditional'],
+  ['SET $1 $2 XX EX $3', 'update key==1 value=2'],
+  ['SET $1 $2 IFEQ $3 GET', 'not understood'],
+  ['SET $1 $2 $3 $4', 'not understood'],
+  ['SET $1 $2 EX $3 $4', 'not understood'],
+  ['DELEX $1 IFDEQ $2', 'delete key==1 conditional'],
+  ['DELEX $1', 'delete key==1'],
+  ['DELIFEQ $1 $2', 'delete key==1 conditional'],
   ['HINCRBY $1 $2 $3', 'update key==1 field==2 value+='],
   ['HSET $1 $2 $3 $4 $5', 'update key==1 field==2 value=3; update key==1 field==4 value=5'],
   ['DEL $1 $2', 'delete key==1; delete key==2'],

@@ -21,7 +21,7 @@ it('a trace that was saved while the program ran has no critical path, which wou
 });
 
 it('a saved trace without findings starts with its trigger', () => {
-  const report = createCheckReport(replay({ ...testManifest, trigger }, segments), null);
+  const report = createCheckReport(replay({ ...testManifest, trigger }, segments, { live: true }), null);
   expect(checkLines(report, styleFor(process.stdout))[0]).toMatch(/^Saved because GET \/cart took 900 ms/);
 });
 

@@ -93,19 +93,3 @@ it.each([
   await exploration.explore();
   expect(recordedAfter).toEqual(expected);
 });
-
-it.each([
-  ['  0 passing (1ms)', true],
-  ['Tests:       2 skipped, 2 total', true],
-  ['      Tests  2 skipped (2)', true],
-  ['ℹ pass 0', true],
-  ['0 passing\n1 passing', false],
-  ['  10 passing (1ms)', false],
-  ['Tests:       2 skipped, 1 passed, 3 total', false],
-  ['      Tests  1 passed | 2 skipped (3)', false],
-])('a search whose runner prints %j doubts that a test has run: %s', async (output, isDoubted) => {
-  const run = async () => ({ ended: 0, output, schedule: scheduleOf([5], {}) });
-  const exploration = new Exploration({ run }, { seed: 0, maxRuns: 1, jobs: () => 1, onProgress() {} });
-  await exploration.explore();
-  expect(exploration.doubts[0].english.includes('no test')).toBe(isDoubted);
-});

@@ -64,7 +64,7 @@ it.each([
 ])('%s count with the memory that they keep beside their rows, and a trace that is cut gets no all-clear', (_, kind) => {
   const trace = traceOf(kind, 10e6);
   expect(trace.header.gaps[0]).toMatch(notice);
-  expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, 'No problems found in what was recorded']);
+  expect([isWhole(trace), describeNoFindings(trace)]).toEqual([false, expect.stringMatching(/^Incomplete/)]);
 });
 
 it.each([

@@ -32,8 +32,9 @@ it.each([
   expect(missingTexts(traceOf(levels))).toEqual(texts);
 });
 
-it('names them in a timeline without findings', () => {
-  expect(describeNoFindings(traceOf('fw'))).toMatch(/^No problems found\. Some can .* Threads without full detail: worker\.js\.$/);
+it('a timeline is incomplete if the level auto has dropped detail, but not if the user has chosen the level', () => {
+  expect(describeNoFindings(traceOf('fw'))).toMatch(/^Incomplete/);
+  expect(describeNoFindings(traceOf('ww', 'watch'))).toMatch(/^No problems found\. Some can be found only at/);
 });
 
 it('names them by their ids in an excerpt, which may lack other threads of the same file', () => {

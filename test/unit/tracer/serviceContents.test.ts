@@ -124,6 +124,8 @@ describe('Redis', () => {
 
   it.each([
     ['set nx px px 100 nx', 'SET $1 $2 PX $3 NX', ['nx', 'px', 100]],
+    ['set k v ifdeq d ex 5', 'SET $1 $2 IFDEQ $3 EX $4', ['k', 'v', 'd', 5]],
+    ['delex k ifeq v', 'DELEX $1 IFEQ $2', ['k', 'v']],
     ['zadd k gt 1 nx', 'ZADD $1 GT $2 $3', ['k', 1, 'nx']],
     ['eval hush 2 a b hush', 'EVAL $1 $2', ['a', 'b']],
     ['hello 3 auth ann hush', 'HELLO', []],

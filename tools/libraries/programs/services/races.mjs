@@ -132,14 +132,14 @@ await runCases({
       const table = n === 1 ? 'tills' : 'shop.tills';
       const { rows } = await client.query(`SELECT n FROM ${table} WHERE id = 1`);
       await both();
-      await client.query(`UPDATE ${table} SET n = $1 WHERE id = 1`, [rows[0].n + n]); // sessions warning: An update of tills.n was lost
+      await client.query(`UPDATE ${table} SET n = $1 WHERE id = 1`, [rows[0].n + n]); // sessions error: An update of tills.n was lost
       await client.end();
     });
     await overlap(async (n, both) => {
       const client = await open({ user: 'app' }, 'SELECT set_config($1, $2, false)', ['app.tenant', 't1']);
       const { rows } = await client.query('SELECT n FROM meters WHERE id = 1');
       await both();
-      await client.query('UPDATE meters SET n = $1 WHERE id = 1', [rows[0].n + n]); // sessions warning: An update of meters.n was lost
+      await client.query('UPDATE meters SET n = $1 WHERE id = 1', [rows[0].n + n]); // sessions error: An update of meters.n was lost
       await client.end();
     });
   },
@@ -195,12 +195,12 @@ await runCases({
     await overlap(async (n, both) => {
       const list = JSON.parse((await redis.get('list')) ?? '[]');
       await both();
-      await redis.set('list', JSON.stringify([...list, n])); // redis warning: An update of a value in Redis was lost
+      await redis.set('list', JSON.stringify([...list, n])); // redis error: An update of a value in Redis was lost
     });
     await overlap(async (_, both) => {
       if (Number(await redis.get('used')) >= 1) return;
       await both();
-      await redis.incr('used'); // redis warning: A check of a value in Redis
+      await redis.incr('used'); // redis error: A check of a value in Redis
     });
     await overlap(async (n, both) => {
       while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis has expired
@@ -248,14 +248,14 @@ await runCases({
       await both();
       if (n === 2) return removed.resolve(await redis.del('hits'));
       await removed.promise;
-      await redis.set('hits', hits); // redis warning: An update of a value in Redis was lost
+      await redis.set('hits', hits); // redis error: An update of a value in Redis was lost
     });
     const cleared = Promise.withResolvers();
     async function show(both) {
       const { rows } = await pool.query('SELECT cents FROM prices WHERE id = 1');
       await both();
       await cleared.promise;
-      await redis.set('price', JSON.stringify(rows[0])); // redis warning: A stale value was put into the cache
+      await redis.set('price', JSON.stringify(rows[0])); // redis error: A stale value was put into the cache
     }
     async function change(both) {
       await both();
@@ -276,12 +276,12 @@ await runCases({
     await overlap(async (n, both) => {
       const post = await posts.findOne({ slug: 'a' });
       await both();
-      await posts.updateOne({ _id: post._id }, { $set: { likes: post.likes + n } }); // mongodb warning: An update of posts.likes was lost
+      await posts.updateOne({ _id: post._id }, { $set: { likes: post.likes + n } }); // mongodb error: An update of posts.likes was lost
     });
     await overlap(async (_, both) => {
       if (await posts.findOne({ slug: 'b' })) return;
       await both();
-      await posts.insertOne({ slug: 'b' }); // mongodb warning: Two calls passed the check
+      await posts.insertOne({ slug: 'b' }); // mongodb error: Two calls passed the check
     });
     await overlap(async (_, both) => {
       if ((await posts.findOne({ slug: 'a' })).tags.includes('red')) return;
@@ -292,17 +292,17 @@ await runCases({
     await overlap(async (n, both) => {
       const post = await posts.findOne({ slug: 'c' });
       await both();
-      await posts.updateOne({ _id: post._id }, { $set: { 'wallet.coins': post.wallet.coins + n } }); // mongodb warning: An update of posts.wallet.coins
+      await posts.updateOne({ _id: post._id }, { $set: { 'wallet.coins': post.wallet.coins + n } }); // mongodb error: An update of posts.wallet.coins
     });
     await overlap(async (_, both) => {
       if ((await posts.findOne({ slug: 'c' })).fans.includes('ann')) return;
       await both();
-      await posts.updateOne({ slug: 'c' }, { $push: { fans: 'ann' } }); // mongodb warning: A check of posts.fans
+      await posts.updateOne({ slug: 'c' }, { $push: { fans: 'ann' } }); // mongodb error: A check of posts.fans
     });
     await overlap(async (n, both) => {
       const { fans } = await posts.findOne({ slug: 'c' });
       await both();
-      await posts.updateOne({ slug: 'c' }, { $push: { fans: n }, $set: { turnout: fans.length + 1 } }); // mongodb warning: An update of posts.turnout
+      await posts.updateOne({ slug: 'c' }, { $push: { fans: n }, $set: { turnout: fans.length + 1 } }); // mongodb error: An update of posts.turnout
     });
     await client.close();
   },
