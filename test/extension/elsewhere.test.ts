@@ -3,7 +3,7 @@
 import { appendFileSync, chmodSync, cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startCommandLine } from '../../src/host/system/commandLineProcess.ts';
 import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import { contentKey } from '../../src/model/contentKey.ts';
@@ -112,4 +112,19 @@ it.each([undefined, {}])('an editor whose API for agents is %j has the commands'
   onTestFinished(unload);
   activate(w.context);
   expect(await w.vscode.commands.getCommands()).toContain('traceConcurrency.runCurrentFile');
+});
+
+it('leaves Ctrl+K to an editor that has moved its chords to another key', async () => {
+  const w = openWindow();
+  await vi.waitFor(() => expect(w.contexts.hasChordKeys).toBe(true));
+  w.deactivate();
+  w.vscode.commands.registerCommand('workbench.action.keychord.leader', () => {});
+  const { activate, unload } = loadExtension(w.vscode, {});
+  onTestFinished(unload);
+  activate(w.context);
+  await vi.waitFor(() => expect(w.contexts.hasChordKeys).toBe(false));
+
+  const { keybindings } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')).contributes;
+  const chords = keybindings.filter(({ key }) => key.startsWith('ctrl+k '));
+  expect(chords.filter(({ when }) => !when.startsWith('traceConcurrency.hasChordKeys && '))).toEqual([]);
 });

@@ -48,7 +48,7 @@ it('a run without records has not been checked', async () => {
 });
 
 it('a run is incomplete if the tracer could not record a part of the code', async () => {
-  const source = "await import('data:text/javascript,await null');";
+  const source = "await import('data:text/javascript,async () => {}');";
   const { path, stderr } = await record({ 'app.mjs': source }, 'app.mjs');
   expect(stderr.trim()).toMatch(/^Incomplete/);
   expect(await exitCodesOf(path)).toEqual([4, 4, 0]);
