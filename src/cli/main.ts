@@ -11,7 +11,7 @@ import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
 import { type Installation, installationIn } from './installation.ts';
 import { continueWithSupportedNode, takeOverFromOldNode } from './nodes/switchNode.ts';
-import type { Subcommand } from './subcommand.ts';
+import { findMode, namesIn, type Subcommand } from './subcommand.ts';
 import { printable } from './terminal/printable.ts';
 
 /** Only the modules of the chosen subcommand are run. */
@@ -80,8 +80,12 @@ async function runSubcommandWith(
   installation: Installation,
   saveCode: () => void,
 ): Promise<void> {
+  const printHelp = (options: readonly string[]): void =>
+    void process.stdout.write((findMode(subcommand, options)?.[1] ?? subcommand).help);
+  // In `explore --faults --help`, the option that selects the mode has no value.
+  if (subcommand.modes && args[0]?.startsWith('--') && args[1] === '--help') return printHelp([args[0].slice(2)]);
   const parsed = parseOptions(args, { ...subcommand.options, help: 'flag' }, subcommand.stopsAtPositional ?? false);
-  if (parsed.flags.has('help')) return void process.stdout.write(subcommand.help);
+  if (parsed.flags.has('help')) return printHelp(namesIn(parsed));
   if (!canBeTraced(process.versions.node)) return continueWithSupportedNode(parsed, installation);
   process.on('exit', saveCode);
   await subcommand.run(takeOverFromOldNode(parsed, subcommand.options), installation);

@@ -44,6 +44,10 @@ it('the page of the commands has the help of each', async () => {
     (subcommands.get(name)?.help ?? '').replace(tools, name === 'mcp' ? tools : 'The tools and options are those of "mcp".\n');
   const definitions = new Set(listed.flatMap((name) => helpOf(name).match(definition) ?? []));
   const ownHelpOf = (name: string): string => `${helpOf(name).replaceAll(definition, '').replaceAll('\n\n\n', '\n\n').trimEnd()}\n`;
+  const modesOf = (name: string): string =>
+    Object.entries(subcommands.get(name)?.modes ?? {})
+      .map(([flag, { help }]) => `\n### ${name} --${flag}\n\n\`\`\`text\n${help}\`\`\`\n`)
+      .join('');
   const page = `${notice('the help texts in src/cli')}
 
 # Commands and options
@@ -56,7 +60,7 @@ ${groups.join('')}
 \`\`\`text
 ${[...definitions].join('\n')}
 ${rest}\`\`\`
-${listed.map((name) => `\n## ${name}\n\n\`\`\`text\n${ownHelpOf(name)}\`\`\`\n`).join('')}`;
+${listed.map((name) => `\n## ${name}\n\n\`\`\`text\n${ownHelpOf(name)}\`\`\`\n${modesOf(name)}`).join('')}`;
   await expect(page).toMatchFileSnapshot(join(root, 'docs/reference/commands.md'));
 });
 

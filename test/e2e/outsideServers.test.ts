@@ -120,7 +120,7 @@ it('--reset runs in the copy before each schedule and replay, and is not saved',
 it.each([
   [['--reset', 'echo no table && exit 3'], 'expected the reset command to exit with 0, but it ended with 3: no table'],
   [['--reset', ' '], 'expected a command'],
-  [['--reset', 'exit', '--faults=all'], "can't be used with a simulated cluster"],
+  [['--reset', 'exit', '--faults=all'], "can't be used with --faults"],
 ])('nothing runs with %j', async (options, error) => {
   const { statuses, explore } = await createProject();
   expect([await explore(options), statuses]).toMatchObject([{ code: 2, stderr: expect.stringContaining(error) }, []]);

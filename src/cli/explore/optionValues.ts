@@ -24,8 +24,3 @@ export function readReset({ values }: ParsedOptions): string | undefined {
   if (command?.trim() === '') throw new UsageError('--reset: expected a command, found nothing');
   return command;
 }
-
-/** @throws UsageError */
-export function refuseResetOfCluster({ values }: ParsedOptions): void {
-  if (values.has('reset')) throw new UsageError("--reset can't be used with a simulated cluster, which reaches no outside server");
-}

@@ -22,8 +22,8 @@ import { watchCancelation } from '../explore/cancelation.ts';
 import { readConsent } from '../explore/consentOptions.ts';
 import { Deadlocks, withDeadlockOfTrace } from '../explore/deadlocks.ts';
 import { replayCluster } from '../explore/faults/replayCluster.ts';
-import { replayHelp } from '../explore/help.ts';
-import { readCount, readMs, readReset, refuseResetOfCluster } from '../explore/optionValues.ts';
+import { readCount, readMs, readReset } from '../explore/optionValues.ts';
+import { replayHelp } from '../explore/replayHelp.ts';
 import { describeReplay } from '../explore/replayText.ts';
 import type { Installation } from '../installation.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -70,7 +70,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
   const signal = await watchCancelation();
   const isInPlace = flags.has('in-place');
   if (isOfCluster(file)) {
-    refuseResetOfCluster(parsed);
+    if (values.has('reset')) throw new UsageError("--reset can't be used with a simulated cluster, which reaches no outside server");
     return replayCluster(parsed, file, { ...request, isInPlace, signal });
   }
   const stray = Object.keys(clusterOptions).find((name) => values.has(name) || flags.has(name) || parsed.lists?.has(name));

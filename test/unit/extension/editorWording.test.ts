@@ -19,19 +19,17 @@ const option = /(?:^|[\s(`])--[a-z]/;
 /** Why the editor may have these. An entry is a file, or a part of a text. */
 const exceptions = {
   'only the command line prints them': [
-    ...['src/cli/explore/help.ts', 'src/cli/explore/explorationText.ts', 'src/report/valueTexts.ts'],
-    ...['src/cli/explore/duplicates/options.ts', '{} --finding 1'],
+    ...[
+      'src/cli/explore/replayHelp.ts',
+      'Usage: trace-concurrency explore',
+      'src/cli/explore/explorationText.ts',
+      'src/report/valueTexts.ts',
+    ],
+    ...['{} --finding 1'],
     ...['with --node PATH', 'with --keep', 'name the class with --instances', '{} --help'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
-  'the editor never passes that option, or no such value': [
-    '--fail-on',
-    '--duration:',
-    '--with-clocks:',
-    '--reset:',
-    '--allow: expected',
-    "--reset can't",
-  ],
+  'the editor never passes that option, or no such value': ['--fail-on', '--duration:', '--with-clocks:', '--reset:', '--allow: expected'],
   'the line of the report has an editorText': [
     'add --allow HOST',
     'add --allow NAME',

@@ -19,7 +19,6 @@ import { readMs } from '../optionValues.ts';
 
 export const clusterOptions: OptionKinds = {
   faults: 'values',
-  step: 'flag',
   start: 'list',
   invariants: 'value',
   expect: 'list',
@@ -29,7 +28,6 @@ export const clusterOptions: OptionKinds = {
   'message-fields': 'values',
   'name-field': 'value',
   duration: 'value',
-  'fail-on': 'values',
 };
 
 /** What judges a run, as a schedule stores it. */

@@ -26,7 +26,7 @@ const maxWaitMs = 600_000;
 
 /** @throws HostError, UsageError, NotSimulatedError */
 export async function stepCluster(
-  request: BreakRequest,
+  request: Omit<BreakRequest, 'kinds' | 'onProgress'>,
   { preload, scheduler }: Installation,
   isJson: boolean,
 ): Promise<{ readonly hasFailed: boolean; readonly hasDoubt: boolean }> {

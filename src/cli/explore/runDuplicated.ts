@@ -1,21 +1,21 @@
 // Runs a command once with copies of its requests, and judges the trace.
 
-import type { Finding } from '../../../analysis/findings/finding.ts';
-import { collectFindings } from '../../../analysis/rules/collectFindings.ts';
-import { judgeRoutes } from '../../../analysis/trials/routeVerdicts.ts';
-import { onlyRacesNote } from '../../../analysis/trials/trials.ts';
-import { HostError } from '../../../host/errors.ts';
-import { prepareOutputPath } from '../../../host/explore/savedFailure.ts';
-import { ScheduledCommand } from '../../../host/explore/scheduledCommand.ts';
-import type { CommandRequest } from '../../../host/explore/slots.ts';
-import { replayRun } from '../../../host/traces/loadTrace.ts';
-import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
-import { fileVersion } from '../../../host/traces/tracePath.ts';
-import type { DuplicationReport } from '../../../model/schedule/duplicationReport.ts';
-import { endOfRun, maxLoadedRecords } from '../../../model/trace/excerpt.ts';
-import { createCheckReport, type ReportedFinding } from '../../check/checkReport.ts';
-import type { Installation } from '../../installation.ts';
-import { unlessCanceled } from '../cancelation.ts';
+import type { Finding } from '../../analysis/findings/finding.ts';
+import { collectFindings } from '../../analysis/rules/collectFindings.ts';
+import { judgeRoutes } from '../../analysis/trials/routeVerdicts.ts';
+import { onlyRacesNote } from '../../analysis/trials/trials.ts';
+import { HostError } from '../../host/errors.ts';
+import { prepareOutputPath } from '../../host/explore/savedFailure.ts';
+import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
+import type { CommandRequest } from '../../host/explore/slots.ts';
+import { replayRun } from '../../host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
+import { fileVersion } from '../../host/traces/tracePath.ts';
+import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
+import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
+import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
+import type { Installation } from '../installation.ts';
+import { unlessCanceled } from './cancelation.ts';
 
 export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly out: string | undefined;

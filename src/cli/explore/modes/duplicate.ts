@@ -11,6 +11,7 @@ import { exitCodes } from '../../exitCodes.ts';
 import type { Installation } from '../../installation.ts';
 import { joinBlocks } from '../../output/markdownText.ts';
 import { linesAsMarkdown, linesAsText } from '../../output/renderLines.ts';
+import type { Subcommand } from '../../subcommand.ts';
 import { printableJson } from '../../terminal/printable.ts';
 import { showPath, styleFor } from '../../terminal/style.ts';
 import { printNotice } from '../../terminal/warnings.ts';
@@ -18,12 +19,42 @@ import { watchCancelation } from '../cancelation.ts';
 import { readAllowed, readConsent } from '../consentOptions.ts';
 import { readMs, readReset } from '../optionValues.ts';
 import { readsYes } from '../question.ts';
-import { refuseOtherOptions } from './options.ts';
-import { type DuplicationResult, runDuplicated } from './runDuplicated.ts';
+import { type DuplicationResult, runDuplicated } from '../runDuplicated.ts';
+import { commonOptions, readFailsOnDoubt } from '../searchOptions.ts';
 
-export async function exploreDuplicates(parsed: ParsedOptions, installation: Installation): Promise<void> {
+const help = `Usage: trace-concurrency explore --duplicate [options] -- command [args…]
+
+Runs the command once. Its HTTP servers get three copies of each request that
+may write: two concurrently, and then a third. A route has a race if the two
+concurrent requests end worse than two in sequence would. This repeats real
+actions, such as payments. Use it with your tests, or use a server by hand and
+press Ctrl+C.
+
+  trace-concurrency explore --duplicate -- npm test
+
+Options (must come before the command)
+  --start COMMAND  Also start this server, as for "run"
+  --allow NAME     Let the program reach this host, or start this program.
+                   Repeat it for each. By default, both are blocked
+  --ask            Start only after "y" on the standard input
+  --out FILE       Write the trace to FILE
+  --timeout 5m     End the program after this time
+  --fail-on doubt  Also exit with code 1 if a write route was not checked
+
+--reset, --in-place, --json, --markdown and --node work as in "explore --help".
+Exits with code 1 if it finds a race, whatever the command's own code is, and
+with 2 if no route was checked or a program was blocked.
+`;
+
+export const duplicateMode: Subcommand = {
+  help,
+  options: { ...commonOptions, duplicate: 'flag', start: 'list', reset: 'value', ask: 'flag', markdown: 'flag', progress: 'flag' },
+  run: exploreDuplicates,
+};
+
+async function exploreDuplicates(parsed: ParsedOptions, installation: Installation): Promise<void> {
   const { flags, values } = parsed;
-  refuseOtherOptions(parsed);
+  const failsOnDoubt = readFailsOnDoubt(parsed);
   const limitMs = readMs(parsed, 'timeout');
   const request = {
     ...readProgramOrCluster(parsed),
@@ -47,7 +78,7 @@ export async function exploreDuplicates(parsed: ParsedOptions, installation: Ins
 
   const format = flags.has('json') ? printableJson : flags.has('markdown') ? asMarkdown : asText;
   process.stdout.write(`${format(result)}\n`);
-  process.exitCode = exitCodeOf(result, values.has('fail-on'));
+  process.exitCode = exitCodeOf(result, failsOnDoubt);
 }
 
 function announce(allowed: readonly string[]): void {
