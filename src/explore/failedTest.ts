@@ -1,6 +1,7 @@
 // Finds the first failed test in the output of a test runner, with its assertion and its line.
 
 import type { Place } from '../model/schedule/lockstep.ts';
+import { maskSecrets } from '../model/texts/secrets.ts';
 import { isInPackageFolder } from '../model/userCode.ts';
 import { errorLine, failedTestLine, joinMessage, linesOf } from './run.ts';
 
@@ -25,7 +26,7 @@ export function findFailedTest(output: string, root: string): { readonly test?: 
       const rest = lines.slice(at);
       const end = rest.findIndex((each) => failedTestLine.test(each));
       const [place = null] = rest.slice(1, end < 0 ? undefined : end).flatMap((each) => placeIn(each, root) ?? []);
-      return { test: { name, error: joinMessage(rest) }, place };
+      return { test: { name: maskSecrets(name), error: maskSecrets(joinMessage(rest)) }, place };
     }
   }
   return {};

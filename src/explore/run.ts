@@ -4,6 +4,7 @@ import type { Plan } from '../model/schedule/contract.ts';
 import { hashText } from '../model/schedule/random.ts';
 import { type Schedule, type ScheduledRun, userSteps } from '../model/schedule/schedule.ts';
 import { cleanText } from '../model/texts/cleanText.ts';
+import { maskSecrets, maskStart } from '../model/texts/secrets.ts';
 import { checksumOf, noFailure, savedDeadlock, withoutMessage } from './savedErrors.ts';
 
 interface Failure {
@@ -90,7 +91,7 @@ function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure
   const explained = isTopLevelStuck ? `${ending}: a top-level await has never ended` : ending;
   const text = run.ended === 'timeLimit' ? ending : (error ?? test ?? explained);
   const details = run.ended === 'timeLimit' ? [] : [lines[testAt], lines[errorAt]].map((line) => withoutDetails(line ?? ''));
-  return { error: text.slice(0, maxErrorLength), signature: [ending, ...details].join('\n') };
+  return { error: maskStart(text, maxErrorLength), signature: [ending, ...details].join('\n') };
 }
 
 /** Its failure for a schedule, without any message that the program has printed. */
@@ -127,6 +128,11 @@ export function joinMessage([first = '', ...rest]: readonly string[]): string {
 export function describeEnd(ended: ScheduledRun['ended']): string {
   if (ended === 'timeLimit') return 'It did not end within the time limit';
   return typeof ended === 'number' ? `Exit code ${ended}` : `Killed by ${ended}`;
+}
+
+/** The masked end of what a run has printed, for a report. The search itself compares the original. */
+export function shownOutput(output: string, maxLength: number): string {
+  return maskSecrets(cleanText(output)).slice(-maxLength);
 }
 
 export function linesOf(output: string): readonly string[] {

@@ -3,6 +3,8 @@
 import { threadId } from 'node:worker_threads';
 import { defaultThresholds, type LaunchContract } from '../model/contract/launch.ts';
 import type { TracerLink } from '../model/schedule/lockstep.ts';
+import { compilePatternsWith } from '../model/texts/secretPatterns.ts';
+import { learnSecrets } from '../model/texts/secrets.ts';
 import { includeInUserCode } from '../model/userCode.ts';
 import { Clock, nativeElapsedMs } from './base/clock.ts';
 import { describeError, nameError } from './base/describeError.ts';
@@ -11,6 +13,7 @@ import { applyIgnoredNodeOptions } from './base/ignoredNodeOptions.ts';
 import { stdioFileIds } from './base/pipeIds.ts';
 import type { Launch } from './base/takeLaunch.ts';
 import { isInspectorOpenAtStart } from './features/debugging/createDebugging.ts';
+import { ownRealm } from './features/values/realm.ts';
 import { saveLazyBundles } from './loading/lazyBundle.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { describeThread } from './recording/describeThread.ts';
@@ -36,6 +39,8 @@ export const startPart = 'the start';
 export function createTracer(launch: Launch, scope: ModuleScope, link: TracerLink | undefined): Tracer {
   const externalPipes = launch.contract.externalPipes ?? stdioFileIds();
   const contract = { ...launch.contract, externalPipes, isDebugged: launch.contract.isDebugged === true || isInspectorOpenAtStart() };
+  compilePatternsWith(ownRealm().RegExp);
+  learnSecrets(process.env);
   includeInUserCode(contract.includedPaths ?? []);
   const isAttached = contract.attached?.program === process.pid;
   const { recorder, addon } = startRecording(launch, contract, link);

@@ -45,6 +45,7 @@ import { liveAllocations } from './features/profile/liveAllocations.ts';
 import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
+import { environmentSecrets } from './features/secrets/environmentSecrets.ts';
 import { serviceCommands } from './features/services/installServices.ts';
 import { sqliteCommands } from './features/services/sqlite/installSqlite.ts';
 import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
@@ -85,6 +86,7 @@ import { workerSource } from './sources/workers.ts';
 /** The listeners of an event are called in this order. */
 const features: readonly Feature[] = [
   processSource,
+  environmentSecrets,
   // It starts before the tracer patches emitters, and listens before a message gets its record.
   cpuProfile,
   liveAllocations,

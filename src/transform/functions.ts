@@ -5,7 +5,7 @@
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
-import { namesSecretValue } from '../model/texts/secrets.ts';
+import { namesSecretValue } from '../model/texts/secretNames.ts';
 import { canCancelReturn, resultVariable } from './canceledReturns.ts';
 import { forEachChild } from './children.ts';
 import { hasAwaitUsing } from './cleanups.ts';

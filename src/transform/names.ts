@@ -2,7 +2,7 @@
 
 import type { SiteFacts } from '../model/facts/sites.ts';
 import { testCalls } from '../model/testRunners.ts';
-import { maskName, maskUrls } from '../model/texts/secrets.ts';
+import { maskName } from '../model/texts/secrets.ts';
 import { is, type Node, type NodeOf, unwrap } from './syntax.ts';
 
 export const anonymous = '<anonymous>';
@@ -141,7 +141,7 @@ function keyName(key: Node, computed: boolean, source: string): string {
   if (computed) return `[${firstLine(source.slice(key.start, key.end))}]`;
   if (is(key, 'Identifier')) return key.name;
   if (is(key, 'PrivateName')) return `#${key.id.name}`;
-  if (is(key, 'StringLiteral', 'NumericLiteral')) return maskUrls(String(key.value));
+  if (is(key, 'StringLiteral', 'NumericLiteral')) return maskName(String(key.value));
   return source.slice(key.start, key.end);
 }
 

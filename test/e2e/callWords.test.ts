@@ -25,7 +25,7 @@ async function logIn(name: string, password: string) {}
 async function count(value: number) {}
 async function main() {
   /(match)/.test('match');
-  await pay('annika', 70); await pay('bo', 60);
+  await pay('annie', 70); await pay('bo', 60);
   await front.wait(); await back.wait(); await front.wait();
   await logIn('bo', 'swordfish');
   await count(1); await count(2); await count(3); await count(4); await count(5);
@@ -47,7 +47,7 @@ describe.each(nodes)('on Node.js $version', ({ path: node, version }) => {
     const { rows } = swimLaneRows(new TraceIndex(trace), wholeScope(trace));
     const labels = rows.flatMap((row) => (row.kind === 'item' ? [row.label] : []));
     expect(labels.slice(labels.indexOf('main') + 1)).toEqual([
-      "pay('annika', 70)",
+      "pay('annie', 70)",
       "pay('bo', 60)",
       'front.wait',
       'back.wait',
@@ -56,13 +56,13 @@ describe.each(nodes)('on Node.js $version', ({ path: node, version }) => {
       'fs.readFile',
       'setTimeout(front.open)',
     ]);
-    expect(readFileSync((await run()).trace, 'latin1').match(/annika|swordfish/g)).toEqual(['annika']);
+    expect(readFileSync((await run()).trace, 'latin1').match(/annie|swordfish/g)).toEqual(['annie']);
   });
 
   it('waits have those words too, and tasks keep their names', async () => {
     const trace = await traceOf();
     const captions = Array.from({ length: 3 }, (_, wait) => awaitedText(trace, wait));
-    expect(captions).toEqual(["pay('annika', 70)", "pay('bo', 60)", 'front.wait()']);
+    expect(captions).toEqual(["pay('annie', 70)", "pay('bo', 60)", 'front.wait()']);
     expect(trace.strings[trace.tasks.name[trace.waits.awaited[2]]]).toBe('Gate.wait');
   });
 
@@ -109,9 +109,9 @@ describe.each(nodes)('on Node.js $version', ({ path: node, version }) => {
   });
 
   it('--no-names records no words, but the line of top-level code', async () => {
-    const text = "async function pay() {}\npay('annika');\nconsole.log('end');";
+    const text = "async function pay() {}\npay('annie');\nconsole.log('end');";
     const { cwd, trace } = await recordSource('main.cjs', text, ['--level', 'full', '--no-names'], { node });
-    expect(readFileSync(trace, 'latin1')).not.toContain('annika');
+    expect(readFileSync(trace, 'latin1')).not.toContain('annie');
     const { steps } = JSON.parse((await runCliHere(cwd, 'steps', '--json', trace)).stdout);
     expect(steps.map((step) => `${step.name}:${step.source.line}`)).toEqual(['top-level code:2', 'pay:1', 'top-level code:3']);
   });

@@ -2,7 +2,7 @@
 
 import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts';
 import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
-import { classifyRun, type Run, type Runner } from '../../explore/run.ts';
+import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
@@ -128,7 +128,7 @@ async function describeWithoutFailure(
   return {
     kind: 'alwaysFails',
     error: baseline.failure.error,
-    output: baseline.output.slice(-keptOutput),
+    output: shownOutput(baseline.output, keptOutput),
     passesUnscheduled: passes === true,
     hasDeadlock: baseline.deadlock !== undefined,
   };

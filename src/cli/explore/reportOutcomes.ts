@@ -5,6 +5,7 @@ import type { Outcomes, SeenOutcome } from '../../explore/outcomes.ts';
 import { outcomesFolderOf } from '../../host/explore/savedFailure.ts';
 import type { ExplorationReport, Outcome } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
+import { maskSecrets } from '../../model/texts/secrets.ts';
 
 export interface OutcomeFiles<AnyRun> {
   /** That of the search's own schedule. */
@@ -27,7 +28,12 @@ export function reportSeenOutcomes<AnyRun>(
 /** With `files`, each gets one for `replay`. */
 export function reportOutcomes<AnyRun>(seen: readonly SeenOutcome<AnyRun>[], files: OutcomeFiles<AnyRun> | null): readonly Outcome[] {
   return seen.map(({ output, ending, error, runs, run }, at) => {
-    const outcome = { output: output.slice(-maxOutputLines), ending, error, runs };
+    const outcome = {
+      output: output.slice(-maxOutputLines).map((line) => maskSecrets(line)),
+      ending,
+      error: error && maskSecrets(error),
+      runs,
+    };
     if (files === null || run === null) return { ...outcome, schedule: null };
     const schedule = join(outcomesFolderOf(files.path), `${at + 1}${scheduleExtension}`);
     files.save(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, schedule);

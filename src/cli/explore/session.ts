@@ -3,7 +3,7 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
-import { errorLine, failureToSave, linesOf, type Run } from '../../explore/run.ts';
+import { errorLine, failureToSave, linesOf, type Run, shownOutput } from '../../explore/run.ts';
 import { checksumOf } from '../../explore/savedErrors.ts';
 import { HostError } from '../../host/errors.ts';
 import { prepareOutputPath, saveFailure } from '../../host/explore/savedFailure.ts';
@@ -67,7 +67,7 @@ export async function runFirst(start: () => Promise<ScheduledRun>, { command, re
   const run = await start();
   command.limitMs = limitMs ?? Math.min(firstLimitMs, Math.max(minLimitMs, 10 * (performance.now() - startMs)));
   if (run.schedule.threads.length > 0) return run;
-  const lines = linesOf(run.output);
+  const lines = linesOf(shownOutput(run.output, Infinity));
   const reason = (lines.find((line) => errorLine.test(line)) ?? lines.at(-1))?.slice(0, 200);
   const problem = `expected the command to run JavaScript or TypeScript from ${cwd} that is not in node_modules (to explore a package, start in its folder), but it ended (${run.ended}) without doing so`;
   throw new HostError('INPUT_MISSING', reason === undefined ? problem : `${problem}: ${reason}`);
@@ -125,7 +125,7 @@ export function keepFailure(
     error: failing.failure!.error,
     seed,
     story: withAbsolutePlaces(story, session.request.cwd),
-    output: failing.output.slice(-keptOutput),
+    output: shownOutput(failing.output, keptOutput),
     file: session.path,
     timelines: null,
   };

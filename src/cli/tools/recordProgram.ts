@@ -7,7 +7,8 @@ import { HostError } from '../../host/errors.ts';
 import { takeLifeline, withTimeLimit } from '../../host/launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../../host/launch/runTraced.ts';
 import { UsageError } from '../../host/options/usageError.ts';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { learnSecretsOfOutput } from '../../host/traces/programSecrets.ts';
+import { maskSecrets } from '../../model/texts/secrets.ts';
 import { defaultTimeoutSeconds, type ToolInputs } from '../../protocol/agentTools.ts';
 import { findNodes } from '../findNodes.ts';
 import type { Installation } from '../installation.ts';
@@ -43,7 +44,8 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   if (found === null) throw new UsageError('the search for nodes was canceled');
   const lifeline = withTimeLimit(caller, timeoutSeconds * 1000);
   let output = '';
-  const { trace, failure, stillRunning } = await runTraced({
+  learnSecretsOfOutput(command);
+  const { trace, failure, stillRunning, maskReported } = await runTraced({
     takesHeapSnapshot: true,
     ...options,
     ...command,
@@ -56,7 +58,7 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
     },
   });
   if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
-  return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, notes, output: outputBlock(output) };
+  return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, notes, output: outputBlock(maskReported?.(output) ?? output) };
 }
 
 /** @throws HostError if the folder does not exist */
@@ -79,11 +81,11 @@ export function variablesOf({ variables, variablesIn, deep }: ToolInputs['record
 
 /** Indented instead of fenced, so that no output can end the block. */
 export function outputBlock(output: string): string {
-  const lines = stripVTControlCharacters(output)
+  const lines = maskSecrets(stripVTControlCharacters(output))
     .replaceAll('\t', '  ')
     .split(/[\r\n]/);
   const lastFirst = lines.filter((line) => line.trim() !== '').reverse();
-  const format = (line: string): string => `    ${shorten(maskUrls(line), maxLineTokens, visible)}`;
+  const format = (line: string): string => `    ${shorten(line, maxLineTokens, visible)}`;
   const kept = fitList(lastFirst, maxOutputTokens, format, () => '    …');
   return kept === '' ? '' : `\n${kept.split('\n').reverse().join('\n')}`;
 }

@@ -5,7 +5,7 @@ import { foreverMs } from '../../model/schedule/faults.ts';
 import type { Place } from '../../model/schedule/lockstep.ts';
 import type { StorySentence } from '../../model/schedule/report.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
-import { maskText } from '../../model/texts/secrets.ts';
+import { maskSecrets, maskText } from '../../model/texts/secrets.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { HeldUp } from './heldUp.ts';
 import type { AppliedFault } from './injector.ts';
@@ -225,5 +225,5 @@ function at(text: TextValue, place: Place): TextValue {
 }
 
 function clean(text: string): string {
-  return maskText(cleanText(text)).slice(0, maxLineLength);
+  return maskSecrets(maskText(cleanText(text))).slice(0, maxLineLength);
 }

@@ -2,7 +2,7 @@
 
 import type { OperationSite } from '../../model/schedule/schedule.ts';
 import type { ScheduleFile } from '../../model/schedule/scheduleFile.ts';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { maskName } from '../../model/texts/secrets.ts';
 import { baseName, type SourceLocation } from '../../model/trace/sourceLocation.ts';
 
 /** Another machine may be much slower. */
@@ -17,7 +17,7 @@ const folders = /(?<![\w.:/\\-])(?:file:\/\/|[A-Za-z]:)?(?:[\\/]+[^\s'"`\\/]+)+[
  * @param home - the user's home folder, which may contain spaces
  */
 export function portableSchedule(file: ScheduleFile, command: readonly string[], home: string): ScheduleFile {
-  const clean = (text: string): string => maskUrls(text.replaceAll(file.cwd, '.').replaceAll(home, '/home')).replaceAll(folders, '…/');
+  const clean = (text: string): string => maskName(text.replaceAll(file.cwd, '.').replaceAll(home, '/home')).replaceAll(folders, '…/');
   return {
     ...file,
     runId: '',

@@ -1,7 +1,7 @@
 // Runs the command of `--reset`, with which the user restores the data of outside servers before a run.
 
 import { slotVariable } from '../../model/schedule/contract.ts';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { maskSecrets } from '../../model/texts/secrets.ts';
 import { HostError } from '../errors.ts';
 import { runLimited } from './runLimited.ts';
 import type { CommandRequest } from './slots.ts';
@@ -24,6 +24,6 @@ export async function runReset(shellLine: string, { cwd, environment, signal }: 
   const ended = await runLimited({ line: [shellLine, [], variables], shell: true, cwd, limitMs: limitMinutes * 60_000, signal, onOutput });
   if (ended === 0) return;
   const problem = ended === 'timeLimit' ? `it did not end within ${limitMinutes} minutes` : `it ended with ${ended}`;
-  const said = maskUrls(output).trim().slice(-shownCharacters);
+  const said = maskSecrets(output).trim().slice(-shownCharacters);
   throw new HostError('RESET_FAILED', `expected the reset command to exit with 0, but ${problem}${said === '' ? '' : `: ${said}`}`);
 }

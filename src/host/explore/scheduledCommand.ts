@@ -15,6 +15,7 @@ import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
+import { learnSecretsOfOutput } from '../traces/programSecrets.ts';
 import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { limitsOfCommand } from './findProgram.ts';
 import { canKeepRunner, KeptRunner } from './keptRunner.ts';
@@ -69,6 +70,7 @@ export class ScheduledCommand {
     this.#request = request;
     this.limits = new SeenLimits(request);
     this.servers = new SeenServers(request);
+    learnSecretsOfOutput(request);
     this.#slots = new Slots(request);
   }
 

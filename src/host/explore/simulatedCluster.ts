@@ -14,6 +14,7 @@ import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
+import { learnSecretsOfOutput } from '../traces/programSecrets.ts';
 import { limitsOfCommand } from './findProgram.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
@@ -57,6 +58,7 @@ export class SimulatedCluster {
     if (!hasProcessGroups) throw new NotSimulatedError('a cluster is not simulated on Windows. It is in WSL');
     this.#request = request;
     this.limits = new SeenLimits(request);
+    learnSecretsOfOutput(request);
     this.#slots = new Slots(request);
   }
 

@@ -16,7 +16,7 @@ import {
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { formatVersion } from '../../model/stored/container.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
-import { maskCommand } from '../../model/texts/secrets.ts';
+import { learnSecrets, maskCommand } from '../../model/texts/secrets.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
 import { linkSecretIn } from '../files/linkSecret.ts';
 import { pauseRecording } from '../runFolder/pauseAndResume.ts';
@@ -80,6 +80,7 @@ export function prepareRun(
 ): { manifest: RunManifest; contract: LaunchContract } {
   // The hooks that tell which instance runs, and where a value has come from, are those of full detail.
   const level = options.instances?.length || options.variablesIn ? 'full' : options.level;
+  learnSecrets(options.environment);
   const manifest = describeRun({ ...options, ...options.original, level });
   const cache = openCacheFolder(options.environment);
   // Only the user can read the history, so it keeps the values that Run Again needs. That is offered as soon as the manifest exists.
@@ -158,6 +159,7 @@ function describeRun({ command, cwd, level, adopted, machine, kind, recordsArgum
     cwd,
     level,
     machine: machine ?? describeMachine(),
+    isMasked: true,
     ...(adopted === undefined ? {} : { adopted }),
   };
 }

@@ -40,6 +40,8 @@ export interface PackedRun {
   readonly failure: string | null;
   /** Pids of traced processes that were still running when the trace was written. */
   readonly stillRunning: readonly number[];
+  /** Masks the secrets that only the program has known, for its captured output. */
+  readonly maskReported?: ((text: string) => string) | undefined;
 }
 
 export interface SaveOptions extends SaveListener {
@@ -148,7 +150,7 @@ function pack(
     removeRunFolder(paths.folder);
     const failure =
       trace === paths.file ? null : `${paths.file}: was written by the program or another process during the run; this trace is ${trace}`;
-    return { trace, failure, stillRunning };
+    return { trace, failure, stillRunning, maskReported: run.maskReported };
   } catch (error) {
     packer.discard();
     const trace = existsSync(paths.folder) ? paths.folder : null;

@@ -106,8 +106,8 @@ export class EarlyPacker {
     return path;
   }
 
-  #startsWithPacked({ threads, isMasked }: RunInFolder): boolean {
-    if (isMasked) return false;
+  #startsWithPacked({ threads, isRewritten }: RunInFolder): boolean {
+    if (isRewritten) return false;
     const same = threads.filter(({ firstFile, frames }) =>
       this.#threads.get(firstFile)?.frames.every((packed, at) => at < frames.length && packed === describeFrame(frames[at]!)),
     );

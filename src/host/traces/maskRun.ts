@@ -1,17 +1,16 @@
-// Masks each secret of `--variables` in all records of a run: also in earlier ones, and in those of other threads.
+// Masks what the writer of a record could not: the secrets that a thread learned later or that only another thread knows, and all of an
+// older run.
 
 import { lstatSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { parseSegmentFileName } from '../../model/contract/launch.ts';
+import { parseSegmentFileName, type RunManifest } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { codeIn, type StoredValue } from '../../model/facts/fields.ts';
-import { observationTypes } from '../../model/facts/observations.ts';
 import { valueShapes } from '../../model/facts/spots.ts';
 import type { RecordedRun, RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { fingerprintFileName } from '../../model/texts/fingerprints.ts';
-import { mask } from '../../model/texts/secrets.ts';
-import { op } from '../../model/wire/opcodes.ts';
+import { fingerprintFileName, lateMark } from '../../model/texts/fingerprints.ts';
+import { maskCommand, maskSecrets, type TextKind } from '../../model/texts/secrets.ts';
 import { openSource } from '../files/fileBytes.ts';
 import { rewriteTexts, type TextRewriter } from './rewriteTexts.ts';
 import { RunSecrets } from './runSecrets.ts';
@@ -20,12 +19,11 @@ export interface RunInFolder extends RecordedRun {
   /** `firstFile`: the path of its oldest segment. */
   readonly threads: readonly (RecordedThread & { readonly firstFile: string })[];
   /** Whether its frames can differ from those in the segments. */
-  readonly isMasked?: boolean;
+  readonly isRewritten?: boolean;
+  /** Masks the secrets that its threads have reported in another text. */
+  readonly maskReported?: (text: string) => string;
 }
 
-/** Readers find code and samples by these texts. The password `postgres` must not hide the folder of that package. */
-const structuralRecords: ReadonlySet<number> = new Set([op.sampler, op.sourceFile, op.shared]);
-const structuralObservations: ReadonlySet<number> = new Set([observationTypes.spot.code, observationTypes.valueFile.code]);
 const scriptName = /^[^=]*\.[cm]?[jt]sx?$/;
 
 const primitiveShape = codeIn(valueShapes, 'primitive');
@@ -37,15 +35,47 @@ const maxFileBytes = 16 * 1024 * 1024;
 /** The same run with the same number of records. Each frame is rewritten when it is read. @throws the Node.js system error */
 export function maskRun(run: RunInFolder): RunInFolder {
   const secrets = new RunSecrets();
-  for (const { firstFile } of run.threads) secrets.addThread(firstFile, readFingerprints(firstFile));
+  const reports = run.threads.map(({ firstFile }) => readFingerprints(firstFile));
+  for (const [at, { firstFile }] of run.threads.entries()) secrets.addThread(firstFile, reports[at]!);
   if (secrets.isEmpty) return run;
   const identities = new Map<string, number>();
-  const threads = run.threads.map((thread) => {
+  const reporters = reports.filter((report) => report !== '').length;
+  const threads = run.threads.map((thread, at) => {
     const rewriter = createRewriter(secrets, thread.firstFile, identities);
-    return { ...thread, frames: thread.frames.map((frame) => rewriteFrame(frame, rewriter)) };
+    const unmaskedRecords = reporters === 1 ? countUnmaskedRecords(reports[at]!) : Infinity;
+    return { ...thread, frames: rewriteFrames(thread.frames, rewriter, unmaskedRecords) };
   });
-  const command = run.manifest.command.map((word) => (scriptName.test(word) ? word : secrets.mask(word)));
-  return { ...run, manifest: { ...run.manifest, command }, threads, isMasked: true };
+  const maskReported = (text: string): string => secrets.mask(text);
+  const command = run.manifest.command.map((word) => (scriptName.test(word) ? word : maskReported(word)));
+  return { ...run, manifest: { ...run.manifest, command }, threads, isRewritten: true, maskReported };
+}
+
+/** Applies today's rules to a run of a release that did not mask while it recorded. The environment of that run is unknown. */
+export function maskOlderRun<Run extends RecordedRun>(run: Run): Run {
+  if (run.manifest.isMasked) return run;
+  const maskValue = (fields: readonly StoredValue[]): readonly StoredValue[] =>
+    fields.map((field) => (typeof field === 'string' ? maskSecrets(field) : field));
+  const threads = run.threads.map((thread) => ({ ...thread, frames: rewriteFrames(thread.frames, { mask: maskSecrets, maskValue }) }));
+  return {
+    ...run,
+    manifest: maskManifest(run.manifest),
+    threads,
+    get damage() {
+      return run.damage;
+    },
+  };
+}
+
+function maskManifest(manifest: RunManifest): RunManifest {
+  const { command, trigger } = manifest;
+  return { ...manifest, command: maskCommand(command), ...(trigger && { trigger: { ...trigger, detail: maskSecrets(trigger.detail) } }) };
+}
+
+/** Of the only thread that has reported secrets: how many of its records it wrote before it knew all of them. */
+function countUnmaskedRecords(report: string): number {
+  const lines = report.split('\n').slice(0, -1);
+  const areAllLate = lines.length > 0 && lines.every((line) => line.startsWith(lateMark));
+  return areAllLate ? Number.parseInt(lines.at(-1)!.slice(lateMark.length), 10) : Infinity;
 }
 
 function readFingerprints(segment: string): string {
@@ -54,6 +84,16 @@ function readFingerprints(segment: string): string {
   if (!lstatSync(path, { throwIfNoEntry: false })?.isFile()) return '';
   const source = openSource(path);
   return new TextDecoder().decode(source.read(0, Math.min(source.size, maxFileBytes)));
+}
+
+/** Only the frames with one of the first `maxRecords` records. */
+function rewriteFrames(frames: readonly Frame[], rewriter: TextRewriter, maxRecords = Infinity): readonly Frame[] {
+  let records = 0;
+  return frames.map((frame) => {
+    const isMasked = records > maxRecords;
+    records += frame.records;
+    return isMasked ? frame : rewriteFrame(frame, rewriter);
+  });
 }
 
 function rewriteFrame(frame: Frame, rewriter: TextRewriter): Frame {
@@ -81,28 +121,7 @@ function createRewriter(secrets: RunSecrets, thread: string, identities: Map<str
     const newIdentity = number || entryOf(identities, `${identity} ${preview}`, () => firstIdentity + identities.size);
     return [spot, call, maskedShape, scope, newIdentity, masked];
   };
-  return {
-    text(opcode, text) {
-      if (opcode === op.thread) return maskThreadName(text, secrets);
-      if (opcode === op.string) return maskAfterFirstWord(text, secrets);
-      return structuralRecords.has(opcode) ? text : secrets.mask(text);
-    },
-    mayChangeKind: (code) => !structuralObservations.has(code),
-    mayChangeText: (text) => text.includes(mask) || secrets.mask(text) !== text,
-    observation(code, fields) {
-      if (code === observationTypes.value.code) return maskValue(fields);
-      return fields.map((field) => (typeof field === 'string' ? secrets.mask(field) : field));
-    },
-  };
-}
-
-/** Readers need the first word of a name such as `Timeout` or `postgres SELECT orders`. */
-function maskAfterFirstWord(name: string, secrets: RunSecrets): string {
-  const word = /^[a-z]{1,20}(?= |$)/i.exec(name)?.[0] ?? '';
-  return word + secrets.mask(name.slice(word.length));
-}
-
-/** Of the header of a thread, only the name comes from the program. */
-function maskThreadName(header: string, secrets: RunSecrets): string {
-  return header.replaceAll(/(?<="name":")(?:[^"\\]|\\.)*/g, (name) => secrets.mask(name));
+  // Readers find code by its texts. The password `postgres` must not hide the folder of that package.
+  const mask = (text: string, kind: TextKind): string => (kind === 'code' ? secrets.maskUnlessWord(text) : secrets.mask(text));
+  return { mask, maskValue };
 }

@@ -13,7 +13,7 @@ import { describeSystemError, HostError } from '../errors.ts';
 import { openSource, withSource } from '../files/fileBytes.ts';
 import { type ListedSegment, listThreads } from '../runFolder/runFolder.ts';
 import { readSegment } from '../runFolder/segmentFrames.ts';
-import { maskRun, type RunInFolder } from './maskRun.ts';
+import { maskOlderRun, maskRun, type RunInFolder } from './maskRun.ts';
 
 /** A manifest contains a command line and the facts of a machine. */
 const maxManifestBytes = 16 * 1024 * 1024;
@@ -24,7 +24,7 @@ const maxManifestBytes = 16 * 1024 * 1024;
  */
 export function readRecordedRun(path: string): RecordedRun {
   try {
-    return statSync(path).isDirectory() ? readRunFolder(path) : readRunFrom(openSource(path), crc32);
+    return statSync(path).isDirectory() ? readRunFolder(path) : maskOlderRun(readRunFrom(openSource(path), crc32));
   } catch (error) {
     if (error instanceof TraceFormatError) throw new TraceFormatError(error.code, `${path}: ${error.message}`, { cause: error });
     throw new HostError('INPUT_MISSING', `${path}: cannot be read: ${describeSystemError(error)}`, { cause: error });
@@ -56,11 +56,12 @@ export function readThreads(
     const first = segments[0]!;
     return { ...thread, frames: convertFrames(manifest, thread.frames), endNs: thread.endNs ?? endOf?.(first), firstFile: first.path };
   });
-  return maskRun({
+  const run = maskRun({
     manifest,
     threads: threads.filter(({ frames }) => frames.length > 0),
     damage: damage.length === 0 ? null : damage.join('; '),
   });
+  return maskOlderRun(run);
 }
 
 /** @throws TraceFormatError if it is not the folder of a run */

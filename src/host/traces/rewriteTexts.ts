@@ -2,23 +2,30 @@
 
 import { TraceFormatError } from '../../model/errors.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
+import { observationTypes } from '../../model/facts/observations.ts';
+import { retiredRecords } from '../../model/olderLayouts/retiredRecords.ts';
 import { ByteReader } from '../../model/wire/byteReader.ts';
 import { putUnsigned } from '../../model/wire/byteWriter.ts';
-import { type FieldType, op, recordLayouts } from '../../model/wire/opcodes.ts';
-import { readIds, readSites, readValues } from '../../model/wire/readRecords.ts';
+import { type Mask, maskField, maskRecordText } from '../../model/wire/maskRecords.ts';
+import { type FieldType, op, type RecordLayout, type RecordName, recordLayouts } from '../../model/wire/opcodes.ts';
+import { readIds, readValues } from '../../model/wire/readRecords.ts';
 
 export interface TextRewriter {
-  text(opcode: number, text: string): string;
-  /** Whether observations with this code can change at all, and whether one with this text can. Decoding all of them would take long. */
-  mayChangeKind(code: number): boolean;
-  mayChangeText(text: string): boolean;
-  observation(code: number, fields: readonly StoredValue[]): readonly StoredValue[];
+  readonly mask: Mask;
+  /** For the fields of the observation `value`, which `mask` does not get. */
+  readonly maskValue: (fields: readonly StoredValue[]) => readonly StoredValue[];
 }
 
 /** Replaces the bytes from `start` up to the position of the reader. */
 type Replace = (start: number, bytes: readonly Uint8Array[]) => void;
 
-const fieldsByOpcode = new Map(Object.values(recordLayouts).map(({ opcode, fields }) => [opcode, fields]));
+/** By the stored opcode. A retired record has the opcode of its successor here. */
+const layouts: ReadonlyMap<number, RecordLayout> = new Map([
+  ...Object.values(recordLayouts).map((layout) => [layout.opcode, layout] as const),
+  ...Object.entries(retiredRecords).map(
+    ([name, { opcode, fields }]) => [opcode, { opcode: op[name as RecordName] ?? opcode, fields }] as const,
+  ),
+]);
 
 /** Of a damaged frame, the result ends with the opcode of the first unreadable record, so that a reader finds the damage. O(bytes). */
 export function rewriteTexts(payload: Uint8Array, rewriter: TextRewriter): Uint8Array {
@@ -40,50 +47,52 @@ export function rewriteTexts(payload: Uint8Array, rewriter: TextRewriter): Uint8
 }
 
 function rewriteRecord(input: ByteReader, rewriter: TextRewriter, replace: Replace): void {
-  const opcode = input.byte();
-  if (opcode === op.observation) return rewriteObservation(input, rewriter, replace);
-  const fields = fieldsByOpcode.get(opcode);
-  if (fields === undefined) throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `expected a record, found opcode ${opcode}`);
-  for (const type of fields) {
-    if (type !== 'text') {
-      skip(input, type);
-      continue;
-    }
+  const stored = input.byte();
+  if (stored === op.observation) return rewriteObservation(input, rewriter, replace);
+  const layout = layouts.get(stored);
+  if (layout === undefined) throw new TraceFormatError('TRACE_RECORD_UNKNOWN', `expected a record, found opcode ${stored}`);
+  let lastByte: number | undefined;
+  const rewriteText = (): void => {
     const start = input.at;
     const text = input.text();
-    const rewritten = rewriter.text(opcode, text);
-    if (rewritten !== text) replace(start, encodeText(rewritten));
+    const masked = maskRecordText(rewriter.mask, layout.opcode, text, lastByte);
+    if (masked !== text) replace(start, encodeText(masked));
+  };
+  for (const type of layout.fields) {
+    if (type === 'text') rewriteText();
+    else if (type === 'byte') lastByte = input.byte();
+    else if (type === 'sites') rewriteSites(input, rewriteText, stored === op.sourceFile);
+    else skip(input, type);
   }
 }
 
-function rewriteObservation(input: ByteReader, rewriter: TextRewriter, replace: Replace): void {
+function rewriteSites(input: ByteReader, rewriteName: () => void, hasFacts: boolean): void {
+  for (let rest = input.unsigned(); rest > 0; rest--) {
+    input.byte();
+    rewriteName();
+    // The line and the column.
+    input.unsigned();
+    input.unsigned();
+    if (hasFacts) readValues(input);
+  }
+}
+
+function rewriteObservation(input: ByteReader, { mask, maskValue }: TextRewriter, replace: Replace): void {
   skip(input, 'time');
   const code = input.unsigned();
   skip(input, 'unsigned');
   const start = input.at;
-  if (!scanValues(input, rewriter.mayChangeKind(code) ? rewriter : null)) return;
-  input.at = start;
   const fields = readValues(input);
-  const rewritten = rewriter.observation(code, fields);
+  const rewritten =
+    code === observationTypes.value.code
+      ? maskValue(fields)
+      : fields.map((field, at) => (typeof field === 'string' ? maskField(mask, code, at, field) : field));
   if (rewritten === fields || rewritten.every((field, at) => field === fields[at])) return;
   replace(start, [encodeUnsigned(rewritten.length), ...rewritten.flatMap(encodeValue)]);
 }
 
-/** @returns whether `rewriter` may change one of the values. If not, the reader is behind them. */
-function scanValues(input: ByteReader, rewriter: TextRewriter | null): boolean {
-  for (let rest = input.unsigned(); rest > 0; rest--) {
-    const isText = (input.unsigned() & 1) === 1;
-    if (!isText) continue;
-    if (rewriter === null) input.skipText();
-    else if (rewriter.mayChangeText(input.text())) return true;
-  }
-  return false;
-}
-
-function skip(input: ByteReader, type: Exclude<FieldType, 'text'>): void {
-  if (type === 'byte') input.byte();
-  else if (type === 'ids') readIds(input);
-  else if (type === 'sites') readSites(input);
+function skip(input: ByteReader, type: Exclude<FieldType, 'text' | 'byte' | 'sites'>): void {
+  if (type === 'ids') readIds(input);
   else if (type === 'values') readValues(input);
   else input.unsigned();
 }

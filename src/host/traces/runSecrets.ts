@@ -4,7 +4,14 @@
 //     thread 1   cookie = '***1'     text = 'got k3Jx9Qw2'        →      '***2'   'got ***'
 
 import { entryOf } from '../../model/entryOf.ts';
-import { decodeFingerprint, type Fingerprint, hashOfPart, minSecretLength, startLengths } from '../../model/texts/fingerprints.ts';
+import {
+  decodeFingerprint,
+  type Fingerprint,
+  hashOfPart,
+  lateMark,
+  minSecretLength,
+  startLengths,
+} from '../../model/texts/fingerprints.ts';
 import { mask } from '../../model/texts/secrets.ts';
 
 /** The secrets that have the same first characters. Thousands of tokens can, so they are not compared one by one. */
@@ -37,7 +44,7 @@ export class RunSecrets {
       const [ownNumber, ...encoded] = line.split(' ');
       const fingerprints = encoded.map(decodeFingerprint).filter((each) => each !== null);
       for (const fingerprint of fingerprints) this.#add(fingerprint);
-      if (ownNumber === '0') continue;
+      if (ownNumber === '0' || ownNumber!.startsWith(lateMark)) continue;
       const ownKey = `${thread} ${ownNumber}`;
       const [plain] = fingerprints;
       this.#numbers.set(ownKey, this.#numberOf(plain === undefined ? ownKey : keyOf(plain[0], plain[1])));
@@ -71,12 +78,17 @@ export class RunSecrets {
     return entryOf(this.#maskedTexts, text, () => this.#maskAll(text));
   }
 
-  #maskAll(text: string): string {
+  /** Keeps a secret of only letters, and any part of a path, because such a value of `--variables` can be a name in the code too. */
+  maskUnlessWord(text: string): string {
+    return this.#maskAll(text, /^[a-z]*$|[\\/]/i);
+  }
+
+  #maskAll(text: string, kept?: RegExp): string {
     let masked = '';
     let end = 0;
     for (let at = 0; at + minSecretLength <= text.length; at++) {
       const length = this.#lengthOfSecretAt(text, at);
-      if (length === 0) continue;
+      if (length === 0 || kept?.test(text.slice(at, at + length))) continue;
       // Secrets that overlap share one mask.
       if (at >= end) masked += text.slice(end, at) + this.#maskOf(text, at, length);
       end = Math.max(end, at + length);

@@ -3,7 +3,8 @@
 import { activityCode } from '../../model/codes.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
-import { isSecret, mask } from '../../model/texts/secrets.ts';
+import { isSecret } from '../../model/texts/secretNames.ts';
+import { mask } from '../../model/texts/secrets.ts';
 import { checkCount, ImportError, importLimits, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitObjects } from './jsonObjects.ts';
 import type { Imported, SpanEnd } from './threadWriter.ts';

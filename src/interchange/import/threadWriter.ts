@@ -5,7 +5,7 @@ import type { ThreadHeader } from '../../model/contract/threadHeader.ts';
 import { observationTypes } from '../../model/facts/observations.ts';
 import type { RecordedThread } from '../../model/stored/recordedRun.ts';
 import type { Frame } from '../../model/stored/segment.ts';
-import { mask, maskName, maskText } from '../../model/texts/secrets.ts';
+import { mask, maskStart, maskText } from '../../model/texts/secrets.ts';
 import { annotationSteps, maxNameLength } from '../../model/trace/nodes.ts';
 import { maxFixedRecordBytes, RecordWriter } from '../../model/wire/recordWriter.ts';
 import { importLimits } from './importError.ts';
@@ -46,8 +46,8 @@ function storedDetail(detail: SpanEnd['detail']): string {
 const attachedValue = /(\s-[a-z])(?:"[^"]*"|'[^']*'|\S)+/g;
 
 function storedText(text: string): string {
-  const short = text.length > importLimits.textLength ? `${text.slice(0, importLimits.textLength - 1)}…` : text;
-  const masked = mayHaveSecret.test(short) ? maskText(short) : maskName(short);
+  const short = text.length > importLimits.textLength ? `${maskStart(text, importLimits.textLength - 1)}…` : text;
+  const masked = mayHaveSecret.test(short) ? maskText(short) : short;
   return masked.replaceAll(attachedValue, `$1${mask}`).slice(0, importLimits.textLength);
 }
 

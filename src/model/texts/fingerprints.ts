@@ -14,7 +14,13 @@ export const startLengths: readonly number[] = [minSecretLength, 16, 32, 64];
 // Captured at startup, because the traced program may replace it.
 const { imul } = Math;
 
-/** In the folder of a run. Each line is one secret: its number in the thread or 0, and the fingerprints of its spellings, after spaces. */
+/** Before the number of records after which a thread has masked a secret of its environment itself. */
+export const lateMark = '@';
+
+/**
+ * In the folder of a run. Each line is one secret: its number in the thread, 0 or a {@link lateMark}, and the fingerprints of its
+ * spellings, after spaces.
+ */
 export function fingerprintFileName(pid: number, threadId: number): string {
   return `${pid}-${threadId}.fingerprints`;
 }

@@ -1,46 +1,150 @@
-// Masks secrets in command lines, names and URLs, so that a trace can be shared. Texts without a known form of a secret are unchanged.
+// Masks secrets in texts: the values of secret environment variables, the credentials and query values of URLs, and known shapes of tokens.
+//
+// Everything that the product writes about a program passes through `maskSecrets`. A masked text needs at most three bytes for each UTF-16
+// unit of the original, because a mask replaces at least one unit. So a writer can reserve its room before it masks.
+
+import { minSecretLength } from './fingerprints.ts';
+import { KnownSecrets } from './knownSecrets.ts';
+import { isSecret, secretsOfVariable } from './secretNames.ts';
+import { patterns } from './secretPatterns.ts';
+import { spellingsOf } from './spellings.ts';
 
 /** Replaces each secret. */
 export const mask = '***';
 
-/** The names of options, variables and parameters that contain secrets: `--db-password`, `API_KEYS`, `accessToken`, `TOKEN_1`. */
-const secretName =
-  /(?:(?:password|passwd|passphrase|token|secret|(?:api|access|secret|private)[-_.]?key|credential)s?|pwd|(?<!by|com)pass|authorization|cookie|jsessionid|secret[-_]key[-_]base|(?:^|[-_.])(?:key|sig|signature|auth|jwt|bearer|pat|otp|sid))(?:[-_]?\d+)?$/i;
-/** Options of language models, such as `--max-tokens`. */
-const tokenCount = /^(?:max|min|num)[-_].*tokens$/i;
+/**
+ * - `text`: output, an error, or the name of a request. All rules apply.
+ * - `name`: an argument, or the path of a file. Only the paths of URLs are masked, because two files must stay two.
+ * - `code`: the path of a source file, or a name in it. As `name`, but a password such as `postgres` does not hide that package.
+ */
+export type TextKind = 'text' | 'name' | 'code';
+
+/** `?a=b` */
+const minMaskedLength = 4;
+/** A secret that starts before a cut shows its shape within so many further characters. */
+const reach = 256;
+const maxReadLength = 16_384;
+const minCutLength = 200;
+
+const known = new KnownSecrets();
+/** The variables that were read, with their last values. */
+const variables = new Map<string, string>();
+/** A text often passes here twice: before it is cut, and when it is written. */
+let lastClean = '';
+let refresh = (): void => {};
+
+/** `listener` is called before a free text is masked, and can learn further secrets. */
+export function beforeMasking(listener: () => void): void {
+  refresh = listener;
+}
+
+/**
+ * From now on, this thread masks the secrets of these environment variables.
+ * @returns for each secret of a new or changed variable, the forms in which it is masked
+ */
+export function learnSecrets(environment: Readonly<Record<string, string | undefined>>): readonly (readonly string[])[] {
+  const learned: (readonly string[])[] = [];
+  for (const name of Object.getOwnPropertyNames(environment)) {
+    const value = environment[name];
+    if (typeof value !== 'string' || variables.get(name) === value) continue;
+    variables.set(name, value);
+    for (const secret of new Set(secretsOfVariable(name, value))) if (secret.length >= minSecretLength) learned.push(spellingsOf(secret));
+  }
+  for (const spelling of learned.flat()) known.add(spelling);
+  if (learned.length > 0) lastClean = '';
+  return learned;
+}
+
+/** `https://***@host/reset/***?page=***`. A text without a secret is unchanged. O(length). */
+export function maskSecrets(text: string, kind: TextKind = 'text'): string {
+  if (text.length < minMaskedLength || text === lastClean) return text;
+  if (kind === 'text') refresh();
+  if (!known.mayBeIn(text) && !patterns.partOfShape.test(text)) {
+    if (kind === 'text') lastClean = text;
+    return text;
+  }
+  const masked = maskShapes(maskKnown(text, kind), kind);
+  if (kind === 'text' && masked === text) lastClean = text;
+  return masked;
+}
+
+export function maskName(name: string): string {
+  return maskSecrets(name, 'name');
+}
+
+/** The first `length` characters of the masked text. Masking after the cut would miss a secret that the cut has divided. */
+export function maskStart(text: string, length: number, kind: TextKind = 'text'): string {
+  const start = text.slice(0, length + reach);
+  if (maskSecrets(start, kind) === start) return start.slice(0, length);
+  return maskSecrets(text.slice(0, length + maxReadLength), kind).slice(0, length);
+}
+
+/** For the message of an error, which may have been cut within a secret. */
+export function maskMessage(message: string): string {
+  const masked = maskSecrets(message);
+  return message.length < minCutLength ? masked : withoutOpenSecret(masked);
+}
+
+/** For a line that is written in parts: the masked text without an end that the next part could make a secret. */
+export function withoutOpenSecret(masked: string): string {
+  const openLength = Math.max(known.lengthOfStartIn(masked), patterns.openShape.exec(masked)?.[0].length ?? 0);
+  return masked.slice(0, masked.length - openLength);
+}
+
+function maskKnown(text: string, kind: TextKind): string {
+  let masked = text;
+  for (const secret of known.findIn(text)) {
+    if (kind !== 'code' || !patterns.plainWord.test(secret)) masked = masked.replaceAll(secret, mask);
+  }
+  return masked;
+}
+
+function maskShapes(text: string, kind: TextKind): string {
+  let masked = text.replaceAll(patterns.token, mask);
+  if (masked.includes('PRIVATE KEY')) masked = masked.replaceAll(patterns.privateKey, mask);
+  if (masked.includes('@')) masked = maskLogins(masked);
+  if (masked.includes('=')) masked = maskParameters(masked);
+  if (masked.includes('/')) masked = maskPaths(masked, kind);
+  return kind === 'text' ? masked.replaceAll(patterns.labeledValue, maskLabeledValue) : masked;
+}
+
+function maskLogins(text: string): string {
+  // Other schemes have users that are no secret, as in `ssh://git@host`.
+  const maskLogin = (login: string, http: string | undefined, user: string): string =>
+    http !== undefined || user.includes(':') ? `${http ?? ''}://${mask}@` : login;
+  return text
+    .replaceAll(patterns.login, maskLogin)
+    .replaceAll(patterns.userAndPassword, `://${mask}@`)
+    .replaceAll(patterns.dataSourceUser, `${mask}@`);
+}
+
+function maskParameters(text: string): string {
+  return text
+    .replaceAll(patterns.parameter, (parameter, start: string, name: string) => (isSecret(name) ? start + mask : parameter))
+    .replaceAll(patterns.query, (query) => query.replaceAll(patterns.queryValue, `=${mask}`));
+}
+
+function maskPaths(text: string, kind: TextKind): string {
+  return text.replaceAll(patterns.path, (all, start: string, path: string) => {
+    const isFile = start === '' && (kind !== 'text' || patterns.sourceLocation.test(path));
+    return isFile ? all : start + path.replaceAll(patterns.segment, maskSegment);
+  });
+}
+
+function maskSegment(segment: string): string {
+  return patterns.mailAddress.test(segment) || patterns.randomText.test(segment) ? mask : segment;
+}
+
+function maskLabeledValue(all: string, start: string, label: string, value: string): string {
+  const isOfParser = label.toLowerCase() === 'token' && !start.includes('=') && patterns.wordOrNumber.test(value);
+  const isAbsent = value === 'undefined';
+  return value.length < minSecretLength || isOfParser || isAbsent ? all : start + mask;
+}
+
+// In a command line, the name of any option or variable can show a secret too.
+
 /** Options without a value, such as `--no-password`. */
 const flagName = /^(?:no|ask|with|without)-/;
-
-const wordStart = /([a-z\d])([A-Z])/g;
-
-export function isSecret(name: string): boolean {
-  if (name === '') return false;
-  const words = name.replaceAll(wordStart, '$1-$2');
-  return secretName.test(words) && !tokenCount.test(words);
-}
-
-/** In code, a `key` is mostly that of a map or a cache, unless its name is in capitals as that of an environment variable is. */
-const harmlessInCode = /(?<!(?:[aA]pi|API|[aA]ccess|[sS]ecret|[pP]rivate|[sS]igning|[eE]ncryption|[mM]aster|[lL]icense)[-_.]?)[kK]ey\d*$/;
-/** In code, other words can follow that of a secret, as in `passwordHash`. The type or kind of a token is no secret. */
-const secretWord =
-  /(?:^|[-_.#])(?:password|passwd|passphrase|secret|token(?![-_.](?:type|kind))|jwt|cookie|credential|api[-_]?key)s?(?:[-_.]|$)/i;
-
-type ValuePatterns = Readonly<Record<'secretName' | 'secretWord' | 'harmlessInCode' | 'wordStart' | 'token' | 'userAndPassword', RegExp>>;
-
-/** The patterns that find secrets in recorded values. The tracer compiles its own copies: see tracer/features/values/secretValues.ts. */
-export function valuePatterns(): ValuePatterns {
-  return { secretName, secretWord, harmlessInCode, wordStart, token, userAndPassword };
-}
-
-/** Whether a variable, a field or a function with this name has a secret as its value. */
-export function namesSecretValue(name: string, patterns: ValuePatterns = valuePatterns()): boolean {
-  const words = name.replaceAll(patterns.wordStart, '$1-$2');
-  return patterns.secretWord.test(words) || (patterns.secretName.test(words) && !patterns.harmlessInCode.test(words));
-}
-
-/** Tokens of well-known services, JSON Web Tokens, and a long word after `Bearer`. */
-const token =
-  /\b(?:gh[opsru]_|github_pat_|glpat-|npm_|sk_live_|sk_test_|sk-proj-|sk-ant-|AKIA|AIza|xox[abprs]-|eyJ[\w-]{10,400}\.eyJ)[\w.-]{10,4000}|(?<=\b[Bb]earer )[\w.~+/-]{16,4000}=*/g;
 
 /**
  * Masks the values whose names say that they are secrets. `outlineCommand` does not depend on names.
@@ -81,11 +185,11 @@ export function maskText(text: string): string {
 }
 
 function maskNested(text: string, depth: number): string {
-  if (!separator.test(text) || !/[-=:]/.test(text)) return maskName(text);
+  if (!separator.test(text) || !/[-=:]/.test(text)) return maskArgument(text);
   if (depth > maxDepth) return mask;
   const joinedLines = text.replaceAll(/\\\r?\n/g, '');
   // URLs and fields come first, because their secrets can contain quotes, which would change the words after them.
-  const masked = maskFields(maskName(joinedLines)).replaceAll(word, createWordMask(depth));
+  const masked = maskFields(maskArgument(joinedLines)).replaceAll(word, createWordMask(depth));
   return masked === joinedLines ? text : masked;
 }
 
@@ -111,13 +215,13 @@ function createWordMask(depth = 0): (word: string) => string {
     const option = optionName.exec(text)?.[1] ?? '';
     isSecretNext = !isValue && isSecret(option) && !flagName.test(option);
     if (isValue) return mask;
-    const assigned = quote !== '' && text.startsWith('-') ? maskAssignment(maskName(text)) : undefined;
+    const assigned = quote !== '' && text.startsWith('-') ? maskAssignment(maskArgument(text)) : undefined;
     return assigned === undefined ? maskWord(argument, depth) : quote + assigned + quote;
   };
 }
 
 function maskWord(argument: string, depth: number): string {
-  const text = maskName(argument);
+  const text = maskArgument(argument);
   if (!separator.test(text)) return text;
   if (text.match(word)?.[0] !== text) return maskNested(text, depth + 1);
   return maskAssignment(text) ?? maskQuoted(maskFields(text), depth);
@@ -144,48 +248,8 @@ function maskQuoted(text: string, depth: number): string {
   });
 }
 
-/** A parameter of a URL, such as `?token=x`, `#access_token=x` or `?user[password]=x`, whose brackets can be encoded. */
-const parameter = /([?&;#](?:[\w.[\]%-]{0,60}(?:\[|%5B))?([\w.-]{1,60})(?:\]|%5D)?=)[^&;#?\s]+/gi;
-
-/** A user with a password that can contain `/`, `?` or `#`. Not a drive or the port of a web server: `http://localhost:3000/@vite`. */
-const userAndPassword = /(?<!file):\/\/(?!(?<=(?:http|ws)s?:\/\/)[\w.-]*:\d+[/?#,])[\w.%+~-]*:[^\s@"']{1,200}(?:@[^\s/?#@"']*)*@/gi;
-
-/** The credentials in `user:x@tcp(host)/db` and in `jdbc:oracle:thin:user/x@host`, which have no `//` before them. */
-const dataSourceUser =
-  /(?<![\w.%+~-])[\w.%+~-]{1,100}:[^\s@"']{1,200}@(?=\w{1,10}\()|(?<=\bjdbc:[\w:]{1,40})(?<=:)[\w.$-]{1,100}\/[^\s@"']{1,200}@/g;
-
-/**
- * Every secret has `@` or `=`, or is a token, which has at least 14 characters. Saves time on the paths of most requests.
- * Without a regular expression, whose last match the traced program could read.
- */
-function mayHaveSecret(text: string): boolean {
-  for (let at = 0, run = 0; at < text.length; at++) {
-    const unit = text.charCodeAt(at);
-    run = unit > 0x2c && unit !== 0x2f ? run + 1 : 0;
-    if (run === 14 || unit === 0x40 || unit === 0x3d) return true;
-  }
-  return false;
-}
-
-/** Masks tokens, user names with passwords, and secret parameters: `https://***@host/?token=***`. */
-export function maskUrls(text: string): string {
-  if (!mayHaveSecret(text)) return text;
-  const withoutTokens = text.replaceAll(token, mask);
-  if (!text.includes('@') && !text.includes('=')) return withoutTokens;
-  return withoutTokens
-    .replaceAll(/(https?)?:\/\/([^\s/?#]+)@/gi, (all, http: string | undefined, user: string) =>
-      http !== undefined || user.includes(':') ? `${http ?? ''}://${mask}@` : all,
-    )
-    .replaceAll(userAndPassword, `://${mask}@`)
-    .replaceAll(dataSourceUser, `${mask}@`)
-    .replaceAll(parameter, (all, start: string, name: string) => (isSecret(name) ? start + mask : all));
-}
-
-/** A query or a fragment with parameters. */
-const query = /[?#][^\s"'?#=]*=[^\s"']*/g;
-
-/** As {@link maskUrls}, and also masks the value of each parameter of a query or fragment, whatever its name: `/back?code=***`. */
-export function maskName(text: string): string {
-  const masked = maskUrls(text);
-  return masked.includes('=') ? masked.replaceAll(query, (parameters) => parameters.replaceAll(/=[^&]+/g, `=${mask}`)) : masked;
+/** The password `postgres` must not hide the script `postgres.mjs`. */
+function maskArgument(text: string): string {
+  const isScript = text.endsWith('js') || text.endsWith('ts');
+  return maskSecrets(text, isScript ? 'code' : 'name');
 }

@@ -1,7 +1,9 @@
 // Encodes the records of async resources, messages, marks and shared memory that are frequent or depend on earlier records.
 
+import { maskSecrets } from '../texts/secrets.ts';
 import type { Nanoseconds } from '../units.ts';
 import { putSigned, putUnsigned } from './byteWriter.ts';
+import { maskRecordText } from './maskRecords.ts';
 import { op, type PlainRecordName } from './opcodes.ts';
 import type { Checkpoint, Records, StreamState } from './records.ts';
 import { TaskRecordWriter } from './taskRecordWriter.ts';
@@ -13,6 +15,11 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
   /** The last endpoint id that was assigned. */
   get endpoints(): number {
     return this.#endpoints;
+  }
+
+  /** Every text of a record is masked here or in `RecordWriter`, so that no file has the original. */
+  protected text(opcode: number, text: string, markKind?: number): void {
+    this.output.text(maskRecordText(maskSecrets, opcode, text, markKind));
   }
 
   protected ids(ids: readonly number[]): void {
@@ -78,7 +85,7 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
     this.beginRecord(op.endpoint);
     this.#endpoints++;
     this.output.byte(transport);
-    this.output.text(key);
+    this.text(op.endpoint, key);
     this.output.endRecord();
   }
 
@@ -119,7 +126,7 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
     this.output.unsigned(endpoint);
     this.output.byte(mark);
     this.output.unsigned(offset);
-    this.output.text(name);
+    this.text(op.http, name);
     this.output.unsigned(status);
     this.output.byte(sequel);
     this.output.endRecord();
@@ -128,7 +135,7 @@ export class CustomRecordWriter extends TaskRecordWriter implements Omit<Records
   mark(time: Nanoseconds, kind: number, text: string): void {
     this.beginTimedRecord(op.mark, time);
     this.output.byte(kind);
-    this.output.text(text);
+    this.text(op.mark, text, kind);
     this.output.endRecord();
   }
 

@@ -4,8 +4,10 @@ import { assertUnreachable } from '../assertUnreachable.ts';
 import type { StoredValue } from '../facts/fields.ts';
 import type { Site } from '../facts/sites.ts';
 import { siteFields } from '../facts/sites.ts';
+import { maskSecrets } from '../texts/secrets.ts';
 import { putUnsigned } from './byteWriter.ts';
 import { CustomRecordWriter } from './customRecordWriter.ts';
+import { maskField } from './maskRecords.ts';
 import { type FieldType, type PlainRecordName, plainRecords, type RecordLayout } from './opcodes.ts';
 import type { Records } from './records.ts';
 
@@ -34,7 +36,7 @@ export class RecordWriter extends CustomRecordWriter {
     const { output } = this;
     this.advanceTo(time);
     output.length = putUnsigned(output.bytes, putUnsigned(output.bytes, this.start(observationOpcode), kind), site);
-    this.#writeValues(values, count);
+    this.#writeValues(values, count, kind);
     output.endRecord();
   }
 
@@ -49,11 +51,11 @@ export class RecordWriter extends CustomRecordWriter {
   #writeRecord({ opcode, fields }: RecordLayout, values: readonly unknown[]): void {
     if (fields[0] === 'time') this.beginTimedRecord(opcode, values[0] as number);
     else this.beginRecord(opcode);
-    for (let index = 0; index < fields.length; index++) this.#writeField(fields[index]!, values[index]);
+    for (let index = 0; index < fields.length; index++) this.#writeField(opcode, fields[index]!, values[index]);
     this.output.endRecord();
   }
 
-  #writeField(type: FieldType, value: unknown): void {
+  #writeField(opcode: number, type: FieldType, value: unknown): void {
     switch (type) {
       case 'time':
         return; // written with the opcode
@@ -66,7 +68,7 @@ export class RecordWriter extends CustomRecordWriter {
       case 'signed':
         return this.output.signed(value as number);
       case 'text':
-        return this.output.text(value as string);
+        return this.text(opcode, value as string);
       case 'ids':
         return this.ids(value as readonly number[]);
       case 'values':
@@ -84,15 +86,15 @@ export class RecordWriter extends CustomRecordWriter {
     for (let index = 0; index < sites.length; index++) {
       const { kind, name, line, column } = sites[index]!;
       output.byte(kind);
-      output.text(name);
+      this.text(plainRecords.sourceFile.opcode, name);
       output.unsigned(line);
       output.unsigned(column);
       this.#writeValues(siteFields.encodeSparse(sites[index]!));
     }
   }
 
-  /** A number is doubled. A 1 announces a text. */
-  #writeValues(values: readonly StoredValue[], count: number = values.length): void {
+  /** A number is doubled. A 1 announces a text. `observation`: the code of its kind, unless the values are the facts of a site. */
+  #writeValues(values: readonly StoredValue[], count: number = values.length, observation?: number): void {
     const { output } = this;
     const { bytes } = output;
     let at = putUnsigned(bytes, output.length, count);
@@ -101,7 +103,7 @@ export class RecordWriter extends CustomRecordWriter {
       at = putUnsigned(bytes, at, typeof value === 'string' ? 1 : value > 0 ? 2 * round(value) : 0);
       if (typeof value !== 'string') continue;
       output.length = at;
-      output.text(value);
+      output.text(observation === undefined ? value : maskField(maskSecrets, observation, index, value));
       at = output.length;
     }
     output.length = at;

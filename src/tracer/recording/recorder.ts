@@ -8,7 +8,7 @@ import { observationTypes } from '../../model/facts/observations.ts';
 import type { Site } from '../../model/facts/sites.ts';
 import { siteFields } from '../../model/facts/sites.ts';
 import type { PlannedSpot } from '../../model/facts/spots.ts';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { maskSecrets, maskStart } from '../../model/texts/secrets.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { activityOutcomes, codeOf, markKinds, type SpanKind, spanKinds } from '../../model/vocabulary.ts';
 import type { RecordWriter } from '../../model/wire/recordWriter.ts';
@@ -163,7 +163,7 @@ export class Recorder extends TaskRecorder {
 
   /** The path or URL under which a source file appears in the trace. */
   recordedPath(path: string): string {
-    return maskUrls(this.copy === undefined ? path : path.replace(this.copy.folder, () => this.copy!.original));
+    return maskSecrets(this.copy === undefined ? path : path.replace(this.copy.folder, () => this.copy!.original), 'code');
   }
 
   /** @returns the id of the file's first site; the other sites have the ids after it */
@@ -336,5 +336,5 @@ export class Recorder extends TaskRecorder {
 }
 
 function truncate(text: string): string {
-  return text.length > maxTextUnits ? text.slice(0, maxTextUnits) : text;
+  return text.length > maxTextUnits ? maskStart(text, maxTextUnits) : text;
 }

@@ -2,6 +2,7 @@
 
 import { type RecordingLimits, textLimit } from '../../model/contract/launch.ts';
 import { type Trigger, type TriggerKind, triggerFileName } from '../../model/contract/triggers.ts';
+import { maskStart } from '../../model/texts/secrets.ts';
 import type { Clock } from '../base/clock.ts';
 import { join } from '../base/joinPath.ts';
 import { closeSync, openSync, symlinkSync, writeSync } from '../base/originalFs.ts';
@@ -76,7 +77,7 @@ export class Triggers {
     this.#nextNs.set(kind, atNs + minIntervalNs);
     try {
       // Without a prototype, to which the program may have added `toJSON`.
-      const text = stringify({ __proto__: null, ...trigger, detail: detail.slice(0, textLimit) });
+      const text = stringify({ __proto__: null, ...trigger, detail: maskStart(detail, textLimit) });
       createReport(join(this.#folder, triggerFileName(kind)), text);
     } catch {
       // The file exists, because this trigger has saved a trace a short time ago. Or the folder can't be written, nor can a trace.

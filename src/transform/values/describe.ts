@@ -1,7 +1,7 @@
 // Short names for expressions. They leave out texts and arguments, which can be secrets.
 
 import { innermostPackageOf } from '../../model/packageName.ts';
-import { maskUrls } from '../../model/texts/secrets.ts';
+import { maskName } from '../../model/texts/secrets.ts';
 import type { Bindings } from '../bindings.ts';
 import { withoutReceiver } from '../names.ts';
 import { keyOf } from '../state/writes.ts';
@@ -47,7 +47,7 @@ export function withoutViteNames(name: string, { imports }: Bindings): string {
 
 /** The key of a field or a property; undefined if only the run can tell it. */
 export function literalKey(key: Node, isComputed: boolean | undefined): string | undefined {
-  if (is(key, 'StringLiteral', 'NumericLiteral')) return maskUrls(String(key.value)) || undefined;
+  if (is(key, 'StringLiteral', 'NumericLiteral')) return maskName(String(key.value)) || undefined;
   return isComputed ? undefined : keyOf(key) || undefined;
 }
 

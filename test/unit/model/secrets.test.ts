@@ -3,7 +3,7 @@
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskCommand, maskText, maskUrls } from '../../../src/model/texts/secrets.ts';
+import { learnSecrets, maskCommand, maskMessage, maskSecrets, maskStart, maskText } from '../../../src/model/texts/secrets.ts';
 
 /** Splits at single spaces, so that a command is easy to read. `_` stands for a space within an argument. */
 const split = (line: string): readonly string[] => line.split(' ').map((argument) => argument.replaceAll('_', ' '));
@@ -153,17 +153,86 @@ describe('maskCommand', () => {
   );
 });
 
-describe('maskUrls', () => {
+describe('maskSecrets', () => {
   it('masks tokens of well-known services', () => {
-    for (const start of ['AKIA', 'AIza', 'sk-proj-', 'sk-ant-']) expect(maskUrls(`of ${start}0123456789ABCDEF`)).toBe('of ***');
-    expect(maskUrls('sent Bearer 0123456789abcdef+/0== to the bearer of news')).toBe('sent Bearer *** to the bearer of news');
-    expect(maskUrls('of ghp_0123456789abcdef in eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.x_y-z')).toBe('of *** in ***');
+    for (const start of ['AKIA', 'AIza', 'sk-proj-', 'sk-ant-']) expect(maskSecrets(`of ${start}0123456789ABCDEF`)).toBe('of ***');
+    expect(maskSecrets('sent Bearer 0123456789abcdef+/0== to the bearer of news')).toBe('sent Bearer *** to the bearer of news');
+    expect(maskSecrets('of ghp_0123456789abcdef in eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxIn0.x_y-z')).toBe('of *** in ***');
   });
 
-  it('masks credentials and secret parameters', () => {
-    expect(maskUrls('http://ada:x@host/a;token=y?b=1')).toBe('http://***@host/a;token=***?b=1');
-    expect(maskUrls('/a?user[password]=x&user%5Bpassword%5D=y&user[name]=z#access_token=x')).toBe(
-      '/a?user[password]=***&user%5Bpassword%5D=***&user[name]=z#access_token=***',
-    );
+  it.each([
+    ['http://ada:x@host/a;sid=y?b=1', 'http://***@host/a;sid=***?b=***'],
+    ['/a?user[password]=x&user%5Bname%5D=y#access_token=x', '/a?user[password]=***&user%5Bname%5D=***'],
+    ['GET /reset/9f8e7d6c5b4a39281706f5e4d3c2b1a0', 'GET /reset/***'],
+    ['200 for GET /invite/Zk3PathTokenQ9xW2mVb7Lr/accept', '200 for GET /invite/***/accept'],
+    ['no route for /users/ann.madeup@example.test', 'no route for /users/***'],
+    ['GET /users/ann%40example.test/app.js', 'GET /users/***/app.js'],
+    ['POST /bot123456789:AAHfakeTelegramTok3nValue0123456789/sendMessage', 'POST /***/sendMessage'],
+    ['https://hooks.test/services/T0000/HookSecretAbCdEfGhIjKlMnOp', 'https://hooks.test/services/T0000/***'],
+    ['GET /verify/3f2504e0-4f89-41d3-9a0c-0305e82c3301', 'GET /verify/***'],
+    ['Command failed: dump --password=swordfish --token k3Jx9Qw2 -v', 'Command failed: dump --password=*** --token *** -v'],
+    [`{ apiKey: 'open sesame', user: 'ada' }`, `{ apiKey: '***', user: 'ada' }`],
+    ['{"authorization":"Basic YWRhOnNlc2FtZQ=="}', '{"authorization":"Basic ***"}'],
+    [
+      '-----BEGIN EC PRIVATE KEY-----\nMADEUP\n-----END EC PRIVATE KEY-----',
+      '-----BEGIN EC PRIVATE KEY-----***-----END EC PRIVATE KEY-----',
+    ],
+  ])('masks %j as %j', (text, masked) => {
+    expect([maskSecrets(text), maskSecrets(masked)]).toEqual([masked, masked]);
+  });
+
+  it.each([
+    'GET /books/77',
+    'pass: 3 fail: 0',
+    'key=user1234 token: expired, tokens: 123456, password: undefined',
+    'GET /api/v2/getUserByIdAndName/my-first-post-2024/internationalization',
+    'POST /grpc.health.v1.Health/Check',
+    'GET /logo@2x.png /lodash@4.17.21/add /days/2024-01-05',
+    'at run (/tmp/9f8e7d6c5b4a3928/main.mjs:3:1) for ada@example.test',
+    'npm_lifecycle_event ??= a ? b : c',
+  ])('leaves %j readable', (text) => {
+    expect(maskSecrets(text)).toBe(text);
+  });
+
+  it('keeps two files with random names apart', () => {
+    expect(maskSecrets('/tmp/9f8e7d6c5b4a3928', 'name')).toBe('/tmp/9f8e7d6c5b4a3928');
+  });
+
+  it.each(['/a1', '/aB', 'token=', 'token=,', 'A /', '/a@', '-----BEGIN PRIVATE KEY-----', 'http://'])(
+    'finishes a text of %j that is too long for quadratic work',
+    (part) => {
+      const texts = [''.padEnd(1_000_000, part), part.padEnd(1_000_000, part.slice(1))];
+      expect(runInNewContext('mask()', { mask: () => texts.map((text) => maskSecrets(text)) }, { timeout: 60_000 })).toHaveLength(2);
+    },
+  );
+});
+
+describe('the secrets of the environment', () => {
+  learnSecrets({
+    SHOP_API_KEY: 'kY7 "q/9z',
+    DATABASE_URL: 'postgres://app:p%40ss4word@db/shop',
+    CONNECTION: 'Server=db;Password=c0nnPw;Port=1',
+    POSTGRES_PASSWORD: 'mariadb',
+    PWD: '/home/ada',
+    TOKEN_FILE: '/run/token',
+    COOKIE_DOMAIN: 'localhost',
+  });
+
+  it.each(['kY7 "q/9z', 'kY7 \\"q/9z', 'kY7%20%22q%2F9z', 'p@ss4word', 'p%40ss4word', 'c0nnPw', 'mariadb'])(
+    '%j is masked at any position',
+    (secret) => {
+      for (const before of ['', 'a', 'ab', 'abc']) expect(maskSecrets(`${before}${secret}!`)).toBe(`${before}***!`);
+    },
+  );
+
+  it('are not the settings beside them, nor the name of a package', () => {
+    expect(maskSecrets('/home/ada /run/token localhost')).toBe('/home/ada /run/token localhost');
+    expect(maskSecrets('node_modules/mariadb/index.js', 'code')).toBe('node_modules/mariadb/index.js');
+  });
+
+  it('are masked before a text is cut, and at the end of a message that was cut', () => {
+    expect(maskStart('got c0nnPw at redis://ada:swordfish@db', 7)).toBe('got ***');
+    expect(maskStart('redis://ada:swordfish@db', 15)).toBe('redis://***@db');
+    expect(maskMessage(`${'.'.repeat(200)}c0nn`)).toBe('.'.repeat(200));
   });
 });

@@ -2,9 +2,12 @@
 
 import { expect, it } from 'vitest';
 import { CallWords } from '../../../src/tracer/features/callers/callWords.ts';
-import { createRealm } from '../../../src/tracer/features/values/realm.ts';
+import { ownRealm } from '../../../src/tracer/features/values/realm.ts';
 
-const words = new CallWords(createRealm());
+function wordsOf(code: string, recordsValues: boolean): string | undefined {
+  const call = new CallWords(ownRealm(), recordsValues).at(`// one\r\n// two\n${code}`, 3, code.indexOf('run') + 1);
+  return call && call.callee + call.inputs;
+}
 
 it.each([
   [`await run('ana', -1.5, true, job.id)`, `run('ana', -1.5, true, job.id)`],
@@ -22,7 +25,15 @@ it.each([
   [`secrets.run('abc')`, 'secrets.run'],
   [`run(${'1000000, '.repeat(9)})`, `run(${'1000000, '.repeat(4)}…)`],
   ['(0, module.run)(1)', undefined],
-])('%j has the words %j', (code, expected) => {
-  const call = words.at(`// one\r\n// two\n${code}`, 3, code.indexOf('run') + 1);
-  expect(call && call.callee + call.inputs).toBe(expected);
+])('with --variables, %j has the words %j', (code, expected) => {
+  expect(wordsOf(code, true)).toBe(expected);
+});
+
+it.each([
+  [`run('admin', 'hunter2lit')`, `run('admin', …)`],
+  [`run('visa', 7391)`, `run('visa', …)`],
+  [`run('sesame')`, 'run'],
+  [`run('alice', 70, -1.5, 2500, 60_000)`, `run('alice', 70, -1.5, 2500, 60_000)`],
+])('by default, %j has the words %j', (code, expected) => {
+  expect(wordsOf(code, false)).toBe(expected);
 });

@@ -1,15 +1,17 @@
 // What `--variables` shows of a text that has a secret in it, or that a secret's name has held.
 
 import { describe, expect, it } from 'vitest';
-import { createRealm } from '../../../src/tracer/features/values/realm.ts';
+import { learnSecrets } from '../../../src/model/texts/secrets.ts';
+import { ownRealm } from '../../../src/tracer/features/values/realm.ts';
 import { SecretValues } from '../../../src/tracer/features/values/secretValues.ts';
 import { TextPreviews } from '../../../src/tracer/features/values/textPreviews.ts';
 
-const realm = createRealm();
+const realm = ownRealm();
 
 function startRecording(environment = {}) {
-  const secrets = new SecretValues(realm, environment);
-  const texts = new TextPreviews(secrets, realm);
+  learnSecrets(environment);
+  const secrets = new SecretValues(realm);
+  const texts = new TextPreviews(secrets);
   return {
     secrets,
     show: (text: string) => texts.of(text, 200, false).slice(1, -1),
@@ -22,7 +24,7 @@ describe('within a text', () => {
     ['-----BEGIN RSA PRIVATE KEY-----\nMADEUP\n-----END RSA PRIVATE KEY-----', '***'],
     ['DB_PASSWORD=x&MADEUP', 'DB_PASSWORD=***'],
     ['DB_PASSWORD=x&MADEUP=1', 'DB_PASSWORD=***'],
-    ['/login?password=MADEUP&page=2&token=MADEUP&sort=up', '/login?password=***&page=2&token=***&sort=up'],
+    ['/login?password=MADEUP&page=2&token=MADEUP&sort=up', '/login?password=***&page=***&token=***&sort=***'],
     ['cd x &&PASSWORD=a&MADEUP', 'cd x &&PASSWORD=***'],
     ['{"password":"MADEUP","user":"ada"}', '{"password":***,"user":"ada"}'],
     ['{"password":"x\\"MADEUP","user":"ada"}', '{"password":***'],

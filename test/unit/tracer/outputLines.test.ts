@@ -3,6 +3,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { textLimit } from '../../../src/model/contract/launch.ts';
+import { maskSecrets } from '../../../src/model/texts/secrets.ts';
 import { OutputLines, visibleStart } from '../../../src/tracer/features/marks/outputLines.ts';
 
 it('colors do not count towards the length of a line, also if a write ends within one', () => {
@@ -21,7 +22,7 @@ it('has the visible text, wherever the escape codes of a terminal are', () => {
   fc.assert(
     fc.property(parts, (pairs) => {
       const visible = pairs.map(([text]) => text).join('');
-      expect(visibleStart(pairs.flat().join(''))).toBe(visible.slice(0, textLimit));
+      expect(visibleStart(pairs.flat().join(''))).toBe(maskSecrets(visible).slice(0, textLimit));
     }),
   );
 });

@@ -8,6 +8,7 @@ import { FaultSearch } from '../../../explore/cluster/search.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
+import { shownOutput } from '../../../explore/run.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
 import { passingPathOf, prepareOutputPath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
@@ -86,7 +87,11 @@ async function checkBaseline(baseline: ClusterRun, session: Session, { failOn }:
   const { strangers, failure, values, nodes, outputs } = baseline;
   const { request, invariants } = session;
   if (nodes.every(({ hasRun }) => !hasRun)) {
-    const lastLine = [...outputs.values()].join('').trim().split('\n').at(-1)!.slice(0, 200);
+    const lastLine = shownOutput([...outputs.values()].join(''), keptOutput)
+      .trim()
+      .split('\n')
+      .at(-1)!
+      .slice(0, 200);
     throw new NotSimulatedError(
       `no command has run JavaScript or TypeScript from ${request.cwd} that is not in node_modules${lastLine && `: ${lastLine}`}`,
     );
@@ -144,7 +149,7 @@ async function keepFailure(
     seed: run.plan.seed,
     story: { sentence: sentences.at(-1)!.text, order: null, delays: [] },
     cluster: { kind: run.failure!.kind, faults: run.plan.faults, sentences, isShrunk },
-    output: output.slice(-keptOutput),
+    output: shownOutput(output, keptOutput),
     file: path,
     timelines,
   };

@@ -3,9 +3,11 @@
 //     await bank.withdraw('ana', 70, { fee });      bank.withdraw('ana', 70, …)
 //     await this.mutex.wait(id);                    mutex.wait                     no literal tells this call from others
 //     await store.set('password', 'swordfish');     store.set                      one word names a secret
+//     await login('admin', 'hunter2');              login('admin', …)              the text is long enough for a password
 
+import { minSecretLength } from '../../../model/texts/fingerprints.ts';
+import { namesSecretValue } from '../../../model/texts/secretNames.ts';
 import { type Realm, slice } from '../values/realm.ts';
-import { SecretValues } from '../values/secretValues.ts';
 
 /** Of the source that is read on each side of a position. */
 const reach = 200;
@@ -13,9 +15,12 @@ const maxReceiverLength = 30;
 const maxArgumentsLength = 40;
 const identifier = String.raw`[#A-Za-z_$\u00c0-\u1fff][\w$\u00c0-\u1fff]*`;
 const path = String.raw`${identifier}(?:!?\??\.${identifier}|\[\w{1,12}\])*`;
-/** Too short for a token, and without the signs of a URL, a query, an address or most keys. */
-const text = String.raw`(['"])[\w\u00c0-\u1fff ./-]{0,13}\2`;
-const literal = String.raw`${text}|-?\d[\d._]{0,7}|true|false|null`;
+/** Without the signs of a URL, a query, an address or most keys. */
+const textOf = (maxLength: number): string => String.raw`(['"])[\w\u00c0-\u1fff ./-]{0,${maxLength}}\2`;
+/** No name tells which literal is a secret. These are too short for a password, and have too few significant digits for a PIN. */
+const shortLiteral = String.raw`${textOf(minSecretLength - 1)}|-?(?:\d{1,3}(?:\.\d{1,2})?|[1-9]\d?[0_]{1,6}0)|true|false|null`;
+/** Too short for a token. */
+const anyLiteral = String.raw`${textOf(13)}|-?\d[\d._]{0,7}|true|false|null`;
 
 export interface WrittenCall {
   /** The last name of the callee. */
@@ -26,15 +31,15 @@ export interface WrittenCall {
 }
 
 export class CallWords {
-  readonly #secrets: SecretValues;
   readonly #lineBreak: RegExp;
   readonly #receiver: RegExp;
   readonly #name: RegExp;
   readonly #argument: RegExp;
   readonly #word: RegExp;
 
-  constructor(realm: Realm) {
-    this.#secrets = new SecretValues(realm, {});
+  /** `recordsValues`: whether the user has asked for the values of variables. */
+  constructor(realm: Realm, recordsValues: boolean) {
+    const literal = recordsValues ? anyLiteral : shortLiteral;
     this.#lineBreak = new realm.RegExp(String.raw`\r\n|[\n\r\u2028\u2029]`, 'g');
     this.#receiver = new realm.RegExp(String.raw`(?<![\w$.#\u0080-\uffff])(?:this\.)?(${path})!?\??\.$`);
     this.#name = new realm.RegExp(String.raw`^(${identifier})\s*(?:<[^()]*>\s*)?\(`);
@@ -75,7 +80,7 @@ export class CallWords {
 
   #namesSecret(words: string): boolean {
     this.#word.lastIndex = 0;
-    for (let word = this.#word.exec(words); word !== null; word = this.#word.exec(words)) if (this.#secrets.isName(word[0])) return true;
+    for (let word = this.#word.exec(words); word !== null; word = this.#word.exec(words)) if (namesSecretValue(word[0])) return true;
     return false;
   }
 }

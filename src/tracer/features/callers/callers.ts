@@ -13,7 +13,7 @@ import type { Frame } from '../../loading/stackCorrector.ts';
 import type { Timer } from '../../resources/handleState.ts';
 import { Share } from '../../resources/stackBudget.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
-import { createRealm } from '../values/realm.ts';
+import { ownRealm } from '../values/realm.ts';
 import { CallWords, type WrittenCall } from './callWords.ts';
 
 const part = 'the lines of calls';
@@ -54,7 +54,8 @@ class Callers {
 
   start(): void {
     this.callsLeft = maxCalls;
-    if (this.#tracer.contract.recordsNames) this.#words = new CallWords(createRealm());
+    const { recordsNames, variablesIn } = this.#tracer.contract;
+    if (recordsNames) this.#words = new CallWords(ownRealm(), variablesIn !== undefined);
   }
 
   addSites(first: number, sites: readonly Site[]): void {

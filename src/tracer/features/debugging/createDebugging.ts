@@ -9,7 +9,7 @@ import { responseTo, sequels } from '../../../model/wire/responses.ts';
 import type { Tracer } from '../../sources/feature.ts';
 import { topicOf } from '../../sources/topics.ts';
 import { nameOfCall } from '../messages/httpMessages.ts';
-import { withoutSecrets } from '../messages/httpNames.ts';
+import { withoutQuery } from '../messages/httpNames.ts';
 import type { GeneratorProbes, Probes } from '../probes/probes.ts';
 import { DebuggedTasks } from './debuggedTasks.ts';
 import { createDebugProbes } from './debugProbes.ts';
@@ -88,7 +88,7 @@ function watchMessages(writer: Records): DebugQueries['hasReceived'] {
       last = { transport: transportOf[endpoint] === 'http2' ? 'http2' : 'http', httpName };
   });
   topicOf('requestReceived').listen('a debugged program', (_handle, { request }) => {
-    last = { transport: 'http', httpName: `${request.method} ${withoutSecrets(request.url)}` };
+    last = { transport: 'http', httpName: `${request.method} ${withoutQuery(request.url)}` };
   });
   topicOf('callResponded').listen('a debugged program', (call) => {
     if (call.client === 'node:http' && call.socket) last = { transport: 'http', httpName: responseTo(nameOfCall(call), call.status).name };

@@ -3,6 +3,7 @@
 // Several steps can write one line. At level `full`, each such part also has an observation.
 
 import { textLimit } from '../../../model/contract/launch.ts';
+import { maskSecrets, maskStart, withoutOpenSecret } from '../../../model/texts/secrets.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
@@ -38,7 +39,9 @@ export class OutputLines {
   }
 
   add(chunk: unknown, encoding: unknown): void {
-    const text = textOf(chunk, encoding);
+    const written = textOf(chunk, encoding);
+    // The lines of a key don't show what they are.
+    const text = written.includes('PRIVATE KEY') ? maskSecrets(written) : written;
     const lines = text.split('\n', maxLinesPerWrite);
     if (!text.includes('\n')) {
       this.#incompleteLine = (this.#incompleteLine + text).slice(0, maxColoredLength);
@@ -46,7 +49,7 @@ export class OutputLines {
       return;
     }
     const rest = text.slice(text.lastIndexOf('\n') + 1);
-    const lastPart = this.#hasParts ? this.#unrecordedOf(this.#openText + lines[0]) : undefined;
+    const lastPart = this.#hasParts ? visibleStart(this.#openText + lines[0]).slice(this.#recordedLength) : undefined;
     lines[0] = this.#incompleteLine + lines[0];
     this.#incompleteLine = rest.slice(0, maxColoredLength);
     if (lines.length === text.split('\n', maxLinesPerWrite + 1).length) lines.pop();
@@ -72,32 +75,28 @@ export class OutputLines {
     const isFull = this.#recordedLength >= textLimit || this.#openText.length >= maxColoredLength;
     if (!isFull) this.#openText += written.slice(0, maxColoredLength);
     if (this.#partsLeft === 0 || !this.#recorder.isFollowing) return;
-    const text = isFull ? '' : this.#unrecordedOf(this.#openText);
+    const text = isFull ? '' : withoutOpenSecret(visibleStart(this.#openText)).slice(this.#recordedLength);
     if (text === '' && !isFull) return;
     if (--this.#partsLeft === 0) refuse('details');
     this.#hasParts = true;
     this.#recordedLength += text.length;
     this.#recorder.observe('linePart', this.#findSite(), { text, isLast: false });
   }
-
-  #unrecordedOf(line: string): string {
-    return visibleStart(line).slice(this.#recordedLength);
-  }
 }
 
 /**
- * The start of a line that is recorded, without the control sequences of terminals, which would use up its length. Without a regular
- * expression, whose last match the traced program could read.
+ * The start of a line that is recorded: masked, and without the control sequences of terminals, which would use up its length and can
+ * divide a secret. Without a regular expression, whose last match the traced program could read.
  */
 export function visibleStart(line: string): string {
   const text = line.slice(0, maxColoredLength);
   let visible = '';
   let from = 0;
-  for (let at = text.indexOf('\x1b'); at >= 0 && visible.length < textLimit; at = text.indexOf('\x1b', from)) {
+  for (let at = text.indexOf('\x1b'); at >= 0; at = text.indexOf('\x1b', from)) {
     visible += text.slice(from, at);
     from = endOfCode(text, at + 1);
   }
-  return (visible + text.slice(from, from + textLimit)).slice(0, textLimit);
+  return maskStart(visible + text.slice(from), textLimit);
 }
 
 /** The position after an escape code of ECMA-48. `start` follows its ESC. */

@@ -4,7 +4,7 @@ import { dataProperty, ownerOf } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { defineEndpoint, noPorts } from './endpoints.ts';
-import { recordHttp, withoutSecrets } from './httpNames.ts';
+import { recordHttp, withoutQuery } from './httpNames.ts';
 import { namesOf } from './names/naming.ts';
 import { nameInData, nameInHttp } from './names/packetNames.ts';
 import { formatAddress } from './socketIdentity.ts';
@@ -61,7 +61,7 @@ function recordRefusal(recorder: Recorder, error: unknown, request: unknown): bo
   // `path` is a getter of Node.js in some versions.
   const { method, path } = (request ?? {}) as { readonly method?: unknown; readonly path?: unknown };
   if (typeof method === 'string' && typeof path === 'string')
-    recordHttp(recorder, time, endpoint, 'requestSent', 0, `${method} ${withoutSecrets(path)}`);
+    recordHttp(recorder, time, endpoint, 'requestSent', 0, `${method} ${withoutQuery(path)}`);
   recorder.begin().endpointClosed(time, endpoint);
   recorder.begin().send(time, endpoint, 0, noPorts);
   return true;

@@ -9,7 +9,7 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature } from '../../sources/feature.ts';
 import { followGrpcValues } from '../../sources/grpcValues.ts';
 import { noPorts } from './endpoints.ts';
-import { recordHttp, withoutSecrets } from './httpNames.ts';
+import { recordHttp, withoutQuery } from './httpNames.ts';
 import { grpcAnswerOf, grpcMethodOf } from './names/grpcNames.ts';
 import type { MessageNames } from './names/messageNames.ts';
 import { namesOf } from './names/naming.ts';
@@ -184,5 +184,5 @@ function addressesOf(socket: StreamHandle): string | undefined {
 function requestName(headers: unknown): string {
   const method = dataProperty(headers, ':method');
   const path = dataProperty(headers, ':path');
-  return `${typeof method === 'string' ? method : 'GET'} ${withoutSecrets(typeof path === 'string' ? path : '/')}`;
+  return `${typeof method === 'string' ? method : 'GET'} ${withoutQuery(typeof path === 'string' ? path : '/')}`;
 }

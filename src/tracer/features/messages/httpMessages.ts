@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { type ResponseFacts, responseTo } from '../../../model/wire/responses.ts';
 import type { HttpCall } from '../../resources/httpMessages.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
-import { recordHttp, upgradeOf, withoutSecrets } from './httpNames.ts';
+import { recordHttp, upgradeOf, withoutQuery } from './httpNames.ts';
 import { proxyLinksOf } from './proxyLinks.ts';
 import type { Stream } from './stream.ts';
 import { streamsOf } from './streams.ts';
@@ -65,5 +65,5 @@ function markMessages(tracer: Tracer): Listening {
 }
 
 export function nameOfCall({ method, path }: HttpCall): string {
-  return `${method} ${withoutSecrets(path)}`;
+  return `${method} ${withoutQuery(path)}`;
 }

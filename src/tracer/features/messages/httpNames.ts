@@ -1,6 +1,5 @@
 // Records where HTTP messages start in a socket's stream, and their names: `GET /item/17`, `200 for GET /item/17`, without query strings.
 
-import { maskUrls } from '../../../model/texts/secrets.ts';
 import { codeOf, type HttpMark, httpMarks } from '../../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../../model/wire/responses.ts';
 import { responseTo, sequels } from '../../../model/wire/responses.ts';
@@ -64,7 +63,7 @@ export class HttpNames {
       recordHttp(this.#recorder, timeNs, stream.endpoint, 'responseSent', start, response);
       this.#proxies.responseSent(message.req!, message.statusCode, stream, start);
     } else {
-      recordHttp(this.#recorder, timeNs, stream.endpoint, 'requestSent', start, `${message.method} ${withoutSecrets(message.path)}`);
+      recordHttp(this.#recorder, timeNs, stream.endpoint, 'requestSent', start, `${message.method} ${withoutQuery(message.path)}`);
       this.#proxies.requestSent(message, message._header, stream, start);
     }
     stream.responseStart = stream.read;
@@ -73,7 +72,7 @@ export class HttpNames {
   #nameExchange(method: string | undefined, url: string | undefined, status: number): NamedExchange {
     const last = this.#last;
     if (last !== undefined && last.url === url && last.method === method && last.status === status) return last;
-    const request = `${method} ${withoutSecrets(url)}`;
+    const request = `${method} ${withoutQuery(url)}`;
     this.#last = { method, url, status, request, response: responseTo(request, status) };
     return this.#last;
   }
@@ -84,7 +83,7 @@ export class HttpNames {
     const status = message?.res?.statusCode;
     if (status === undefined || stream.isResponseNamed) return;
     stream.isResponseNamed = true;
-    const request = `${message?.method} ${withoutSecrets(message?.path)}`;
+    const request = `${message?.method} ${withoutQuery(message?.path)}`;
     const protocol = status === 101 ? upgradeOf(message?.res?.rawHeaders) : '';
     recordHttp(this.#recorder, timeNs, stream.endpoint, 'responseReceived', stream.responseStart, responseTo(request, status, protocol));
   }
@@ -124,10 +123,10 @@ function urlOf(request: IncomingRequest | undefined): string | undefined {
   return typeof original === 'string' ? original : request?.url;
 }
 
-/** The path without the query string and the fragment. A request to a proxy has a complete URL, which can contain a password. */
-export function withoutSecrets(path = ''): string {
+/** The path without the query string and the fragment. */
+export function withoutQuery(path = ''): string {
   const query = path.indexOf('?');
   const start = query < 0 ? path : path.slice(0, query);
   const fragment = start.indexOf('#');
-  return maskUrls(fragment < 0 ? start : start.slice(0, fragment));
+  return fragment < 0 ? start : start.slice(0, fragment);
 }

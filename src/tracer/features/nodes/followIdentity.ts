@@ -2,7 +2,7 @@
 
 import { isMainThread } from 'node:worker_threads';
 import type { FieldsOf } from '../../../model/facts/observations.ts';
-import { maskText, maskUrls } from '../../../model/texts/secrets.ts';
+import { maskSecrets, maskText } from '../../../model/texts/secrets.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import { readTitle } from '../../recording/describeThread.ts';
@@ -41,7 +41,7 @@ function followIdentity({ recorder, contract }: Tracer): Listening {
     const now = title === initialTitle ? readTitle() : title;
     if (now === title || typeof now !== 'string' || !isIdentifier(now, now.includes('-') || now.includes(':') ? 0 : 1)) return;
     title = now;
-    recorder.observe('processTitle', 0, { title: maskUrls(now) });
+    recorder.observe('processTitle', 0, { title: maskSecrets(now) });
   };
   const isCommand = contract.start !== undefined && contract.recordsNames && isMainThread;
   return {

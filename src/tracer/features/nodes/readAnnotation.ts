@@ -1,6 +1,6 @@
 // Checks a value that the program has published on the channel `trace-concurrency`, without running any of its code.
 
-import { maskUrls } from '../../../model/texts/secrets.ts';
+import { maskSecrets, maskStart } from '../../../model/texts/secrets.ts';
 import type { AnnotationStep, NodeState } from '../../../model/trace/nodes.ts';
 import { getOwnPropertyDescriptor, hasOwn } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
@@ -56,7 +56,7 @@ export function readAnnotation(value: unknown): Published {
     const groups = groupsOf(field('partition'));
     return groups === '' ? malformed('"partition" must be a list of lists of nodes') : make('partition', groups);
   }
-  if (typeof field('mark') === 'string') return make('mark', maskUrls((field('mark') as string).slice(0, 2 * maxTextLength)));
+  if (typeof field('mark') === 'string') return make('mark', maskStart(field('mark') as string, 2 * maxTextLength));
   if (field('title') !== undefined) {
     const opening = make('opening', nameOf(field('title')), nameOf(field('at')), textOf(field('view')));
     const isValid = opening.text !== '' && (field('view') === undefined || opening.to === 'timeline' || opening.to === 'messages');
@@ -96,7 +96,7 @@ function textOf(value: unknown): string {
 }
 
 function nameOf(value: unknown): string {
-  return maskUrls(textOf(value));
+  return maskSecrets(textOf(value));
 }
 
 /** A malformed field becomes `?`, so that the others are still shown. */
@@ -117,7 +117,7 @@ function stateOf(value: unknown): { readonly state?: NodeState; readonly isWhole
 
 /** Undefined if a state can't hold it. */
 export function scalarOf(value: unknown): NodeState[string] | undefined {
-  if (typeof value === 'string') return value.length <= maxTextLength ? maskUrls(value) : undefined;
+  if (typeof value === 'string') return value.length <= maxTextLength ? maskSecrets(value) : undefined;
   if (typeof value === 'number') return Number.isNaN(value) ? undefined : value;
   if (typeof value === 'boolean') return value;
   return value === null || value === undefined ? null : undefined;

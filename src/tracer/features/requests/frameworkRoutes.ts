@@ -1,7 +1,7 @@
 // Finds the route pattern that Express, Fastify or Next.js has matched for a request, without patching them or calling getters.
 
 import type { IncomingMessage } from 'node:http';
-import { maskUrls } from '../../../model/texts/secrets.ts';
+import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { subscribe } from '../../base/guard.ts';
 import { dataProperty } from '../../base/properties.ts';
 import { makeRoom, refuse } from '../../base/refusals.ts';
@@ -110,7 +110,7 @@ function normalizeNewPath(path: string): string {
 }
 
 function normalizeSegment(segment: string): string {
-  return word.test(segment) && maskUrls(segment) === segment ? segment : ':id';
+  return word.test(segment) && maskSecrets(segment, 'name') === segment ? segment : ':id';
 }
 
 /** Returns a function that gives `GET /users` for the first {@link maxNames} routes, and `GET (other)` for further ones. */

@@ -5,7 +5,6 @@
 import { dirname, sep } from 'node:path';
 import type { FileMode } from '../../../model/kinds/thingKinds.ts';
 import { schedulerVariable } from '../../../model/schedule/contract.ts';
-import { maskUrls } from '../../../model/texts/secrets.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import { codeOf, markKinds } from '../../../model/vocabulary.ts';
 import { refuse } from '../../base/refusals.ts';
@@ -62,19 +61,18 @@ class FileAccessMarks {
     if (!this.#recorder.hasFullDetail) return true;
     this.#opens++;
     const site = this.#stacks.currentSite(this.#share);
-    this.#recorder.observe('fileOpened', site, { path: maskUrls(file), mode, packageSource: this.#stacks.packageSite() });
+    this.#recorder.observe('fileOpened', site, { path: file, mode, packageSource: this.#stacks.packageSite() });
     return true;
   }
 
   #noteModule(file: string): false {
-    if (this.#recorder.hasFullDetail && this.#modules++ < maxMarks) this.#recorder.observe('moduleRead', 0, { path: maskUrls(file) });
+    if (this.#recorder.hasFullDetail && this.#modules++ < maxMarks) this.#recorder.observe('moduleRead', 0, { path: file });
     return false;
   }
 
   mark(kind: number, file: string): void {
     if (this.#marks++ >= maxMarks) return refuse('files');
-    const name = maskUrls(file);
-    this.#recorder.begin(name.length).mark(this.#recorder.now(), kind, name);
+    this.#recorder.begin(file.length).mark(this.#recorder.now(), kind, file);
   }
 }
 

@@ -1,7 +1,7 @@
 // Records the start and the end of tests as activities.
 
 import { titleSeparator } from '../../../model/testRunners.ts';
-import { maskUrls } from '../../../model/texts/secrets.ts';
+import { maskSecrets } from '../../../model/texts/secrets.ts';
 import { baseName } from '../../../model/trace/sourceLocation.ts';
 import { isInPackage } from '../../../model/userCode.ts';
 import type { ActivityOutcome } from '../../../model/vocabulary.ts';
@@ -142,5 +142,5 @@ export class TestRecorder {
 }
 
 function nameOf(titles: readonly string[]): string {
-  return maskUrls(titles.join(titleSeparator));
+  return maskSecrets(titles.join(titleSeparator));
 }

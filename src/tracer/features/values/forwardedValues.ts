@@ -2,12 +2,12 @@
 
 import { type ProbedFunction, type ValueListener, valueListenerGlobal } from '../../../model/facts/consumers.ts';
 import type { VariableFiles } from '../../loading/variableFiles.ts';
-import { createRealm } from './realm.ts';
+import { ownRealm } from './realm.ts';
 import type { ValueSink } from './valueRecorder.ts';
 
 export class ForwardedValues implements ValueSink {
   readonly #files: VariableFiles;
-  readonly #parse = createRealm().JSON.parse;
+  readonly #parse = ownRealm().JSON.parse;
   readonly #functions: ProbedFunction[] = [];
   #listener: ValueListener | undefined;
 

@@ -5,10 +5,7 @@
 
 import { runInNewContext } from 'node:vm';
 
-export interface Realm extends Pick<typeof globalThis, 'RegExp' | 'Map' | 'Set' | 'Object' | 'JSON' | 'Date' | 'String' | 'unescape'> {
-  encodeForUrl(text: string): string;
-  /** As `URLSearchParams` does. */
-  encodeForForm(text: string): string;
+export interface Realm extends Pick<typeof globalThis, 'RegExp' | 'Map' | 'Set' | 'Object' | 'JSON' | 'Date' | 'String'> {
   /** Without signs, and without escapes such as `%21`. */
   skeletonOf(text: string): string;
   replaceAll(text: string, pattern: string | RegExp, replacement: string | ((match: string) => string)): string;
@@ -24,12 +21,18 @@ export function unbound<Self, Args extends unknown[], Result>(method: (...args: 
 export const slice: (text: string, start: number, end: number) => string = unbound(String.prototype.slice);
 export const includes: (text: string, part: string) => boolean = unbound(String.prototype.includes);
 
-export function createRealm(): Realm {
+let realm: Realm | undefined;
+
+/** One for each thread, because creating a context takes half a millisecond. */
+export function ownRealm(): Realm {
+  realm ??= createRealm();
+  return realm;
+}
+
+function createRealm(): Realm {
   return runInNewContext(`((JSON) => ({
-    RegExp, Map, Set, Object, JSON, Date, String, unescape,
+    RegExp, Map, Set, Object, JSON, Date, String,
     skeletonOf: (text) => text.replace(/%(?:25)*[0-9a-f]{2}|[^a-z0-9]/gi, ''),
-    encodeForUrl: (text) => encodeURIComponent(text.toWellFormed()),
-    encodeForForm: (text) => encodeURIComponent(text.toWellFormed()).replace(/[!'()~]/g, escape).replaceAll('%20', '+'),
     replaceAll: (text, pattern, replacement) => text.replaceAll(pattern, replacement),
     copyOf: (text) => JSON.parse(JSON.stringify(text)),
   }))(JSON)`);

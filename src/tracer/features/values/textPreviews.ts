@@ -2,10 +2,10 @@
 
 import { hashOfPart, minSecretLength } from '../../../model/texts/fingerprints.ts';
 import { mask } from '../../../model/texts/secrets.ts';
+import { escapeForPreview } from '../../../model/texts/spellings.ts';
 import { unitAt } from '../../../model/wire/utf8.ts';
-import { type Realm, slice } from './realm.ts';
+import { slice } from './realm.ts';
 import type { SecretValues } from './secretValues.ts';
-import { escapeForPreview } from './spellings.ts';
 
 /** Only the start of a longer text is searched for secrets, which is more than a preview shows. */
 const maxReadLength = 400;
@@ -31,13 +31,11 @@ export class TextPreviews {
   identity = 0;
   isMasked = false;
   readonly #secrets: SecretValues;
-  readonly #realm: Realm;
   readonly #cache: (Cached | undefined)[] = new Array(cacheSlots).fill(undefined);
   readonly #longTexts: ({ readonly text: string; readonly hash: number } | undefined)[] = new Array(longSlots).fill(undefined);
 
-  constructor(secrets: SecretValues, realm: Realm) {
+  constructor(secrets: SecretValues) {
     this.#secrets = secrets;
-    this.#realm = realm;
   }
 
   /** A text mostly passes through several spots, and searching it for secrets takes long. */
@@ -65,7 +63,7 @@ export class TextPreviews {
     const masked = secret === 0 ? this.#secrets.maskWithin(start) : mask;
     this.isMasked = masked !== start;
     const shown = masked.length > maxLength ? `${slice(masked, 0, maxLength)}…` : masked;
-    const escaped = isPlain(shown) ? shown : escapeForPreview(shown, this.#realm);
+    const escaped = isPlain(shown) ? shown : escapeForPreview(shown);
     // A hash of a secret would allow guessing it.
     this.identity = this.isMasked ? secret || this.#secrets.distinguish(text) : escaped === text ? 0 : this.#hash(text);
     return secret === 0 ? `'${escaped}'` : `'${mask}${secret}'`;

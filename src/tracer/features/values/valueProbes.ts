@@ -8,9 +8,9 @@ import { createMemoryProbes } from '../memory/memoryProbes.ts';
 import { memoryLogOf } from '../memory/memorySharing.ts';
 import type { Probes } from '../probes/probes.ts';
 import { heapWatchOf } from '../profile/liveAllocations.ts';
+import { fingerprintsOf } from '../secrets/fingerprintFile.ts';
 import { evaluate, type Operand, peekExactly, unreadable } from '../sharedState/operands.ts';
 import { Account } from './account.ts';
-import { createFingerprintWriter } from './fingerprintFile.ts';
 import { ForwardedValues } from './forwardedValues.ts';
 import { ValueRecorder, type ValueSink } from './valueRecorder.ts';
 
@@ -28,7 +28,7 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
   const { recorder, contract } = tracer;
   const memory = memoryLogOf(tracer);
   const watchHeap = heapWatchOf(tracer);
-  const values = new ValueRecorder(recorder, files, memory, createFingerprintWriter(contract.folder));
+  const values = new ValueRecorder(recorder, files, memory, (number, spellings) => fingerprintsOf(tracer).addValue(number, spellings));
   const accounts: Account[] = [];
   files.onSites = (end) => {
     for (let at = accounts.length; at < end; at++) accounts[at] = new Account();

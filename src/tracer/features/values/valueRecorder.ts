@@ -11,7 +11,7 @@ import { cheapValues, type ValueBudget } from './account.ts';
 import { Budgets } from './budgets.ts';
 import { type KnownObject, KnownObjects } from './objectKinds.ts';
 import { Previews, previewLength } from './previews.ts';
-import { createRealm } from './realm.ts';
+import { ownRealm } from './realm.ts';
 import { type SecretListener, SecretValues } from './secretValues.ts';
 import { type Access, accessOf, Sharing } from './sharing.ts';
 import { TextPreviews } from './textPreviews.ts';
@@ -81,13 +81,13 @@ export class ValueRecorder implements ValueSink {
   readonly #fields: StoredValue[] = [0, 0, 0, 0, 0, ''];
 
   constructor(recorder: Recorder, files: VariableFiles, memory: MemoryLog, onSecret: SecretListener) {
-    const realm = createRealm();
+    const realm = ownRealm();
     this.#recorder = recorder;
     this.#files = files;
     this.#memory = memory;
     this.#parse = realm.JSON.parse;
-    this.#secrets = new SecretValues(realm, process.env, onSecret);
-    this.#texts = new TextPreviews(this.#secrets, realm);
+    this.#secrets = new SecretValues(realm, onSecret);
+    this.#texts = new TextPreviews(this.#secrets);
     this.#previews = new Previews(this.objects, this.#texts, this.#secrets, realm);
   }
 

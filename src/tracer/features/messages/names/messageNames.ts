@@ -2,7 +2,7 @@
 
 import type { ChosenFields } from '../../../../model/contract/chosenFields.ts';
 import type { RecordedOrigin } from '../../../../model/kinds/nameOrigins.ts';
-import { maskUrls } from '../../../../model/texts/secrets.ts';
+import { maskSecrets } from '../../../../model/texts/secrets.ts';
 import { maxNameLength, maxSeenFields, type NodeState } from '../../../../model/trace/nodes.ts';
 import { Budget } from '../../../base/budget.ts';
 import { createObject } from '../../../base/intrinsics.ts';
@@ -279,7 +279,7 @@ export class MessageNames {
     if (typeof value === 'string' ? value.length > maxNameLength : typeof value === 'number' && !isFiniteNumber(value)) return;
     this.#values ??= [];
     if (place < (this.#values[position]?.place ?? Infinity))
-      this.#values[position] = { json: stringify(typeof value === 'string' ? maskUrls(value) : value), place };
+      this.#values[position] = { json: stringify(typeof value === 'string' ? maskSecrets(value) : value), place };
   }
 
   #valuesAsJson(): string {

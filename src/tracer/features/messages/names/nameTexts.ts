@@ -1,6 +1,6 @@
 // Decides which texts can be names. Uses no regular expression, whose last match the program could read.
 
-import { maskUrls } from '../../../../model/texts/secrets.ts';
+import { maskSecrets } from '../../../../model/texts/secrets.ts';
 import { maxNameLength } from '../../../../model/trace/nodes.ts';
 import { hasRoom } from '../../../base/refusals.ts';
 
@@ -36,7 +36,7 @@ export class KnownNames {
   accepts(text: string, maxSpaces = 0): boolean {
     if (this.has(text)) return true;
     if (this.#names === null || !isIdentifier(text, maxSpaces) || this.#spelling?.spells(text) === false) return false;
-    return maskUrls(text) === text && this.add(text);
+    return maskSecrets(text, 'name') === text && this.add(text);
   }
 
   /** Returns false if the source has too many. */
@@ -82,7 +82,7 @@ export function keywordOf(text: string): string {
 
 /** A topic or a channel, with `*` for each part that the source does not spell: `room/*` for `room/48213`. */
 export function spelledParts(topic: string, spelling: Spelling): string {
-  if (maskUrls(topic) !== topic) return '*';
+  if (maskSecrets(topic, 'name') !== topic) return '*';
   let name = '';
   for (let start = 0, end = 0; end <= topic.length && name.length <= maxNameLength; end++) {
     const separator = topic[end] ?? '';

@@ -1,0 +1,54 @@
+// Keeps the secrets of the environment known while the program changes it, as dotenv does.
+//
+// Node.js reports no change of `process.env`, and reading all of it takes longer than recording a line. So it is read before a text while
+// a budget lasts, and when the thread idles or ends. The launcher masks a new secret in the earlier records and in the other threads.
+
+import { beforeMasking, learnSecrets } from '../../../model/texts/secrets.ts';
+import { guarded } from '../../base/guard.ts';
+import { isProxy } from '../../base/intrinsics.ts';
+import { dataProperty } from '../../base/properties.ts';
+import type { Feature } from '../../sources/feature.ts';
+import { fingerprintsOf } from './fingerprintFile.ts';
+
+const name = 'the secrets of the environment';
+/** So many readings can follow each other, and the budget gains one in each interval. */
+const maxReadings = 32;
+const intervalNs = 100e6;
+
+export const environmentSecrets: Feature = {
+  name,
+  level: 'watch',
+  start(tracer) {
+    const { recorder } = tracer;
+    const ownEnvironment = process.env;
+    /** When the budget is full again. */
+    let fullAtNs = 0;
+    let isBehind = false;
+
+    const read = (): void => {
+      isBehind = false;
+      const environment = dataProperty(process, 'env');
+      const variables = environment === ownEnvironment ? ownEnvironment : plainVariablesOf(environment);
+      for (const spellings of learnSecrets(variables)) fingerprintsOf(tracer).addLate(recorder.records, spellings);
+    };
+    const readWithinBudget = (): void => {
+      const nowNs = recorder.clock.time;
+      isBehind = fullAtNs - nowNs >= maxReadings * intervalNs;
+      if (isBehind) return;
+      fullAtNs = Math.max(fullAtNs, nowNs) + intervalNs;
+      guarded(name, read);
+    };
+
+    beforeMasking(readWithinBudget);
+    return {
+      afterActivity: () => void (isBehind && readWithinBudget()),
+      beforeEnd: read,
+    };
+  },
+};
+
+/** For an object with which the program has replaced `process.env`. Runs none of its code. */
+function plainVariablesOf(environment: unknown): NodeJS.ProcessEnv {
+  if (typeof environment !== 'object' || environment === null || isProxy(environment)) return {};
+  return Object.fromEntries(Object.keys(environment).map((key) => [key, dataProperty(environment, key) as string | undefined]));
+}

@@ -1,0 +1,173 @@
+// Plants random secrets wherever a program can have one, and looks for them in everything that the product writes.
+
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync, zstdDecompressSync } from 'node:zlib';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { packRun } from '../../../src/host/traces/packRun.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
+import { rewriteTexts } from '../../../src/host/traces/rewriteTexts.ts';
+import { commandLine, start } from '../../unit/cli/commandLine.ts';
+import { lazily } from '../support/inTurn.ts';
+import { runCliHere } from '../support/runCliHere.ts';
+import { makeFolder } from '../support/runs.ts';
+
+const byEnvironment = ['variable', 'urlPassword', 'loaded', 'loadedInFlood', 'loadedByWorker'] as const;
+const byShape = ['credentials', 'query', 'token', 'pathToken', 'mail', 'option'] as const;
+const places = [...byEnvironment, ...byShape, 'literal'] as const;
+/** Twelve characters. The digits let each one look like a token in a path. */
+const values = fc.sample(fc.noBias(fc.stringMatching(/^[g-z]{3}\d[G-Z]{3}\d[g-z]{4}$/)), { numRuns: places.length });
+const secrets = Object.fromEntries(places.map((place, at) => [place, values[at]!])) as Record<(typeof places)[number], string>;
+
+const shapes = `http://ada:${secrets.credentials}@db.test/a?page=${secrets.query} ghp_${secrets.token} --password=${secrets.option}`;
+const paths = [`/reset/${secrets.pathToken}`, `/users/${secrets.mail}@example.test`, '/books/77'];
+const variables = `API_TOKEN=${secrets.variable} DATABASE_URL=postgres://app:${secrets.urlPassword}@127.0.0.1/shop`;
+
+const program = `
+  import { spawnSync } from 'node:child_process';
+  import { once } from 'node:events';
+  import { cpSync, writeFileSync } from 'node:fs';
+  import http from 'node:http';
+  import { Worker } from 'node:worker_threads';
+  process.on('unhandledRejection', () => {});
+  process.loadEnvFile();
+  const known = [process.env.API_TOKEN, new URL(process.env.DATABASE_URL).password, process.env.LOADED_SECRET];
+  const all = [known.join(' '), ${JSON.stringify(shapes)}];
+  async function fail(text) { await null; throw new Error(text); }
+  async function login(u, p) { await null; }
+  await login('admin', '${secrets.literal}');
+  console.log('pass: 3');
+  for (const text of all) {
+    console.log(text);
+    fail(text);
+    performance.mark(text);
+  }
+  process.stderr.write('.'.repeat(190) + known[0] + '\\n');
+  process.stdout.write(known[0].slice(0, 9));
+  process.stdout.write(known[0].slice(9) + '\\n');
+  writeFileSync('data-' + known[0], '');
+  spawnSync(process.execPath, ['--version', known[1]]);
+  const server = http.createServer((request, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  for (const path of [...${JSON.stringify(paths)}, '/' + known[0] + '?a=${secrets.query}'])
+    await once((await once(http.get({ host: '127.0.0.1', port: server.address().port, path }), 'response'))[0].resume(), 'end');
+  server.close();
+  if (process.env.COPY) cpSync('traces', process.env.COPY, { recursive: true });
+  for (let line = 0; line < 100; line++) console.log('line', line);
+  process.env.FLOOD_TOKEN = '${secrets.loadedInFlood}';
+  console.log('got', process.env.FLOOD_TOKEN);
+  const [text] = await once(new Worker('./worker.mjs'), 'message');
+  console.log('got', text);
+`;
+const worker = `import { parentPort } from 'node:worker_threads';
+  parentPort.postMessage((process.env.WORKER_TOKEN = '${secrets.loadedByWorker}'));`;
+const failing = `process.loadEnvFile();
+  setTimeout(() => { throw new Error([process.env.API_TOKEN, process.env.LOADED_SECRET, ${JSON.stringify(shapes)}].join(' ')); });`;
+
+function makeProject(): string {
+  const folder = makeFolder();
+  const files = { 'app.mjs': program, 'worker.mjs': worker, 'fails.mjs': failing, '.env': `LOADED_SECRET=${secrets.loaded}\n` };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}
+
+function runWithSecrets(folder: string, words: string): Promise<{ readonly stdout: string; readonly stderr: string }> {
+  return start(folder, 'sh', ['-c', `${variables} ${words.replace(/\bcli\b/, `"${process.execPath}" "${commandLine}"`)}`]).ended;
+}
+
+/** With all that is compressed or in Base64 within it. A folder has the contents of all its files. */
+function contentOf(path: string): string {
+  if (statSync(path).isDirectory()) return readdirSync(path).reduce((all, name) => all + contentOf(join(path, name)), '');
+  const bytes = readFileSync(path);
+  const embedded = [...bytes.toString('latin1').matchAll(/[A-Za-z\d+/]{200,}/g)].map(([digits]) => Buffer.from(digits, 'base64'));
+  return [bytes, ...embedded].map((part) => decompress(part).toString('latin1')).join('\n');
+}
+
+function decompress(bytes: Buffer): Buffer {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return gunzipSync(bytes);
+  return bytes.subarray(0, 4).toString('hex') === '28b52ffd' ? zstdDecompressSync(bytes) : bytes;
+}
+
+/** A secret that was cut counts too. */
+const leaksIn = (text: string): readonly string[] => places.filter((place) => text.includes(secrets[place].slice(0, 8)));
+
+const exports = ['html', 'ndjson', 'chrome', 'otlp', 'shiviz', 'mermaid'].map((format) => ['export', '--format', format]);
+const reports = [['check'], ['check', '--json'], ['check', '--markdown'], ['check', '--sarif'], ['steps'], ['info', '--json']];
+
+/** By command, the places whose secrets it writes. */
+async function findLeaks(folder: string, trace: string): Promise<{ readonly leaks: readonly string[]; readonly all: string }> {
+  const [leaks, texts] = [[] as string[], [] as string[]];
+  for (const command of [...exports, ...reports]) {
+    const out = command[0] === 'export' ? ['-o', `out.${command[2]}`] : [];
+    const { stdout, stderr } = await runCliHere(folder, command[0]!, trace, ...command.slice(1), ...out);
+    const text = out.length > 0 ? contentOf(join(folder, out[1]!)) : stdout;
+    expect(text, `${command.join(' ')}: ${stderr}`).not.toBe('');
+    leaks.push(...leaksIn(text + stderr).map((place) => `${command.join(' ')}: ${place}`));
+    texts.push(text);
+  }
+  return { leaks, all: texts.join('\n') };
+}
+
+describe.runIf(process.platform !== 'win32')('planted secrets', () => {
+  const recorded = lazily(async () => {
+    const folder = makeProject();
+    const line = `mkdir traces; ${variables} COPY=copy cli run --quiet --out traces/a.ctrace app.mjs ${secrets.variable}`;
+    return { folder, ...(await runWithSecrets(folder, line)) };
+  });
+
+  it('are in the output of the program, but neither in the folder of its run nor in its trace', async () => {
+    const { folder, stdout } = await recorded();
+    expect(leaksIn(stdout)).toEqual([...byEnvironment, 'credentials', 'query', 'token', 'option']);
+    for (const path of ['copy', 'traces/a.ctrace']) {
+      const content = contentOf(join(folder, path));
+      expect({ path, leaks: leaksIn(content) }).toEqual({ path, leaks: [] });
+      for (const readable of ['pass: 3', 'GET /books/77', 'GET /reset/***', "login('admin', ", '*** *** ***'])
+        expect(content).toContain(readable);
+    }
+  });
+
+  it('are in no export and no report', async () => {
+    const { leaks, all } = await findLeaks((await recorded()).folder, 'traces/a.ctrace');
+    expect(leaks).toEqual([]);
+    expect(all).toContain('http://***@db.test/a?page=***');
+  });
+
+  it('are in no export and no report of an older trace, if their shape shows them', async () => {
+    const { folder } = await recorded();
+    const { manifest, threads } = readRecordedRun(join(folder, 'traces/a.ctrace'));
+    const unmask = (text: string): string =>
+      text.replace('*** *** ***', shapes).replace('/reset/***', paths[0]!).replace('/users/***', paths[1]!);
+    const rewriter = { mask: unmask, maskValue: <Fields>(fields: Fields) => fields };
+    const older = threads.map((thread) => ({
+      ...thread,
+      frames: thread.frames.map(({ records, startNs, payload }) => ({ records, startNs, payload: rewriteTexts(payload, rewriter) })),
+    }));
+    const { isMasked: _, ...olderManifest } = manifest;
+    writeFileSync(join(folder, 'older.ctrace'), Buffer.concat([...packRun({ manifest: olderManifest, threads: older, damage: null })]));
+    expect(leaksIn(contentOf(join(folder, 'older.ctrace')))).toEqual(byShape);
+    expect((await findLeaks(folder, 'older.ctrace')).leaks).toEqual([]);
+  });
+
+  it('are not in the response of the tool that records for an agent @variant', async () => {
+    const { stdout } = await runWithSecrets(makeProject(), `cli tool record '{"command":["app.mjs"]}'`);
+    expect(stdout).toContain('got ***');
+    expect(leaksIn(stdout)).toEqual([]);
+  });
+
+  it('are not in a store @variant', async () => {
+    const folder = makeProject();
+    const register = join(commandLine, '../register.cjs');
+    await runWithSecrets(folder, `TRACE_CONCURRENCY_OPTIONS='--store store' "${process.execPath}" --require "${register}" app.mjs`);
+    const stored = (): string => (readdirSync(folder).includes('store') ? contentOf(join(folder, 'store')) : '');
+    await expect.poll(stored, { timeout: 60_000 }).toContain('got ***');
+    expect(leaksIn(stored())).toEqual([]);
+  });
+
+  it('are not in the report, the schedule and the page of a search @variant', async () => {
+    const folder = makeProject();
+    const { stdout, stderr } = await runWithSecrets(folder, 'cli explore --json --runs 2 fails.mjs');
+    expect(stdout).toContain('Error: *** *** http://***@db.test');
+    expect(leaksIn(stdout + stderr + contentOf(join(folder, '.trace-concurrency')))).toEqual([]);
+  });
+});
