@@ -16,6 +16,7 @@ export const manifest: RunManifest = {
   command: ['app.ts', '--fast'],
   cwd: '/home/ada',
   level: 'full',
+  isMasked: true,
   machine: { hostname: 'box', platform: 'linux', architecture: 'x64', cpuModel: 'cpu', cpus: 2, memoryBytes: 1e9 },
 };
 
