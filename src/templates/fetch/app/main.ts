@@ -11,6 +11,7 @@ import { exportFile } from '../src/export/export.ts';
 import { selectRows } from '../src/export/fields.ts';
 import { fetchAll } from '../src/fetchAll.ts';
 import { openInput } from '../src/input/open.ts';
+import { hasFailures } from '../src/outcomes.ts';
 import { Store } from '../src/storage/store.ts';
 
 /** `out` is the SQLite file from which the next run resumes. */
@@ -32,6 +33,8 @@ async function runJob(origin: string, out: string): Promise<void> {
   console.log(formatCounts(status.counts));
   console.log('The fields are in results.csv.');
   for (const warning of rows.warnings()) console.warn(warning);
+  if (stop.signal.aborted) process.exitCode = 3;
+  else if (hasFailures(status.counts)) process.exitCode = 2;
 }
 
 /** Starts from zero each time. */

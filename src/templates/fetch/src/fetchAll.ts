@@ -5,6 +5,7 @@
 // Each step waits if the next one is full, so memory does not grow with the number of URLs.
 
 import { Engine } from './engine/engine.ts';
+import { requireOneOrigin } from './features/headerOrigins.ts';
 import { feed } from './feed.ts';
 import type { Fetcher, FetcherStatus } from './fetcher.ts';
 import type { Counts } from './outcomes.ts';
@@ -51,7 +52,7 @@ export async function fetchAll(input: Input, options: Options): Promise<Status> 
     try {
       onStart?.(status);
       signal?.addEventListener('abort', stop);
-      const ranges = skipDone(input.ranges, writer, settings, resend);
+      const ranges = skipDone(requireOneOrigin(input, settings), writer, settings, resend);
       if (!signal?.aborted) await Promise.race([feed(ranges, fetcher, results, settings.maxSetAside, ended.reject), ended.promise]);
     } finally {
       await fetcher.close();

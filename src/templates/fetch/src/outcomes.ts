@@ -43,6 +43,8 @@ export interface Result extends Identity {
 
 export const isFailure = (outcome: Outcome): boolean => outcome !== 'ok' && outcome !== 'unchanged';
 
+export const hasFailures = (counts: Counts): boolean => ranked(counts).some(([outcome, count]) => count > 0 && isFailure(outcome));
+
 export const sum = (counts: Counts): number => Object.values(counts).reduce((total, count) => total + count, 0);
 
 /** Returns the outcomes that have occurred, the most frequent first. */

@@ -35,6 +35,8 @@ export interface Hooks {
 export interface Settings extends Readonly<Record<Limit, number>> {
   /** Not sent after a redirect to another origin. */
   readonly headers: Readonly<Record<string, string>>;
+  /** The origins that get those `headers` that can be credentials, or `*` for all. Needed if the input has several origins. */
+  readonly headerOrigins: readonly string[];
   /** The names of the response headers to store. */
   readonly keepHeaders: readonly string[];
   /** Certificates in PEM format to trust, in addition to those of Node.js. */
@@ -73,5 +75,13 @@ export function withDefaults(chosen: Partial<Settings>): Settings {
     Object.entries(limits).map(([name, { initial }]) => [name, chosen[name as Limit] ?? initial]),
   ) as Record<Limit, number>;
   const keepHeaders = (chosen.keepHeaders ?? []).map((name) => name.toLowerCase());
-  return { ...chosen, ...numbers, headers: checkHeaders(chosen.headers ?? {}), keepHeaders };
+  const headerOrigins = (chosen.headerOrigins ?? []).map(checkOrigin);
+  return { ...chosen, ...numbers, headers: checkHeaders(chosen.headers ?? {}), headerOrigins, keepHeaders };
+}
+
+function checkOrigin(text: string): string {
+  if (text === '*') return text;
+  const url = URL.parse(text);
+  if (url?.protocol.startsWith('http') && url.href === `${url.origin}/`) return url.origin;
+  throw new Error(`--header-origin: expected an origin such as https://api.example.com, found "${text}".`);
 }

@@ -48,6 +48,8 @@ export interface Input {
   readonly ranges: Ranges;
   /** The number of URLs, if it is known. */
   readonly total?: number | undefined;
+  /** Its first two origins, if they are known before it is read. */
+  readonly origins?: readonly string[];
 }
 
 export const rangeSize = 1000;

@@ -3,7 +3,7 @@
 import { fetchAll, type Options, type Status } from '../fetchAll.ts';
 import { counted, openInput } from '../input/open.ts';
 import { columnsIn } from '../input/pattern.ts';
-import { isFailure, ranked, sum } from '../outcomes.ts';
+import { hasFailures, sum } from '../outcomes.ts';
 import { isPaginated } from '../settings.ts';
 import { readMachine, sizePools } from '../sizing.ts';
 import type { Input } from '../urls.ts';
@@ -43,7 +43,8 @@ export async function fetchCommand(sources: readonly string[], flags: Flags, dra
   say(summarize(last, flags.out, signal.aborted));
   if (input.duplicates() > 0) say(`Duplicates ${flags.unique ? 'dropped' : 'kept'}: ${formatCount(input.duplicates())}.`);
   for (const note of input.notes?.() ?? []) say(`In the list, ${note}.`);
-  return signal.aborted ? 3 : 0;
+  if (signal.aborted) return 3;
+  return hasFailures(last.counts) ? 2 : 0;
 }
 
 async function fetchWithWorkers(input: Input, options: Options & { signal: AbortSignal }, flags: Flags): Promise<Status> {
@@ -77,12 +78,11 @@ export function formatRequests({ requests, rateLimited, redirectedWrites }: Stat
 
 function summarize(status: Status, out: string, isStopped: boolean): string {
   const { counts } = status;
-  const hasFailures = ranked(counts).some(([outcome]) => isFailure(outcome));
   const lines = [
     `\n${out} has ${counted(sum(counts), 'result')}. ${formatRequests(status)}`,
     formatCounts(counts),
     isStopped ? 'Stopped. Run the same command to continue.' : `Read them: node src/main.ts export ${out}`,
-    hasFailures && !isStopped ? 'Export with --failed to see only the failures. Fetch with --retry-failed to try them again.' : '',
+    hasFailures(counts) && !isStopped ? 'Export with --failed to see only the failures. Fetch with --retry-failed to try them again.' : '',
   ];
   return lines.filter((line) => line !== '').join('\n');
 }

@@ -31,7 +31,8 @@ Lists:
   --keep-columns           store the other columns with the results
 
 Requests:
-  --header 'Name: value'   send this header to every URL of the input; can contain columns, and be repeated
+  --header 'Name: value'   send this header; can contain columns, and be repeated
+  --header-origin ORIGIN   who gets the headers, if the input has several origins; can be repeated, and '*' means all
   --method NAME            instead of GET
   --body TEXT              JSON, XML or form data; can contain columns such as {id}
   --requests               take each request from the columns method, body and headers
@@ -60,7 +61,7 @@ ${Object.entries(limits)
   .map(([name, { initial, text }]) => `  ${`--${flagOf(name)} N`.padEnd(25)}${text} (${initial})`)
   .join('\n')}
 
-Exit codes: 0 every URL has a result, which can be a failure; 1 error, or no valid URL; 3 stopped early.`;
+Exit codes: 0 every URL has succeeded; 1 error, or no valid URL; 2 some URLs have failed; 3 stopped early.`;
 
 export type Flags = ReturnType<typeof parseCommandLine>['values'];
 
@@ -76,6 +77,7 @@ export function parseCommandLine() {
     ...each(flag, ['retry-failed', 'failed', 'quiet', 'as-is', 'unique', 'keep-columns', 'requests', 'resend', 'follow-next']),
     out: { type: 'string', default: 'results.db' },
     header: { type: 'string', short: 'H', multiple: true },
+    'header-origin': { type: 'string', multiple: true },
     'keep-header': { type: 'string', multiple: true },
     field: { type: 'string', multiple: true },
     help: { ...flag, short: 'h' },
@@ -102,6 +104,7 @@ export async function readSettings(flags: Flags): Promise<Partial<Settings>> {
   return {
     ...Object.fromEntries(numbers),
     headers,
+    headerOrigins: flags['header-origin'] ?? [],
     keepHeaders: (flags['keep-header'] ?? []).flatMap((names) => names.split(/\s*,\s*/)),
     cache: flags.cache,
     ca: flags.ca && readCertificates(flags.ca),

@@ -2,6 +2,7 @@
 
 import { promisify } from 'node:util';
 import zlib from 'node:zlib';
+import { splitFrames } from './zstdFrames.ts';
 
 interface Decoder {
   now(sent: Buffer, options: { maxOutputLength: number }): Buffer;
@@ -47,8 +48,18 @@ export async function decompress(sent: Buffer, encodings: string, maxOutputLengt
   const names = encodings.match(/[^\s,]+/g)?.filter((name) => name !== 'identity') ?? [];
   if (names.length > 3) throw new Error('too many encodings');
   let body = sent;
-  for (const name of names.reverse()) body = await decode(body, name, maxOutputLength);
+  for (const name of names.reverse())
+    body = await (name === 'zstd' ? decodeFrames(body, maxOutputLength) : decode(body, name, maxOutputLength));
   return body;
+}
+
+async function decodeFrames(sent: Buffer, maxOutputLength: number): Promise<Buffer> {
+  const body = new Body();
+  for (const frame of splitFrames(sent)) {
+    body.append(await decode(frame, 'zstd', maxOutputLength));
+    if (body.length > maxOutputLength) throw new RangeError('too large');
+  }
+  return body.bytes;
 }
 
 /** Large bodies take turns in the thread pool. */

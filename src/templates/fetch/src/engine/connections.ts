@@ -4,6 +4,7 @@
 import type { Socket } from 'node:net';
 import { createSecureContext, getCACertificates } from 'node:tls';
 import { buildConnector, Client, type Dispatcher } from 'undici';
+import '../features/interim.ts';
 import { findProxy } from '../features/proxy.ts';
 import type { Settings } from '../settings.ts';
 

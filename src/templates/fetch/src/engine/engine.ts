@@ -3,7 +3,7 @@
 import { setMaxListeners } from 'node:events';
 import { performance } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Cache, cacheKey, conditionFor } from '../features/cache.ts';
+import { Cache, cacheKeys, conditionFor } from '../features/cache.ts';
 import { Credentials } from '../features/credentials.ts';
 import { findNextPage } from '../features/pages.ts';
 import { type Fetcher, type FetcherStatus, hasEnough, type Paused } from '../fetcher.ts';
@@ -119,8 +119,8 @@ export class Engine implements Fetcher {
   #send(call: Call, origin: Origin, connection: Connection, startMs: number): void {
     const headers = this.#headersOf(call, this.#credentials.headersFor(call.origin));
     const cache = call.entry.method === undefined ? this.#cache : undefined;
-    const key = cache ? cacheKey(call.target, headers) : '';
-    const cached = cache?.get(key);
+    const keys = cache && cacheKeys(call.target, headers);
+    const cached = cache?.get(keys!);
     const exchange = new Exchange(connection, this.#settings, (answer) => {
       const nowMs = performance.now();
       call.spentMs += nowMs - startMs;
@@ -128,7 +128,7 @@ export class Engine implements Fetcher {
       if (answer.status === 503 && origin.isProbed && call.refusals < maxRefusals) call.refusals++;
       origin.record(answer, startMs, nowMs);
       if (!this.#credentials.takes(call, origin, answer, startMs))
-        this.#handle(call, origin, cache?.update(key, cached, answer) ?? answer, exchange.isSent, startMs);
+        this.#handle(call, origin, cache?.update(keys!, cached, answer) ?? answer, exchange.isSent, startMs);
       if (origin.isDown(startMs)) this.#giveUp(origin, answer);
       this.#credentials.settle(origin);
       this.#scheduler.release(origin, connection);

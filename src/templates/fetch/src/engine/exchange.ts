@@ -1,6 +1,7 @@
 // One request, which always ends with exactly one answer: within its deadline, and within its limits of size.
 
 import type { Dispatcher } from 'undici';
+import { statusOfProxy } from '../features/proxy.ts';
 import { readQuota } from '../features/quota.ts';
 import { type Outcome, outcomeOfError, outcomeOfStatus } from '../outcomes.ts';
 import type { Settings } from '../settings.ts';
@@ -62,7 +63,10 @@ export class Exchange implements Dispatcher.DispatchHandler {
   }
 
   onResponseError(_: unknown, error: NodeJS.ErrnoException): void {
-    this.#abort(outcomeOfError(error), error.message || String(error.code));
+    const refusal = statusOfProxy(error);
+    if (refusal === undefined) return this.#abort(outcomeOfError(error), error.message || String(error.code));
+    this.#status = refusal;
+    this.#abort(outcomeOfStatus(refusal, false), `the proxy responded with status ${refusal}`);
   }
 
   async #decode(encoding: string): Promise<void> {

@@ -16,3 +16,9 @@ export function findProxy(secureContext: SecureContext): (() => Dispatcher) | un
   const options = { httpProxy, httpsProxy, connections: 1, allowH2: false, headersTimeout: 0, bodyTimeout: 0 };
   return () => new EnvHttpProxyAgent({ ...options, connect: tls, requestTls: tls, proxyTls: tls });
 }
+
+/** The status with which a proxy has refused a request or a tunnel. undici has it only in the message of its error. */
+export function statusOfProxy({ message }: Error): number | undefined {
+  const status = /^Proxy (?:response|Authentication Required) \(([45]\d\d)\)/.exec(message)?.[1];
+  return status === undefined ? undefined : Number(status);
+}

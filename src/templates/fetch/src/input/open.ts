@@ -5,6 +5,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
+import { addOrigin } from '../features/headerOrigins.ts';
 import { createSpool } from '../features/spool.ts';
 import { fromIterable, type Input, isUrl, type Range, type Ranges } from '../urls.ts';
 import { findDuplicates, isAscending } from './duplicates.ts';
@@ -72,7 +73,7 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   if (!stats?.isFile()) return { ...openOnce(list.ranges, `Reading ${name} as ${list.describe()}.`, options), notes: list.notes };
   // What is fetched is what was checked, even if the file changes.
   const checked = createSpool();
-  const { rows, notes, isSorted } = await check(list.ranges, name, checked.put);
+  const { rows, notes, isSorted, origins } = await check(list.ranges, name, checked.put);
   let duplicates = 0;
   // SQLite is synchronous, and Ctrl+C is noticed only in a turn of the event loop.
   if (!isSorted) for await (const _ of findDuplicates(checked.all(), false, (count) => (duplicates += count))) await setImmediate();
@@ -80,11 +81,12 @@ async function openList(path: string, pattern: Pattern | undefined, options: Inp
   const total = options.unique ? rows - duplicates : rows;
   const description = `Read ${name} as ${list.describe()}: ${[counted(total, 'URL'), ...notes].join(', ')}.`;
   const ranges = total < rows ? findDuplicates(checked.all(), true, () => {}) : checked.all();
-  return { ranges, total, description, duplicates: () => duplicates };
+  return { ranges, total, origins, description, duplicates: () => duplicates };
 }
 
 async function check(ranges: Ranges, name: string, keep: (range: Range) => void) {
   const [notes, invalid] = [new Notes(), 'without https:// or http://'];
+  const origins: string[] = [];
   let [total, isSorted, last] = [0, true, [] as Range];
   for await (const range of ranges) {
     total += range.length;
@@ -92,11 +94,17 @@ async function check(ranges: Ranges, name: string, keep: (range: Range) => void)
     if (range.length > 0) last = range.slice(-1);
     keep(range);
     for (const { url, line } of range) {
+      addOrigin(origins, url);
       if (!isUrl(url)) notes.add(invalid, line);
       else if (url.includes(' ')) notes.add('with a space, which is sent as %20', line);
     }
   }
   if (total === 0) throw new Error(`Can't use ${name}: it has a header and no rows.`);
   if (total === notes.get(invalid)?.count) throw new Error(`Can't use ${name}: no URL in it starts with https:// or http://.`);
-  return { rows: total, isSorted, notes: Array.from(notes, ([text, { count, line }]) => `${count} ${text} (first in line ${line})`) };
+  return {
+    rows: total,
+    isSorted,
+    origins,
+    notes: Array.from(notes, ([text, { count, line }]) => `${count} ${text} (first in line ${line})`),
+  };
 }
