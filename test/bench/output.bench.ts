@@ -9,7 +9,11 @@ import { type BenchmarkResult, createResult } from './benchmarkResult.ts';
 import { measurePairs, ratios, rounds, selected, traced, type Variant } from './pairs.ts';
 import { referenceBuild, referenceName, root } from './reference.ts';
 
-const environment = { API_TOKEN: 'k3Jx9Qw2MadeUp01', DB_PASSWORD: 'made-up-word', DATABASE_URL: 'postgres://app:MadeUpPass@127.0.0.1/shop' };
+const environment = {
+  API_TOKEN: 'k3Jx9Qw2MadeUp01',
+  DB_PASSWORD: 'made-up-word',
+  DATABASE_URL: 'postgres://app:MadeUpPass@127.0.0.1/shop',
+};
 
 const workloads = {
   small: {
