@@ -32,7 +32,7 @@ export class KnownSecrets {
 
   /** The secrets that a text contains, the longest first. */
   findIn(text: string): readonly string[] {
-    return this.mayBeIn(text) ? this.#spellings.filter((spelling) => text.includes(spelling)) : [];
+    return this.#spellings.filter((spelling) => text.includes(spelling));
   }
 
   /** The length of the longest start of a secret with which a text ends, or 0. */

@@ -26,6 +26,7 @@ type PatternName =
   | 'queryValue'
   | 'labeledValue'
   | 'wordOrNumber'
+  | 'partOfPath'
   | 'path'
   | 'sourceLocation'
   | 'segment'
@@ -78,6 +79,8 @@ const written: Record<PatternName, RegExp> = {
   /** A count, a kind or a state, as in `token: expired`. */
   wordOrNumber: /^(?:[A-Za-z_-]{1,15}|[\d.]+)$/,
 
+  /** Every path with a secret matches. */
+  partOfPath: /\/[^\s/?#]{12}|@|%40/,
   /** The path of a request, or of a URL of the web. The groups: the method or the origin, and the path. */
   path: /(\b[A-Z]{3,7} [^\s/"']{0,200}|\b(?:http|ws)s?:\/\/[^\s/"']{1,300}|(?<![^\s"'`(=[]))(\/[^\s"'`?#)\]]+)/g,
   /** The path of a stack frame. Editors and terminals open it. */

@@ -30,7 +30,7 @@ const known = new KnownSecrets();
 /** The variables that were read, with their last values. */
 const variables = new Map<string, string>();
 /** A text often passes here twice: before it is cut, and when it is written. */
-let lastClean = '';
+let lastMasked = '';
 let refresh = (): void => {};
 
 /** `listener` is called before a free text is masked, and can learn further secrets. */
@@ -51,20 +51,17 @@ export function learnSecrets(environment: Readonly<Record<string, string | undef
     for (const secret of new Set(secretsOfVariable(name, value))) if (secret.length >= minSecretLength) learned.push(spellingsOf(secret));
   }
   for (const spelling of learned.flat()) known.add(spelling);
-  if (learned.length > 0) lastClean = '';
+  if (learned.length > 0) lastMasked = '';
   return learned;
 }
 
 /** `https://***@host/reset/***?page=***`. A text without a secret is unchanged. O(length). */
 export function maskSecrets(text: string, kind: TextKind = 'text'): string {
-  if (text.length < minMaskedLength || text === lastClean) return text;
+  if (text.length < minMaskedLength || text === lastMasked) return text;
   if (kind === 'text') refresh();
-  if (!known.mayBeIn(text) && !patterns.partOfShape.test(text)) {
-    if (kind === 'text') lastClean = text;
-    return text;
-  }
-  const masked = maskShapes(maskKnown(text, kind), kind);
-  if (kind === 'text' && masked === text) lastClean = text;
+  const withoutKnown = maskKnown(text, kind);
+  const masked = patterns.partOfShape.test(withoutKnown) ? maskShapes(withoutKnown, kind) : withoutKnown;
+  if (kind === 'text') lastMasked = masked;
   return masked;
 }
 
@@ -75,7 +72,8 @@ export function maskName(name: string): string {
 /** The first `length` characters of the masked text. Masking after the cut would miss a secret that the cut has divided. */
 export function maskStart(text: string, length: number, kind: TextKind = 'text'): string {
   const start = text.slice(0, length + reach);
-  if (maskSecrets(start, kind) === start) return start.slice(0, length);
+  const masked = maskSecrets(start, kind);
+  if (masked === start || start === text) return masked.slice(0, length);
   return maskSecrets(text.slice(0, length + maxReadLength), kind).slice(0, length);
 }
 
@@ -92,6 +90,7 @@ export function withoutOpenSecret(masked: string): string {
 }
 
 function maskKnown(text: string, kind: TextKind): string {
+  if (!known.mayBeIn(text)) return text;
   let masked = text;
   for (const secret of known.findIn(text)) {
     if (kind !== 'code' || !patterns.plainWord.test(secret)) masked = masked.replaceAll(secret, mask);
@@ -104,7 +103,7 @@ function maskShapes(text: string, kind: TextKind): string {
   if (masked.includes('PRIVATE KEY')) masked = masked.replaceAll(patterns.privateKey, mask);
   if (masked.includes('@')) masked = maskLogins(masked);
   if (masked.includes('=')) masked = maskParameters(masked);
-  if (masked.includes('/')) masked = maskPaths(masked, kind);
+  if (patterns.partOfPath.test(masked)) masked = maskPaths(masked, kind);
   return kind === 'text' ? masked.replaceAll(patterns.labeledValue, maskLabeledValue) : masked;
 }
 
@@ -119,9 +118,9 @@ function maskLogins(text: string): string {
 }
 
 function maskParameters(text: string): string {
-  return text
-    .replaceAll(patterns.parameter, (parameter, start: string, name: string) => (isSecret(name) ? start + mask : parameter))
-    .replaceAll(patterns.query, (query) => query.replaceAll(patterns.queryValue, `=${mask}`));
+  const maskParameter = (parameter: string, start: string, name: string): string => (isSecret(name) ? start + mask : parameter);
+  const named = patterns.partOfName.test(text) ? text.replaceAll(patterns.parameter, maskParameter) : text;
+  return named.replaceAll(patterns.query, (query) => query.replaceAll(patterns.queryValue, `=${mask}`));
 }
 
 function maskPaths(text: string, kind: TextKind): string {

@@ -261,7 +261,7 @@ export class RecordReader {
   }
 }
 
-export function readSites(input: ByteReader): Site[] {
+function readSites(input: ByteReader): Site[] {
   const sites: Site[] = [];
   for (let rest = input.unsigned(); rest > 0; rest--) {
     const site = { kind: input.byte(), name: input.text(), line: input.unsigned(), column: input.unsigned() };

@@ -13,7 +13,8 @@ import { importWithEditor } from '../../support/importWithEditor.ts';
 import { commandLine } from '../../unit/cli/commandLine.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
-const marker = 'Zorvath';
+/** Short enough to be recorded as a literal argument. */
+const marker = 'Zorvq';
 const programs = {
   'app.mjs': `async function visit(city) {
   await new Promise(() => {});
@@ -79,7 +80,7 @@ it('a page has values only on request, and otherwise the same trace', async () =
 
 it('the literal arguments of a call are in a plain trace, and in what is shared only on request', async () => {
   await here('run --quiet --level full --store plain --out literal.ctrace literal.mjs');
-  expect((await here('steps literal.ctrace --json')).stdout).toContain(`unlock('${marker}', 73914682)`);
+  expect((await here('steps literal.ctrace --json')).stdout).toContain(`unlock('${marker}', …)`);
   expect(uploadsHaveMarker('plain')).toBe(false);
   const outputs = async (option: string): Promise<readonly string[]> => {
     const page = await here(`export literal.ctrace --format html --overwrite -o literal.html${option}`);
@@ -89,7 +90,7 @@ it('the literal arguments of a call are in a plain trace, and in what is shared 
     return [read('literal.html') + recordsOfPage('literal.html'), read('literal.ndjson'), picture.stdout];
   };
   for (const text of await outputs(' --variables')) expect(text).toContain(marker);
-  for (const text of await outputs('')) expect([text.includes('unlock'), /Zorvath|73914682/.test(text)]).toEqual([true, false]);
+  for (const text of await outputs('')) expect([text.includes('unlock'), /Zorvq|73914682/.test(text)]).toEqual([true, false]);
 
   writeFileSync(join(cwd, 'shared.ctrace'), recordsOfPage('literal.html'));
   await here('export shared.ctrace --format ndjson -o shared.ndjson');
