@@ -45,6 +45,7 @@ import { liveAllocations } from './features/profile/liveAllocations.ts';
 import { serverRequests } from './features/requests/requests.ts';
 import { secondResponses } from './features/requests/secondResponses.ts';
 import { retainers } from './features/retainers/retainers.ts';
+import { environmentSecrets } from './features/secrets/environmentSecrets.ts';
 import { serviceCommands } from './features/services/installServices.ts';
 import { sqliteCommands } from './features/services/sqlite/installSqlite.ts';
 import { fileAccesses } from './features/synchronization/fileAccessMarks.ts';
@@ -88,6 +89,7 @@ const features: readonly Feature[] = [
   // It looks at Node.js before the tracer has patched it.
   shapes,
   processSource,
+  environmentSecrets,
   // It starts before the tracer patches emitters, and listens before a message gets its record.
   cpuProfile,
   liveAllocations,

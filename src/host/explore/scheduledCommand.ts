@@ -14,6 +14,7 @@ import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
 import { commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
+import { learnSecretsOfOutput } from '../traces/programSecrets.ts';
 import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { isBelow } from './allowList.ts';
 import type { Attempt } from './consent.ts';
@@ -73,6 +74,7 @@ export class ScheduledCommand {
     this.#request = request;
     this.limits = new SeenLimits();
     this.servers = new SeenServers(request.recordsNames);
+    learnSecretsOfOutput(request);
     this.#slots = new Slots(request);
   }
 

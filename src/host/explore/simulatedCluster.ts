@@ -14,6 +14,7 @@ import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
 import { hasProcessGroups } from '../system/processes.ts';
+import { learnSecretsOfOutput } from '../traces/programSecrets.ts';
 import { isBelow } from './allowList.ts';
 import type { Attempt } from './consent.ts';
 import { killLeftovers } from './leftovers.ts';
@@ -60,6 +61,7 @@ export class SimulatedCluster {
     if (!hasProcessGroups) throw new NotSimulatedError('a cluster is not simulated on Windows. It is in WSL');
     this.#request = request;
     this.limits = new SeenLimits();
+    learnSecretsOfOutput(request);
     this.#slots = new Slots(request);
   }
 

@@ -10,7 +10,7 @@ import { FaultSearch } from '../../../explore/cluster/search.ts';
 import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
-import { hasReportOfTests } from '../../../explore/run.ts';
+import { hasReportOfTests, shownOutput } from '../../../explore/run.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
 import { passingPathOf, prepareOutputPath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
@@ -92,7 +92,11 @@ async function checkBaseline(baseline: ClusterRun, session: Session, rules: RunR
   const { request, invariants } = session;
   if (failure !== null) session.cluster.checkCopy([...outputs.values()].join('\n'));
   if (nodes.every(({ hasRun }) => !hasRun)) {
-    const lastLine = [...outputs.values()].join('').trim().split('\n').at(-1)!.slice(0, 200);
+    const lastLine = shownOutput([...outputs.values()].join(''), keptOutput)
+      .trim()
+      .split('\n')
+      .at(-1)!
+      .slice(0, 200);
     throw new NotSimulatedError(
       `no command has run JavaScript or TypeScript from ${request.cwd} that is not in node_modules${lastLine && `: ${lastLine}`}`,
     );
@@ -162,7 +166,7 @@ async function keepFailure(
     seed: run.plan.seed,
     story: { sentence: sentences.at(-1)!.text, order: null, delays: [] },
     cluster: { kind: run.failure!.kind, faults: run.plan.faults, sentences, isShrunk },
-    output: output.slice(-keptOutput),
+    output: shownOutput(output, keptOutput),
     file: path,
     timelines,
   };
