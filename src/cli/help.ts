@@ -71,7 +71,7 @@ Exit codes
         command failed in "explore" or "replay"
   2     Invalid usage, missing input or unwritable output
   3     The trace is invalid, or was written by a newer version
-  125   The tracer could not start
+  125   The tracer could not start, or the scheduler failed
   "run" exits with the exit code or signal of the program.
 `;
 
