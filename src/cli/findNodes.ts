@@ -17,7 +17,7 @@ const extentTexts: Readonly<Record<Survey['extent'], string>> = {
   whole: '',
   full: 'was too busy to be followed to its end, and ',
   stopped: `was stopped after ${maxSurveySeconds} seconds, and `,
-  failed: 'has failed, and ',
+  failed: 'failed, and ',
 };
 
 /**
@@ -47,13 +47,13 @@ function describeRanking({ chosen, runnersUp, isPresumed, extent }: Survey): str
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
   if (chosen === undefined)
     return (
-      `The first run ${extentTexts[extent]}has found no cluster among the instances of classes and the calls of named functions. ` +
+      `The first run ${extentTexts[extent]}found no cluster among the instances of classes and the calls of named functions. ` +
       "It had no input, and can't see other nodes: create object literals in a function such as createNode(id), and annotate nodes that are only data or only read each other. " +
       (others === ''
         ? 'If you know the nodes, use --instances NAME'
         : `Some of them call each other as in any program. If they are the nodes, use ${others}`)
     );
   const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
-  const doubt = isPresumed ? ' That is presumed, because the objects of a program without a cluster can call each other like this.' : '';
-  return `The first run has chosen ${chosen.instances.join(' and ')}.${doubt}${included}${others && ` Runners-up: ${others}`}`;
+  const doubt = isPresumed ? ' This is a guess, because objects can also call each other like this in a program that is no cluster.' : '';
+  return `The first run chose ${chosen.instances.join(' and ')}.${doubt}${included}${others && ` Runners-up: ${others}`}`;
 }

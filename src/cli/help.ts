@@ -69,8 +69,10 @@ Node.js
 Exit codes
   1     "check" found an error, "diff" found that the runs diverged, or the
         command failed in "explore" or "replay"
-  2     Invalid usage, missing input or unwritable output
+  2     Invalid usage, missing input or unwritable output; nothing was checked;
+        or a search needs your consent
   3     The trace is invalid, or was written by a newer version
+  4     "check" is incomplete, because records were dropped
   125   The tracer could not start, or the scheduler failed
   "run" exits with the exit code or signal of the program.
 `;
@@ -89,7 +91,7 @@ export const checkHelp: string = `Usage: trace-concurrency check [TRACE|PID] [--
 
 Reports the problems that the trace shows, the most important first: errors,
 deadlocks, races, slow awaits and more ("trace-concurrency explain" lists them).
-Also shows what is left at the end, such as waiting calls and unread streams,
+Also shows what is pending at exit, such as waiting calls and unread streams,
 and the critical path: the work and the waits that decided the duration.
 
 ${explainTrace}
@@ -110,7 +112,7 @@ a wait pauses for a heap snapshot, which shows what can still end the wait.
                Also check the functions that FILE exports, on each consistent
                cut of the states that the nodes have published
   --no-heap-snapshot
-               Do not pause a process for that
+               Do not pause the process for a heap snapshot
   --what-if FILE:LINE
                Predict how much earlier the run would end if the waits at
                this line were half as long
@@ -166,12 +168,12 @@ ${explainRun}
 
 export const lookHelp: string = `Usage: trace-concurrency look RUN [--for 5s]
 
-Takes a closer look at a program that is recorded at level "watch": records all
-its threads in full detail for a while, into the same trace. Returns at once.
+Switches a program that is recorded at level "watch" to full detail for a while,
+in all its threads and in the same trace. Returns immediately.
 
 ${explainRun}
 
-  --for 5s   How long to look. Default: 5s
+  --for 5s   How long to record in full detail. Default: 5s
 
 The signal ${recorderSignal} to the process of "run" or "attach" does the same.
 `;

@@ -53,7 +53,7 @@ export const unprovenOrder: FailureExplanation['sentence'] = translatableText('W
 
 export const dependsOnRandom: FailureExplanation = {
   sentence: translatableText(
-    'Without any delay, it failed each time with one seed for the numbers that Math.random returns, and passed each time with another.',
+    'The result depends on Math.random, not on timing: the program always failed with one seed, and always passed with another.',
   ),
   order: null,
   delays: [],

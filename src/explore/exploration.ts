@@ -58,7 +58,7 @@ const verifications = 3;
 const repeats = { ofSeed: 5, ofDelays: 2 };
 
 export const canceledAfterFailure: TranslatableText = translatableText(
-  'A run has failed, but the search was canceled before it could repeat that.',
+  'A run failed, but the search was canceled before it could repeat the failure.',
 );
 
 /** Its results are valid at all times, also after the runner has rejected a call. */
@@ -104,7 +104,7 @@ export class Exploration {
     return [
       this.runs === 1
         ? translatableText('Only the run without delays was tried, so no other order was checked.')
-        : translatableText('The tried delays changed no order, so no other order was checked.'),
+        : translatableText('None of the delays changed the order of callbacks, so only one order was checked.'),
     ];
   }
 
@@ -258,7 +258,7 @@ export class Exploration {
   ): Promise<FailureExplanation['delays']> {
     if (delays.length === 0 || (await this.#doPlansDecide([changed, undelayed], repeats.ofDelays))) return delays;
     if (readings === undefined || order === null || !(await this.#doPlansDecide([changed, undelayed], repeats.ofDelays, true))) return [];
-    return [{ ...order[1], text: translatableText('A new second starts between these two readings.') }];
+    return [{ ...order[1], text: translatableText('The clock moves to the next second between these two reads.') }];
   }
 
   /** Whether their seeds and delays alone repeat their outcomes. A replay can't show that, because it also forces the order of a database's answers. */

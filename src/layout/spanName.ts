@@ -10,10 +10,10 @@ import { t, translatable } from '../text/translate.ts';
 
 const levelNames: Readonly<Record<(typeof lookReasons)[number] | typeof throttledName, string>> = {
   throttled: translatable('level watch, throttled'),
-  'on demand': translatable('closer look on demand'),
-  stall: translatable('closer look after a stall'),
-  error: translatable('closer look after an error'),
-  'slow request': translatable('closer look after a slow request'),
+  'on demand': translatable('full detail on demand'),
+  stall: translatable('full detail after a stall'),
+  error: translatable('full detail after an error'),
+  'slow request': translatable('full detail after a slow request'),
 };
 
 /** Empty if the span has none. */

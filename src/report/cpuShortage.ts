@@ -26,13 +26,14 @@ export function isShortOfCpus(cpuWaitNs: number, ns: number): boolean {
 
 export function describeCauseOfShortage(trace: Trace): string {
   // The CPUs of one machine say nothing about another.
-  if (trace.header.merged !== undefined) return t('a machine lacked cores');
+  if (trace.header.merged !== undefined) return t('a machine had too few CPUs');
   const { cause, threads, cpus } = cpuShortageOf(trace);
   const cores = formatCount(Math.ceil(cpus));
   if (cause === 'host') return t('the host of its virtual machine was busy');
   if (cause === 'quota') return t('the CPU quota of its container ({0}) was used up', String(Number(cpus.toFixed(2))));
-  if (threads <= cpus) return cause === 'machine' ? t('the machine was busy') : t('its threads lacked cores, and had to share {0}', cores);
+  if (threads <= cpus)
+    return cause === 'machine' ? t('the machine was busy') : t('its threads needed more CPUs, and had to share {0}', cores);
   return cause === 'machine'
-    ? t('{0} threads lacked cores, and had to share {1} with other programs', formatCount(threads), cores)
-    : t('{0} threads lacked cores, and had to share {1}', formatCount(threads), cores);
+    ? t('{0} threads needed more CPUs, and had to share {1} with other programs', formatCount(threads), cores)
+    : t('{0} threads needed more CPUs, and had to share {1}', formatCount(threads), cores);
 }

@@ -13,14 +13,14 @@ export function duplicationHeadline({ routes, refusedPrograms }: DuplicationRepo
   const countOf = (verdict: RouteVerdict['verdict']): number => routes.filter((route) => route.verdict === verdict).length;
   const uncheckedCount = routes.filter(({ reasonCode }) => reasonCode !== undefined && uncheckedReasons[reasonCode].isDoubt).length;
   const counts = [countOf('race'), countOf('same'), uncheckedCount].map(formatCount);
-  const summary = t('Routes that may write: {0} with a race, {1} the same, {2} not checked.', ...counts);
+  const summary = t('Write routes: {0} with a race, {1} passed, {2} not checked.', ...counts);
   if (raceCount > 0 && countOf('race') === 0)
     return { text: `${t('Found a race in code that belongs to no known route.')} ${summary}`, emphasis: 'bad' };
   if (raceCount > 0) return { text: `${t('Found a race.')} ${summary}`, emphasis: 'bad' };
   if (countOf('same') === 0) return { text: `${t('No route was checked.')} ${summary}`, emphasis: 'bad' };
   if (uncheckedCount > 0 || refusedPrograms.length > 0)
     return { text: `${t('No race in the checked routes.')} ${summary}`, emphasis: 'heading' };
-  return { text: `${t('No race between equal requests.')} ${summary}`, emphasis: 'good' };
+  return { text: `${t('No race between identical requests.')} ${summary}`, emphasis: 'good' };
 }
 
 /** Come after the findings. */
@@ -32,7 +32,7 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
   };
   return [
     list('race', t('With a race:')),
-    list('same', t('The same, or no worse at once than one after the other. That says nothing about two different requests:')),
+    list('same', t('Passed: two identical requests did no more harm concurrently than in sequence. Different requests were not combined:')),
     ...Object.entries(uncheckedReasons).map(([code, { text }]) => list(code, t('Not checked. {0}', t(text)))),
     refusalLines(report.refused),
     refusedProgramLines(report.refusedPrograms),
@@ -43,7 +43,7 @@ export function duplicationDetails(report: DuplicationReport): readonly Paragrap
 
 function realServerLines({ servers, hasReset }: DuplicationReport): Paragraph {
   const lines = describeServers(servers).map((text) => ({ text }));
-  return hasReset || !mayHaveWritten(servers) ? lines : [...lines, withResetAdvice(t('The repeated writes stay there.'))];
+  return hasReset || !mayHaveWritten(servers) ? lines : [...lines, withResetAdvice(t('The duplicated writes are not undone.'))];
 }
 
 function refusedProgramLines(names: readonly string[]): Paragraph {

@@ -94,7 +94,7 @@ function triedLines({ nodes, messages, notApplied, faults, invariants, failOn }:
   const checked = [...invariants.map((name) => `"${name}"`), ...failOn.map((kind) => t(failureNames[kind].checked))];
   const lines: Paragraph = [
     { text: t('Nodes: {0}', listOf(nodes)) },
-    { text: notApplied ? t('Messages that a fault can hit: {0}', listOf(messages)) : t('Messages: {0}', listOf(messages)) },
+    { text: notApplied ? t('Messages that a fault can affect: {0}', listOf(messages)) : t('Messages: {0}', listOf(messages)) },
     {
       text: `Faults: ${counts.map(({ kind, count }) => `${kind} ${count}`).join(', ')}`,
       editorText: t('Faults: {0}', listOf(counts.map(({ kind, count }) => t('{0} ({1})', t(faultNames[kind]), count)))),
@@ -110,7 +110,9 @@ function uncheckedLines({ invariants, cutOffAfterMs }: TriedFaults): Paragraph {
     text: "No invariant was checked. Add one, such as --expect 'at most one role=leader per term'.",
     editorText: t('No invariant was checked. Choose one when you break the cluster again.'),
   };
-  const cutOff = translatable('Without faults, the program had not ended after {0} (--duration), so no run had to finish.');
+  const cutOff = translatable(
+    'Without faults, the program was still running after {0} (--duration), so the search did not check that it finishes.',
+  );
   return [
     ...(invariants.length === 0 ? [withoutInvariant] : []),
     ...(cutOffAfterMs === null ? [] : [{ text: t(cutOff, formatDuration(cutOffAfterMs * 1e6)) }]),
@@ -120,7 +122,7 @@ function uncheckedLines({ invariants, cutOffAfterMs }: TriedFaults): Paragraph {
 /** What the simulation could not do. */
 function limitLines({ refused, notApplied = [] }: TriedFaults): Paragraph {
   return [
-    ...(refused.length === 0 ? [] : [{ text: t('No node listens at {0}, so connections to there were refused.', listOf(refused)) }]),
+    ...(refused.length === 0 ? [] : [{ text: t('No node listens at {0}, so connections to that address were refused.', listOf(refused)) }]),
     ...(notApplied.length === 0 ? [] : [{ text: t('These faults could not apply:') }]),
     ...notApplied.map((text): Line => ({ text, kind: 'item' })),
   ];

@@ -156,7 +156,7 @@ function describeStop(trace: Trace, findings: readonly Finding[]): string | null
     describeMessages(trace) ??
     describeRequests(trace) ??
     headlineFor('wait', trace, findings) ??
-    (isIdleServer(trace) ? t('Listened without a request, and was stopped after {0}', duration) : null)
+    (isIdleServer(trace) ? t('Listened but got no request, and was stopped after {0}', duration) : null)
   );
 }
 

@@ -15,5 +15,7 @@ export function describeLostSamples(trace: Trace): readonly string[] {
   const named = lost.slice(0, maxNamedThreads).map(({ thread, ns }) => `${threadName(trace, thread)} (${formatDuration(ns)})`);
   const rest = lost.length - named.length;
   const threads = rest > 0 ? t('{0} and {1} more', named.join(', '), formatCount(rest)) : named.join(', ');
-  return [t('The last work of these threads has no CPU samples, because they were killed or had not recorded them yet: {0}.', threads)];
+  return [
+    t('The last CPU samples of these threads are missing, because the threads were killed or had not written them yet: {0}.', threads),
+  ];
 }

@@ -48,7 +48,7 @@ function describePile(trace: Trace, { task, timeNs, bytes, name, file, line, use
     ),
   ];
   if (userFile !== '' && userFile !== file)
-    sentences.push(t('The function at {0} has called it.', shortLocation({ file: userFile, line: userLine, column: 1 })));
+    sentences.push(t('It was called by the function at {0}.', shortLocation({ file: userFile, line: userLine, column: 1 })));
   if (largest)
     sentences.push(
       t(

@@ -22,7 +22,11 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
 export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: ExplorationReport): Paragraph {
   if (isOutputVarying)
     return [
-      { text: t('The output differs in nearly every run, so it is not listed. Times and ids do that, and so do many calls that print.') },
+      {
+        text: t(
+          'The output differs in nearly every run, so it is not listed. Typical causes are timestamps, ids, and many concurrent calls that print.',
+        ),
+      },
     ];
   if (outcomes.length === 0 || (isComplete === undefined && outcomes.length === 1 && outcomes[0]!.output.length === 0)) return [];
 

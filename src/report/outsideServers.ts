@@ -30,13 +30,13 @@ function nameOf({ address, protocol, commands }: OutsideServer): string {
 export function serverLines({ servers = [], hasReset }: Pick<ExplorationReport, 'servers' | 'hasReset'>): Paragraph {
   const lines = describeServers(servers).map((text) => ({ text }));
   if (hasReset || !mayHaveWritten(servers)) return lines;
-  return [...lines, withResetAdvice(t('Each run does that again, and nothing undoes it.'))];
+  return [...lines, withResetAdvice(t('Every run repeats these writes, and they are not undone.'))];
 }
 
 export function usedDataLine({ hasReset, servers = [] }: ExplorationReport): Line {
-  const observed = t('The first order has passed, but it failed when it was repeated.');
-  if (hasReset) return { text: `${observed} ${t('The reset command may leave data behind, or a server varies by itself.')}` };
-  const text = `${observed} ${t('An earlier run has probably left data behind.')}`;
+  const observed = t('The first run passed, but the same order failed when it was repeated.');
+  if (hasReset) return { text: `${observed} ${t('The reset command may leave data behind, or a server responds differently each time.')}` };
+  const text = `${observed} ${t('An earlier run probably left data behind.')}`;
   const isAdvisedWithServers = mayHaveWritten(servers);
   return isAdvisedWithServers ? { text } : withResetAdvice(text);
 }

@@ -92,7 +92,7 @@ function verdictOfDelays(report: ExplorationReport): readonly Paragraph[] {
 function leftWaitingLine({ runs, places }: LeftWaiting): Line {
   const listed = places.length > maxWaitingPlaces ? [...places.slice(0, maxWaitingPlaces), '…'] : places;
   const schedules = translateCount(runs, 'schedule', 'schedules');
-  return { text: t('In {0}, the program ended with calls still waiting, which can be intended: {1}.', schedules, listed.join(', ')) };
+  return { text: t('In {0}, the program ended with calls still waiting, which may be intentional: {1}.', schedules, listed.join(', ')) };
 }
 
 export function canceledLine(duration: string, commandLineAdvice = ''): Line {
@@ -112,14 +112,14 @@ export function noFailureLine(report: ExplorationReport, doubts: Paragraph, runs
 function unscheduledLine({ passesUnscheduled, hasDeadlock, servers = [], hasReset }: ExplorationReport & { kind: 'alwaysFails' }): Line {
   if (passesUnscheduled) {
     const text = t(
-      'It passes without the scheduler, in one run. The reason is unknown. One difference is that computing takes no time under the scheduler.',
+      'It passed in one run without the scheduler, for an unknown reason. One difference is that the clock stands still during computations under the scheduler.',
     );
     const usesDatabase = servers.some(({ protocol }) => services.some((service) => service === protocol));
     return {
       text: usesDatabase ? `${text} ${t('Another is that commands to a database wait for each other, so a timeout can expire.')}` : text,
     };
   }
-  const editorText = t('It also fails without the scheduler. No run has passed, so it is unknown whether the order is the reason.');
+  const editorText = t('It also fails without the scheduler. No run passed, so it is unknown whether the order is the reason.');
   if (hasDeadlock) return { text: editorText };
   if (!hasReset && mayHaveWritten(servers)) return { text: `${editorText} ${t('An earlier run may have left data behind.')}` };
   return { text: `${editorText} If it needs Git or its own folder, use --in-place.`, editorText };
@@ -141,5 +141,5 @@ function orderLines({ sentence, order }: FailureExplanation): Paragraph {
 
 function delayLines({ order, delays }: FailureExplanation): Paragraph {
   const items = delays.map(({ text }, at): Line => ({ text: translateText(text), kind: 'item', storyIndex: (order?.length ?? 0) + at }));
-  return items.length === 0 ? [] : [{ text: t('This is enough to cause that:') }, ...items];
+  return items.length === 0 ? [] : [{ text: t('These delays are enough to cause that order:') }, ...items];
 }

@@ -17,7 +17,7 @@ const texts: EditorWording['texts'] = {
     translatable(
       '{0} has no single value in a node, because it is an object or several objects have it. If these objects are your nodes, choose Show Instances as Nodes on their class. Otherwise, name the class or the variable of its object too, as in Node.{1} or me.{1}, or publish it as an annotation.',
     ),
-  'An invariant reads fields that no node has ever had: {0}. Check their spelling, and follow them with --node-state or publish them as annotations.':
+  'An invariant reads fields that no node has ever had: {0}. Check their spelling, and record them with --node-state or publish them as annotations.':
     translatable(
       'An invariant reads fields that no node has ever had: {0}. Check their spelling, and select them in Record More… or publish them as annotations.',
     ),
@@ -27,15 +27,15 @@ const texts: EditorWording['texts'] = {
   'None of your files was instrumented (see --include). {0}': translatable(
     'None of your files was instrumented (see the setting traceConcurrency.include). {0}',
   ),
-  'The line at which it waits is unknown, because records are missing since its start. To get the line, record with --save-on slow-request=5s or a longer --keep.':
+  'The line at which the request waits is unknown, because records were dropped after it started. To get the line, record with --save-on slow-request=5s or a longer --keep.':
     translatable(
-      'The line at which it waits is unknown, because records are missing since its start. To get the line, raise the setting traceConcurrency.keep.',
+      'The line at which the request waits is unknown, because records were dropped after it started. To get the line, raise the setting traceConcurrency.keep.',
     ),
-  'Without faults, the program had not ended after {0} (--duration), so no run had to finish.': translatable(
-    'Without faults, the program had not ended after {0}, so no run had to finish.',
+  'Without faults, the program was still running after {0} (--duration), so the search did not check that it finishes.': translatable(
+    'Without faults, the program was still running after {0}, so the search did not check that it finishes.',
   ),
-  'No fault can hit these messages, because a package delivers them: {0}. Add --include with its folder.': translatable(
-    'No fault can hit these messages, because a package delivers them: {0}. Select that package in Record More….',
+  'No fault can affect these messages, because a package delivers them: {0}. Add --include with its folder.': translatable(
+    'No fault can affect these messages, because a package delivers them: {0}. Select that package in Record More….',
   ),
 };
 

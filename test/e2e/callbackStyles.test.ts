@@ -32,9 +32,9 @@ for (const start of [onClose, watch, race]) start(() => console.log('heard'));
 
 it('lists the continuations that were never called, with their holders', async () => {
   expect(leftOf(await traceOf(jobs))).toEqual([
-    '4 2 callbacks that were passed to gate.enter here were never called. Held by: gate.waiting (app.mjs:2).',
-    '5 A callback that was passed to bus.once here was never called. Held by: a listener for "go" on bus (app.mjs:3).',
-    expect.stringMatching(/^7 A callback that was passed to all here was never called\. Held by/),
+    '4 2 callbacks that were passed to gate.enter here were never called. Retained by: gate.waiting (app.mjs:2).',
+    '5 A callback that was passed to bus.once here was never called. Retained by: a listener for "go" on bus (app.mjs:3).',
+    expect.stringMatching(/^7 A callback that was passed to all here was never called\. Retained by/),
   ]);
 });
 

@@ -1,4 +1,4 @@
-// A thread at level `watch` takes a closer look on demand and by itself.
+// A thread at level `watch` takes a full detail on demand and by itself.
 
 import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';

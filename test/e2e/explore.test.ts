@@ -75,7 +75,7 @@ if (isThorough)
     const { code, stdout } = await cli(folder, {}, 'explore', '--runs', '1', '--timeout', '3s', 'app.mjs');
     expect([code, stdout]).toEqual([
       1,
-      expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passes without/),
+      expect.stringMatching(/^It failed every time.*\n {2}It did not end within the time limit\n\nIt passed in one run without/),
     ]);
   });
 
@@ -152,7 +152,7 @@ setTimeout(() => (process.exitCode = Number(!fs.existsSync('data'))), 50);`,
   });
   const options = ['--jobs=1', '--timeout=1h', `--out=${join(out, 'a.schedule.json')}`];
   const running = start(folder, process.execPath, [commandLine, 'explore', ...options, 'app.cjs']);
-  await running.output('This is enough');
+  await running.output('These delays are enough');
   await expect.poll(() => existsSync(ready)).toBe(true);
   running.child.kill('SIGINT');
   const { code, stdout } = await running.ended;

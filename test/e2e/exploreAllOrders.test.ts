@@ -130,13 +130,17 @@ it.each([
 });
 
 it.each([
-  ['a random number decides', 'setTimeout(() => console.log(Math.random() < 2));', 'uses chance for more than the length of a sleep'],
+  [
+    'a random number decides',
+    'setTimeout(() => console.log(Math.random() < 2));',
+    'uses random numbers for more than the length of a sleep',
+  ],
   [
     'the length of a sleep is printed @variant',
     `${sleep}(async () => { const ms = Math.random(); await sleep(ms); console.log(ms); })();`,
-    'uses chance',
+    'uses random numbers',
   ],
-  ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses chance'],
+  ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses random numbers'],
   ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
   [
     'a write is not awaited',
@@ -157,13 +161,13 @@ it.each([
   [
     'the pool fills a buffer',
     "const fs = require('fs'); fs.read(fs.openSync(__filename), { buffer: Buffer.alloc(1) }, () => {});",
-    'uses a buffer of the program',
+    'one of the program’s buffers',
   ],
-  ['the pool compresses a buffer @variant', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'uses a buffer of the program'],
+  ['the pool compresses a buffer @variant', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'one of the program’s buffers'],
   ['a timer is unreferenced', 'setTimeout(() => {}, 1).unref();', 'unreferenced timer'],
   ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
   ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
-  ['a run never ends @variant', 'setInterval(() => {}, 1);', 'A run has not ended'],
+  ['a run never ends @variant', 'setInterval(() => {}, 1);', 'a run did not end'],
 ])('does not claim all orders if %s', async (_, source, doubt) => {
   const { report, doubts } = await exploreAll(source);
   expect({ isComplete: report.isComplete, doubts }).toEqual({ isComplete: false, doubts: [expect.stringContaining(doubt)] });
@@ -189,7 +193,7 @@ const chatter = `${sleep}for (const name of 'abcdefgh') sleep(1).then(() => cons
 it('says how far it has got at its limit, and which line has kept it from merging orders', async () => {
   const { report, doubts } = await exploreAll(`new AbortController();\n${chatter}`, '--runs=2');
   expect(report).toMatchObject({ isComplete: false, runs: 2 });
-  expect(doubts).toEqual([expect.stringContaining('has stopped before its end'), expect.stringContaining('the code at app.cjs:1')]);
+  expect(doubts).toEqual([expect.stringContaining('The search stopped early'), expect.stringContaining('the code at app.cjs:1')]);
 });
 
 it.skipIf(process.platform === 'win32')('gives what is known after Ctrl+C', async () => {

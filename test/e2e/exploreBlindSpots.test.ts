@@ -57,7 +57,7 @@ it('a pass has doubts if an invariant reads an absent field, or holds only becau
   const checks = { expectations, invariants: join(cwd, 'invariants.cjs'), fields: { stateFields: ['outcome'] } };
   const starts = ['commit 10', 'abort 900'].flatMap((args) => ['--start', `"${process.execPath}" node.cjs ${args}`]);
   const run = await withSession(starts, { cwd, checks }, (session) => session.run(calm, usualRules));
-  const parts = ['sent no message', 'no node has ever had: role.', 'held only because a node'];
+  const parts = ['sent no message', 'no node has ever had: role.', 'held only because the node'];
   expect(doubtsOf(checks, run).map((doubt) => translateText(doubt))).toEqual(parts.map((part) => expect.stringContaining(part)));
 });
 

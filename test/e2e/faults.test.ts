@@ -189,7 +189,7 @@ it('a failure without a fault names the datagram that has overtaken another', as
   const { cli } = projectWithTwoDatagrams("(text) => require('node:assert').ok((socket.first ??= String(text)) === 'ONE')");
   const { stdout } = await cli(['explore', '--faults=lose', '--no-timeline', '--runs=1', '--seed=1', 'two.cjs']);
   expect(stdout).not.toContain('Outcomes');
-  expect(stdout).toMatch(/without any injected fault:\n.*has received TWO .*overtaken the earlier datagram ONE \(two.cjs:2\)/);
+  expect(stdout).toMatch(/without any injected fault:\n.*has received TWO .*overtakes the earlier datagram ONE \(two.cjs:2\)/);
 });
 
 it('a search finds the one crash that a two-phase commit needs, and replay repeats, varies and checks it @variant', async () => {
@@ -241,7 +241,7 @@ it('an invariant of the end is checked after the faults, and one that matches no
     1,
     expect.stringMatching(/It fails without any injected fault:.*still does not hold \(commit: outcome = none\)/s),
   ]);
-  expect([unknown.code, unknown.stderr]).toEqual([2, expect.stringContaining('No assignment to leader was followed')]);
+  expect([unknown.code, unknown.stderr]).toEqual([2, expect.stringContaining('No assignment to leader was recorded')]);
 });
 
 it('a ready-made invariant reads the states that a program publishes, and not its variables of that name @variant', async () => {

@@ -57,7 +57,7 @@ it('chooses the classes at both ends of a queue of copies, but not the queue, a 
       tube.empty();`,
   });
   expect([stdout, runs]).toEqual(['printed\n', 2]);
-  expect(notices).toEqual([expect.stringContaining('runs the program twice'), expect.stringContaining('has chosen Chair and Member.')]);
+  expect(notices).toEqual([expect.stringContaining('runs the program twice'), expect.stringContaining('chose Chair and Member.')]);
   expect(report.suggestedNodes).toMatchObject({ instances: ['Chair', 'Member'], state: ['phase'], include: [] });
   expect(report.suggestedNodes.command).toContain('--node-state phase --json --out run.ctrace main.cjs');
   expect(arrows.slice(0, 2)).toEqual(['chair -> Member 1: motion', 'chair -> Member 2: motion']);
@@ -112,7 +112,7 @@ it('finds the nodes behind the arithmetic of a package, and says that a choice f
       class Peer { greet(other) { other.hear(); } hear() { this.heard = true; } }
       new Peer().greet(new Peer());`,
   });
-  expect(notices[1]).toContain('has chosen Peer. That is presumed');
+  expect(notices[1]).toContain('chose Peer. This is a guess');
 });
 
 it('finds the nodes that talk through sockets @variant', async () => {
@@ -141,7 +141,7 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/run has found no cluster among .* object literals .* use --instances NAME$/);
+  expect(notices[1]).toMatch(/run found no cluster among .* object literals .* use --instances NAME$/);
   expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('use --instances NAME')]]);
 });
 
@@ -161,7 +161,7 @@ it('a plain run with several peers in one thread suggests auto', async () => {
 });
 
 it('says that a first run without nodes has failed @variant', async () => {
-  expect((await runAuto({ 'main.cjs': 'process.exitCode = 3;' })).notices[1]).toContain('The first run has failed, and');
+  expect((await runAuto({ 'main.cjs': 'process.exitCode = 3;' })).notices[1]).toContain('The first run failed, and');
 });
 
 it.skipIf(process.platform === 'win32')(

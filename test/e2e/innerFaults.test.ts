@@ -46,7 +46,7 @@ it.each([
     expect(result).toMatchObject({ printed: '1 2 3 later', doubts: [expect.stringContaining(reason)] });
     const evidence = { ...run, isEndJudged: true, hits: 1 };
     expect(doubtsOf({ invariants: null, expectations: [], fields: {} }, evidence).map((doubt) => translateText(doubt))).toEqual([
-      expect.stringContaining('no message that a fault can hit'),
+      expect.stringContaining('no message that a fault can affect'),
     ]);
   },
 );

@@ -134,10 +134,10 @@ globalThis.members = () => [jobs, byId];`;
     // A call is left if its request is answered first, and a promise if a library waits for it in vain.
     expectAnnounced(leftIn('answered.mjs'), 'answered.mjs');
     // A subclass of Array and an object with keys are collections.
-    const holders = leftIn('members.cjs').map(({ message }) => message.split('the wait: ')[1]);
+    const holders = leftIn('members.cjs').map(({ message }) => message.split('settled through: ')[1]);
     expect(holders.sort()).toEqual(['a listener for "alert" on byId[…] (members.cjs:2).', 'jobs (members.cjs:1).']);
     const loaded = loadTrace(trace).trace;
-    expect(leftIn('holders.mjs')[0].message).toContain('What could have ended the wait');
+    expect(leftIn('holders.mjs')[0].message).toContain('could have been settled through');
     expect([code, loaded.header.gaps, checkTrace(loaded), readdirSync(cwd)]).toEqual([0, [], [], before]);
     expect(loaded.header.durationNs).toBe(loaded.threads[0].endNs);
     expect(readFileSync(trace, 'latin1')).not.toContain(secret);
@@ -155,7 +155,7 @@ it('"check PID" and a stop take a snapshot each, and the signal still ends the p
   onTestFinished(() => void (hasEnded || valueOrNull(() => process.kill(pid, 'SIGKILL'))));
   const checked = await runCliHere(cwd, 'check', '--json', String(pid));
   expectAnnounced(JSON.parse(checked.stdout).left, 'holders.mjs', true);
-  expect(checked.stdout).toContain('What can still end the wait');
+  expect(checked.stdout).toContain('can still be settled through');
   await untilAsleep(pid);
   process.kill(pid, 'SIGINT');
   const { trace } = await ending;
@@ -199,7 +199,9 @@ void (async () => await new Promise(() => {}))();`,
   });
   const { trace, stdout } = await recordWithSnapshot(['parent.cjs'], { node, cwd, env });
   expect([stdout, snapshotsOf(trace)]).toEqual(['SIGTERM\n', ['too large']]);
-  expect(createCheckReport(loadTrace(trace).trace, null).leftNotes).toEqual([expect.stringContaining('gets no snapshot unless you ask')]);
+  expect(createCheckReport(loadTrace(trace).trace, null).leftNotes).toEqual([
+    expect.stringContaining('too large for an automatic snapshot'),
+  ]);
 });
 
 it('ten thousand streams take few records and are a lower bound, and a lock has no release that was not recorded @variant', async () => {

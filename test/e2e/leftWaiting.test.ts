@@ -94,7 +94,7 @@ it('a wait names its Web Lock, the package that got its callback, and only its o
   const { findings, left } = (await check(files, true)).report;
   const messageAt = (line) => left.find(({ place }) => place.line === line).message;
   expect(messageAt(5)).toContain('The wait is in the package mute.');
-  expect(messageAt(6)).toContain('That is for the oldest of the 2 calls');
+  expect(messageAt(6)).toContain('This describes the oldest of the 2 calls');
   expect(findings.find(({ rule }) => rule === 'exited-early').message).toContain('waiting for a Web Lock');
 });
 

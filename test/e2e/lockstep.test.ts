@@ -48,7 +48,7 @@ it.each([
   ["require('node:child_process').execSync('sleep 1');", 'app waits synchronously for sleep (app.js:1)'],
   ["require('node:cluster').fork();", 'app uses node:cluster (app.js:1)'],
   ["require('node:fs').watch('.');", 'app watches a file (app.js:1)'],
-  ['setTimeout(() => {}, 1);', 'none of these faults can hit the program'],
+  ['setTimeout(() => {}, 1);', 'none of these faults can affect the program'],
 ])('%s is refused in one line @variant %#', async (code, message) => {
   const { stdout, stderr, code: exitCode } = await exploreFiles({ 'app.js': code }, 'app.js');
   expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);

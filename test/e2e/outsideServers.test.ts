@@ -37,7 +37,7 @@ it('a search that may use a server blames the data if the first order no longer 
   const { address, statuses, explore } = await createProject();
   const { code, stdout } = await explore(['--allow', address]);
   expect(stdout).toContain(`The program writes to a real server: ${address} (HTTP, for example POST).`);
-  expect(stdout).toMatch(/use --reset COMMAND.*has probably left data behind/s);
+  expect(stdout).toMatch(/use --reset COMMAND.*probably left data behind/s);
   // One run of one job, and three repetitions of the first order.
   expect([code, statuses]).toEqual([1, [201, 409, 409, 409, 409]]);
 });

@@ -35,9 +35,16 @@ function simulate(way: string, fault: Fault, options = usual, trace?: string) {
 const variants: Case[] = [
   ['a paused node reads its mailbox afterwards', 'polled', pause, 'unread=3 1 2 3'],
   ['a loop that sleeps finds a late message in a later round', 'looped', late, '3 unread=2 1 2'],
-  ['a driver waits for the mailbox that it lets a node read', 'ticked', cut, '3 1 2 unread=0', 'no timer runs', 'A failure presumes'],
-  ['a driver that may set its clock from each entry keeps their order', 'clocked', late, '1 2 3 unread=0', 'handled at once'],
-  ['a batch has its late messages last', 'batched', late, '3 1 2 unread=0', 'no timer runs', 'A failure presumes'],
+  [
+    'a driver waits for the mailbox that it lets a node read',
+    'ticked',
+    cut,
+    '3 1 2 unread=0',
+    'no timer runs',
+    'It assumes that this queue',
+  ],
+  ['a driver that may set its clock from each entry keeps their order', 'clocked', late, '1 2 3 unread=0', 'handled immediately'],
+  ['a batch has its late messages last', 'batched', late, '3 1 2 unread=0', 'no timer runs', 'It assumes that this queue'],
   ['the result of a late catch reaches the sender', 'returned', late, 'no3 unread=0 no1 no2'],
   ['the error of a late call rejects the promise of its transport', 'rejected', late, 'no3 unread=0 no1 no2'],
 ];
@@ -46,7 +53,14 @@ it.each<Case>([
   ['a node does not find the messages of a peer that is cut off, but other code does', 'polled', cut, '3 unread=2 1 2'],
   ['nothing is hidden from a node that would not look again', 'woken', late, '1 2 3 unread=0', 'takes them from a queue'],
   ['a node that awaits a late message waits longer', 'channel', late, 'unread=0 1 2 3'],
-  ['a driver delivers a late message last, and gets its result', 'driven', late, '3 1 2 unread=0', 'no timer runs', 'A failure presumes'],
+  [
+    'a driver delivers a late message last, and gets its result',
+    'driven',
+    late,
+    '3 1 2 unread=0',
+    'no timer runs',
+    'It assumes that this queue',
+  ],
   ['the error of a late call reaches its catch', 'caught', late, 'no3 unread=0 no1 no2'],
   ...byEffort([], variants),
 ])('%s', async (_, way, fault, printed, ...doubts) => {

@@ -92,9 +92,9 @@ it('warns of a check in a middleware that calls the handler', async () =>
 it('only informs of a cycle if nothing shows that the write has relied on the read', async () =>
   expect(await raceOf('quiet')).toMatchObject({ severity: 'information', isUnproven: true }));
 
-it.each(['refused', 'halves'])('names the cycle of %s as the likely cause of a request that has failed', async (route) => {
+it.each(['refused', 'halves'])('names the cycle of %s as the probably made a request fail', async (route) => {
   const race = await raceOf(route);
-  expect(race.message).toContain('likely cause of a request that has failed');
+  expect(race.message).toContain('probably made a request fail');
   expect(race.isUnproven).toBeUndefined();
 });
 

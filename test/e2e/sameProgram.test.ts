@@ -85,7 +85,7 @@ it('--variables-in and why take names with brackets, hidden folders, links and f
 });
 
 it.each([
-  [['--message-fields', 'app.mjs'], '--message-fields needs a name before the program, and has taken app.mjs for that name; to record'],
+  [['--message-fields', 'app.mjs'], '--message-fields needs a name before the program, and took app.mjs for that name; to record'],
   [['--node-state', 'app.mjs', 'argument'], '--node-state needs a name before the program'],
   [['--variables', 'total', 'app.mjs'], '--variables takes no value, so total would be the program'],
 ])('run %j names the option that has displaced the program', async (args, message) => {

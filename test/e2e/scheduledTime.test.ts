@@ -108,7 +108,7 @@ it.each([
     expect([...order, ...delays].map(({ text, place }) => [translateText(text), place.line])).toEqual([
       ['Date (app.cjs:1, called from app.cjs:2) is read', 2],
       ['the clock ticks before Date (app.cjs:1, called from app.cjs:3) is read', 3],
-      ['A new second starts between these two readings.', 3],
+      ['The clock moves to the next second between these two reads.', 3],
     ]);
   });
 });

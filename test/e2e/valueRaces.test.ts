@@ -175,7 +175,7 @@ it('why sees no lost update if the old value was back, and knows that a restore 
   const back = await answerTo('back 1');
   expect.soft(back).toContain('count = 1');
   expect.soft(back).not.toContain('A lost update');
-  expect(await answerTo('restored info')).toContain('computed from the old value. That order can be intended.');
+  expect(await answerTo('restored info')).toContain('computed from the old value. This order may be intentional.');
 });
 
 it('draws both reads of a race before both writes', async () => {

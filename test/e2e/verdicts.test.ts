@@ -37,12 +37,12 @@ it('an invariant that reads an unknown value is not checked, and no failure', as
     'checks.mjs': "export const known = (nodes) => Object.values(nodes).every(({ role }) => role === 'leader');",
   });
   const { code, stdout } = await explore(cwd, '--runs=1', '--faults=pause', '--invariants', 'checks.mjs', '--start', 'node app.cjs');
-  expect([code, inOneLine(stdout)]).toEqual([0, expect.stringContaining('known was not checked: it has read an unknown value of role.')]);
+  expect([code, inOneLine(stdout)]).toEqual([0, expect.stringContaining('known was not checked: it read an unrecorded value of role.')]);
   expect(stdout).not.toContain('Checked: "known"');
 });
 
 it.each([
-  [['app.cjs'], 'The tried delays changed no order'],
+  [['app.cjs'], 'None of the delays changed the order'],
   [['--faults=pause', '--start', 'node app.cjs'], 'The nodes sent no message'],
 ])('explore %j fails on its doubt, and saves a passing run that replays @variant %#', async (args, doubt) => {
   const cwd = makeFolder({ 'app.cjs': 'setTimeout(() => setTimeout(() => {}, 500), 500); setTimeout(() => {}, 2000);' });

@@ -66,7 +66,7 @@ it.each(levels.flatMap((level) => loops.map(([name, source]) => ({ name, source,
     // Only the records of awaits show a line.
     const message =
       name === 'of awaits' && level === 'full'
-        ? /^main kept timers and I\/O from running for .* this line went on without a turn of the event loop\.$/
+        ? /^main kept timers and I\/O from running for .* this line ran again without yielding to the event loop\.$/
         : /^The event loop had not run for .* when the process was stopped\.$/;
     expect(messagesOf(trace)).toEqual([expect.stringMatching(message)]);
     // That loop has records, so its path goes on. No wait explains the time of the others.

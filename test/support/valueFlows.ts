@@ -23,7 +23,12 @@ export const firstSteps = [
   ['a write that came only after the read', 'saved', step('late', 'late'), "Only after that read, save('a') ran saved = 1"],
   ['a call that another one has overtaken', 'shown', step('overtaken', 'push'), `had started earlier, but waited at ${at('slow')}`],
   ['that hot code leaves the writer unknown', 'level', step('unknown', 'level'), `a later write at ${at('hot')} has no record`],
-  ['that an equal argument of an indirect call is only presumed', 'other', step('presumed', 'indirect'), 'presumably the equal value'],
+  [
+    'that an equal argument of an indirect call is only presumed',
+    'other',
+    step('presumed', 'indirect'),
+    'probably comes from the identical value',
+  ],
   ['that the argument of a function that was handed out is only presumed', 'rate', step('presumed', 'unbound'), 'presumably'],
   ['that an equal element of a list is only presumed', 'next', step('presumed', 'taken'), 'presumably'],
   ['a later call that got the object and an equal value', 'width', step('presumed', 'again'), 'may have been changed by Reflect.set('],

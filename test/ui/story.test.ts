@@ -132,7 +132,7 @@ it('a deadlock is drawn as its cycle, whose lines the finding does not list agai
     'order holds stock example.ts:8 stock.acquire() wants prices example.ts:9 prices.acquire()',
     'reprice holds prices example.ts:15 prices.acquire() wants stock example.ts:16 stock.acquire()',
   ]);
-  expect(await card.innerText()).not.toContain('holds what it got');
+  expect(await card.innerText()).not.toContain('holds the resource');
   await opened.page.close();
 });
 

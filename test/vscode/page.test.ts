@@ -295,7 +295,7 @@ it('offers to find the nodes in an empty Messages view, and runs the program aga
   expect(await page.locator('body').textContent()).not.toMatch(/\s--[a-z]/);
   await shown('.page:visible', 'matched nothing');
   await page.getByRole('tab', { name: 'Messages' }).click();
-  await shown('.page:visible', 'To take it back, clear it in Record More…');
+  await shown('.page:visible', 'To remove it, clear it in Record More…');
   await page.locator('.node-offer button').click();
   await w.answer('may come from another machine', 'Run');
   await w.answer('Select what to record', ['Instances as nodes']);

@@ -32,7 +32,7 @@ export function diagramPage(control: DiagramControl, story: RunStory | null, act
     ...(diagram.unreadStacks > 0
       ? [
           t(
-            'Messages without a name because they were sent too fast: {0}. Their names would come from stacks, and a thread reads only a limited number of these each second.',
+            'Messages that were sent too fast to get a name: {0}. Names come from stack traces, and each thread captures only a limited number of them per second.',
             formatCount(diagram.unreadStacks),
           ),
         ]
@@ -79,7 +79,7 @@ function runSections(
           ),
         ),
       ),
-      element('p', { class: 'dim' }, t('Nodes that are only data, which plain functions take and return, need annotations.')),
+      element('p', { class: 'dim' }, t('If your nodes are plain data that functions take and return, add annotations to show them.')),
     ];
   const count = countShownMessages(names);
   const lost = names.reduce((sum, each) => sum + (each.isHidden ? 0 : each.lost), 0);

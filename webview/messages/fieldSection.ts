@@ -33,7 +33,9 @@ export function fieldSection(fields: TraceFields | undefined, editor: ViewHost['
             : null,
         ]
       : [
-          unmatchedOptions > 0 ? hint(t('A saved choice has matched nothing. To take it back, clear it in Record More…')) : null,
+          unmatchedOptions > 0
+            ? hint(t('A saved recording option matched nothing in this run. To remove it, clear it in Record More…'))
+            : null,
           element(
             'p',
             {},

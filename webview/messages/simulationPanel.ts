@@ -51,7 +51,7 @@ function stepSections(state: DiagramState, steps: StepState, host: SimulationHos
   const messages = pending.slice(0, maxPending).map((each) => stepsOfMessage(state, steps, each, host));
   const breakable = nodes.map(({ id }) => stepsOfNode(state, steps, id, host)).filter(({ actions }) => actions.length > 0);
   return [
-    pageHeading(t('Step by step, at {0}', formatDuration(nowMs * 1e6)), t('A message is held until you deliver it.')),
+    pageHeading(t('Step by step, at {0}', formatDuration(nowMs * 1e6)), t('Each message is held until you deliver it.')),
     element('div', { class: 'step-buttons' }, ...buttons),
     section(
       t('Pending messages'),

@@ -21,7 +21,8 @@ export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 
   if (story.isFinal || tally === undefined) return story;
   const isOld = tally.isBehind === true || totalOf(tally) > totalOf(story.tally);
   if (!isOld) return story;
-  const checked = story.tally === undefined ? t('Analyzing the trace') : t('Problems were looked for in only {0}', countOf(story.tally));
+  const checked =
+    story.tally === undefined ? t('Analyzing the trace') : t('The search for problems covered only {0}', countOf(story.tally));
   const isComplete = tally.isExact && !tally.isBehind;
   const progress = isComplete ? t('{0} so far', countOf(tally)) : t('At least {0} so far', countOf(tally));
   // The headline of a finding, such as a hang, is no count.

@@ -30,7 +30,7 @@ export function valueSection({ calls: [own, ...inner], omittedCalls, numbering }
 }
 
 function cutNote({ isCut }: ShownCall): Child {
-  return isCut ? element('p', { class: 'dim' }, t('Of this long call, only the last values are listed.')) : null;
+  return isCut ? element('p', { class: 'dim' }, t('This call is long, so only its last values are listed.')) : null;
 }
 
 function lineList(lines: ShownCall['lines'], numbering: string, context: ViewContext): HTMLElement {

@@ -31,7 +31,7 @@ export function describeFewerCalls(trace: Trace, wait: WaitIndex, toNs: number):
   const isDuringWait = drop.timeNs >= trace.waits.startNs.at(wait);
   if (!isDuringWait || !hadWorkLeft(trace, drop)) return [];
   const text = translatableText(
-    'from {1} into the run, {0} ran at most {2} at a time instead of {3}, with {4} calls to come',
+    'from {1} into the run, at most {2} calls of {0} ran concurrently instead of {3}, although {4} were still to run',
     nameOfTask(trace, calls[0]),
     { ns: drop.timeNs },
     { count: drop.overlapAfter },

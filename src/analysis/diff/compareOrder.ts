@@ -66,7 +66,7 @@ function swapText([first, second]: Swap, describe: (step: RunStep, inA?: RunStep
       : translatableText('In A, {0} before {1}. In B, the order was reversed.', ...inA);
   if (!second.hasHappened && !first.twin.hasHappened) return translatableText('In A, {0}. In B, {1} instead.', inA[0], inB[0]);
   const values = second.hasHappened ? ['A', ...inA, 'B'] : ['B', ...inB, 'A'];
-  return translatableText('In {0}, {1} before {2}. In {3}, only the latter happened.', ...values);
+  return translatableText('In {0}, {1} before {2}. In {3}, only the second of these happened.', ...values);
 }
 
 /** Lines and requests correspond even if their numbers differ, and then B has not had what A has. A message is named by its sender. */

@@ -96,12 +96,12 @@ function describeForeignTimer(
   const call = nameOfSource(trace, foreign.source);
   return {
     message: translatableText(
-      '{0} was still waiting, and its {1} is not that of Node.js, so no timer was running.',
+      '{0} was still waiting, and its {1} is not the built-in one, so no timer was running.',
       capitalizedFunctionName(name),
       call,
     ),
     suggestion: translatableText('If the timers are faked, advance them, or fake only what the test needs.'),
-    related: relatedAt(trace, foreign.source, translatableText('This call of {0} started no timer of Node.js', call)).concat(related),
+    related: relatedAt(trace, foreign.source, translatableText('This call of {0} started no real timer', call)).concat(related),
   };
 }
 

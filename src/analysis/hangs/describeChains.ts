@@ -70,7 +70,7 @@ function describe(trace: Trace, { 0: { promise, sources, isFinal }, length: coun
     ...(isFinal && { suggestion: adviceFor({ promise, event, timer: -1 }) }),
     related: relatedAt(trace, created, translatableText('The promise was created here')).concat(
       returned?.related ?? [],
-      later.flatMap((source) => relatedAt(trace, source, translatableText('This callback comes after it'))),
+      later.flatMap((source) => relatedAt(trace, source, translatableText('This callback is chained to it'))),
     ),
   };
   if (missed === undefined) return { ...found, ...describeSkipBehind(trace, promise, found) };

@@ -66,7 +66,7 @@ const traits: Readonly<Record<Obstacle['kind'], Traits>> = {
     rule: 'never-settled',
     severity: 'warning',
     victims: victimsOfTransform,
-    message: () => translatableText('Nothing reads the stream that this listener gets, so the stream that has emitted it stopped.'),
+    message: () => translatableText('Nothing reads the stream that this listener gets, so the stream that emitted it stalled.'),
     suggestion: translatableText('Read each stream that the listener gets, or call resume() to skip it.'),
   },
   unreadStream: {

@@ -81,9 +81,9 @@ function describe(trace: Trace, alike: readonly SpanIndex[]): Found {
 function explainGaps(gaps: readonly ThreadGap[]): TranslatableText {
   return gaps.every(({ reason }) => reason === 'expired')
     ? translatableText(
-        'The line at which it waits is unknown, because records are missing since its start. To get the line, record with --save-on slow-request=5s or a longer --keep.',
+        'The line at which the request waits is unknown, because records were dropped after it started. To get the line, record with --save-on slow-request=5s or a longer --keep.',
       )
-    : translatableText('The line at which it waits is unknown, because the recording has a gap after its start.');
+    : translatableText('The line at which the request waits is unknown, because the recording has a gap after it started.');
 }
 
 /** Of a call that is only presumed to be for the request, only the time is stated. */

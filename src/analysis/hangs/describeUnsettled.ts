@@ -53,8 +53,8 @@ export function describeAwaited(trace: Trace, unsettled: Unsettled): Translatabl
       : translatableText('a timer');
   if (waitsForDriver(trace, unsettled))
     return isLibraryDriver(driverOf(trace, waitGraphOf(trace).taskOf(waiting[0])))
-      ? translatableText('an answer to this yield, unless it had failed or was interrupted there')
-      : translatableText('an answer to this yield');
+      ? translatableText('a value for this yield, unless it had failed or was interrupted there')
+      : translatableText('a value for this yield');
   const source = creationElsewhere(trace, unsettled);
   if (source !== 0) return translatableText('the promise created at {0}', placeOf(trace, source));
   const call = returningCall(trace, unsettled);

@@ -90,7 +90,7 @@ export function describeEndedChild(
   const suggestion = translatableText('Reject the pending requests when a worker or child process emits "error" or "exit".');
   const exit = events.source[exitCallOf(trace, lost.child)] ?? 0;
   if (exit === 0)
-    return { message: translatableText('{0} was still waiting after {1} had ended without an answer.', waiter, child), suggestion };
+    return { message: translatableText('{0} was still waiting after {1} had ended without replying.', waiter, child), suggestion };
   const [place, request] = [
     placeOf(trace, exit),
     own !== undefined && hasOwnName(trace, own.request) ? strings[messages.name[own.request]] : '',
@@ -98,9 +98,9 @@ export function describeEndedChild(
   return {
     message:
       request === ''
-        ? translatableText('{0} was still waiting after {1} had called process.exit at {2} without an answer.', waiter, child, place)
+        ? translatableText('{0} was still waiting after {1} had called process.exit at {2} without replying.', waiter, child, place)
         : translatableText(
-            '{0} was still waiting after {1} had called process.exit at {2} without an answer to "{3}".',
+            '{0} was still waiting after {1} had called process.exit at {2} without replying to "{3}".',
             waiter,
             child,
             place,

@@ -44,7 +44,7 @@ export function returnedHandlerOf(trace: Trace, request: SpanIndex): TaskIndex {
 
 export function describeReturn(trace: Trace, handler: TaskIndex): TranslatableText {
   return translatableText(
-    '{0} has returned, and no other code of yours works for it.',
+    '{0} has returned, and none of your code is still handling its request.',
     capitalizedFunctionName(nameOfTask(trace, handler)),
   );
 }

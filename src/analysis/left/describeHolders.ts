@@ -75,8 +75,8 @@ export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   const either = second === undefined ? first : translatableText('{0}, or {1}', first, second);
   return {
     message: trace.threads[tasks.thread[waits.task[wait]]].isFinished
-      ? translatableText('What could have ended the wait: {0}.', either)
-      : translatableText('What can still end the wait: {0}.', either),
+      ? translatableText('Its promise could have been settled through: {0}.', either)
+      : translatableText('Its promise can still be settled through: {0}.', either),
     related: distinct.flatMap(({ source, variable }) => relatedAt(trace, source, translatableText('{0} is declared here', variable))),
     hasOnlyTimer: distinct.every(({ holder }) => holder === 'timer'),
   };
@@ -124,16 +124,16 @@ export function describeMissingSnapshots(trace: Trace): readonly TranslatableTex
     if (last.kind === 'stopSignalled' ? isStillRunning(trace, thread) : last.outcome === 'taken') return [];
     // A process that was killed during its snapshot has no record of it.
     if (last.kind === 'stopSignalled' || last.outcome === 'failed')
-      return [translatableText('The heap snapshot failed, so it is unknown what can end the waits.')];
+      return [translatableText('The heap snapshot failed, so it is unknown what retains the pending promises.')];
     if (last.lackingBytes > 0)
       return [
-        translatableText('It is unknown what can end the waits, because a heap snapshot needs {0} more memory than is free.', {
+        translatableText('It is unknown what retains the pending promises, because a heap snapshot needs {0} more memory than is free.', {
           bytes: last.lackingBytes,
         }),
       ];
     return [
       translatableText(
-        'It is unknown what can end the waits, because a heap of {0} gets no snapshot unless you ask while the program runs.',
+        'The heap ({0}) is too large for an automatic snapshot. Check the program while it runs to see what retains these promises.',
         {
           bytes: last.heapBytes,
         },

@@ -36,7 +36,7 @@ function uncalledCallbacks({ trace, atNs }: Moment): readonly Left[] {
         ? translatableText('A callback that was passed to {0} here was never called.', calleeOf(all[0]))
         : translatableText('{0} callbacks that were passed to {1} here were never called.', { count }, calleeOf(all[0]));
     const holders = describeCallbackHolders(trace, all[0]);
-    const message = holders === null ? fact : translatableText('{0} Held by: {1}.', fact, holders);
+    const message = holders === null ? fact : translatableText('{0} Retained by: {1}.', fact, holders);
     return { kind: 'callback', count, message, location, related: [], evidence: null, isUnusual: true };
   });
 }
@@ -109,8 +109,8 @@ function droppedPromises({ trace, timeOf, hasThings }: Moment): readonly Left[] 
     const message = isReturned
       ? translatableText('{0} returned at the first await of this callback, and only passed its promise back.', callee)
       : isAtOnce
-        ? translatableText('{0} dropped the promise of this callback, and did not wait for it.', callee)
-        : translatableText('{0} dropped the promises of this callback, and its calls have overlapped.', callee);
+        ? translatableText('{0} ignored the promise that this callback returned, and did not wait for it.', callee)
+        : translatableText('{0} ignored the promises that this callback returned, so its calls overlapped.', callee);
     return [
       {
         kind: 'dropped-promise',
@@ -152,7 +152,7 @@ function foreignTimers({ trace, timeOf }: Moment): readonly Left[] {
   return groupByLine(found, ({ source }) => sourceLocation(trace, source)).map(([location, { 0: first, length: count }]) => ({
     kind: 'foreign-timer',
     count,
-    message: translatableText('This {0} is not that of Node.js: it started no real timer.', nameOfSource(trace, first.source)),
+    message: translatableText('This {0} is not the built-in one: it started no real timer.', nameOfSource(trace, first.source)),
     location,
     related: [],
     evidence: { kind: 'task', index: first.task },

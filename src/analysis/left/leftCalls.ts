@@ -31,8 +31,8 @@ const callTexts: Readonly<Record<CallStage, (name: string, ns: number, count: nu
         ),
   sent: (name, ns, count) =>
     count === 1
-      ? translatableText('{0} has had no answer for {1}.', name, { ns })
-      : translatableText('{2} calls such as {0} have had no answer for up to {1}.', name, { ns }, { count }),
+      ? translatableText('{0} has had no response for {1}.', name, { ns })
+      : translatableText('{2} calls such as {0} have had no response for up to {1}.', name, { ns }, { count }),
   answered: (name, ns, count) =>
     count === 1
       ? translatableText('The response of {0} has been open for {1}.', name, { ns })
@@ -90,7 +90,11 @@ function refusals({ trace, timeOf, hasLaterThings }: Moment): readonly Left[] {
     const [count, peer] = [rows.length, strings[messages.peer[rows[0]]]];
     const location = sourceLocation(trace, sourceOf(rows[0]) || sourceOf(rows.at(-1)!));
     if (location === null) return [];
-    const message = translatableText('{0} connections to {1} were refused, and no data has got through since the first.', { count }, peer);
+    const message = translatableText(
+      '{0} connections to {1} were refused, and no data was transferred after the first refusal.',
+      { count },
+      peer,
+    );
     const evidence = { kind: 'event', index: messages.send[rows[0]] } as const;
     return [{ kind: 'refused', count, message, location, related: [], evidence, isUnusual: true }];
   });

@@ -91,8 +91,8 @@ function heldLocks({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
       kind: 'lock',
       count,
       message: hasEnded
-        ? translatableText('{0} has ended, but what it got from {1} has been held for {2}.', ...values)
-        : translatableText('{0} has held what it got from {1} for {2}.', ...values),
+        ? translatableText('{0} has ended, but the resource that it acquired with {1} has not been released for {2}.', ...values)
+        : translatableText('{0} has held the resource from {1} for {2}.', ...values),
       location,
       related: [],
       evidence: { kind: 'task', index: holder },

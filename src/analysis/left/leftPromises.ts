@@ -28,7 +28,7 @@ function outlivedRequests({ trace, timeOf }: Moment): readonly Left[] {
     kind: 'dropped-promise',
     count,
     message: translatableText(
-      'Nothing waited for this call of {0}, and {1} was answered before it had finished.',
+      'Nothing waited for this call of {0}, and {1} got its response before the call finished.',
       nameOfSource(trace, first.source),
       strings[spans.name[first.request]],
     ),

@@ -111,7 +111,7 @@ function formerListeners(trace: Trace, lists: readonly Thing[]): readonly Left[]
     ...entryOf(thing, location, count),
     kind: 'listeners',
     message: translatableText(
-      'The listeners for {1} have grown to at least {0} before they were removed, added here.',
+      'At least {0} listeners for {1} piled up before they were removed. They were added here.',
       { count },
       eventOn(thing),
     ),

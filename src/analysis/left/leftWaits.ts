@@ -64,7 +64,9 @@ function holdersOf(trace: Trace, { oldest, count, hasMixedHolders }: Alike): Hel
   if (holders === null || !hasMixedHolders) return holders;
   return {
     ...holders,
-    message: translatableText('{0} That is for the oldest of the {1} calls, which wait for different things.', holders.message, { count }),
+    message: translatableText('{0} This describes the oldest of the {1} calls, which wait for different resources.', holders.message, {
+      count,
+    }),
   };
 }
 

@@ -66,7 +66,7 @@ function describeCommand(trace: Trace, command: Command, hasThreads: boolean): H
   const connection = translatableText('on connection {0}', String(connectionNumbersOf(trace).get(connectionOf(trace, command))));
   const parts: readonly TranslatableText[] = [
     !Number.isFinite(ns)
-      ? translatableText('{0} has no answer', name)
+      ? translatableText('{0} has no response', name)
       : hasFailed(trace, command)
         ? translatableText('{0} failed after {1}', name, { ns })
         : translatableText('{0} took {1}', name, { ns }),

@@ -144,7 +144,7 @@ function searchViolation(lattice: Lattice, { name, holds }: Invariant, budget: n
         name,
         'possible',
         count,
-        translatableText('{0} held in this run, but is violated in an order that its messages allow.', name),
+        translatableText('{0} held in this run, but is violated in another order of the same events that the messages allow.', name),
         points,
       );
     if (isWhole) return resultOf(name, 'holds', count, translatableText('{0} holds on all {1} consistent cuts.', name, { count }));
@@ -152,7 +152,11 @@ function searchViolation(lattice: Lattice, { name, holds }: Invariant, budget: n
       name,
       'unknown',
       count,
-      translatableText('{0} held in this run, and on the earliest {1} consistent cuts. The search ended there.', name, { count }),
+      translatableText(
+        '{0} held in this run and in the first {1} possible combinations of node states (consistent cuts). Later ones were not checked.',
+        name,
+        { count },
+      ),
     );
   } catch (error) {
     const why = `${String(error).split('\n')[0]}; nodes: ${

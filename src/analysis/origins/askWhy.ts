@@ -67,7 +67,7 @@ function askEvent(log: ValueLog, event: EventIndex, maxSteps: number): Answer | 
   if (row >= 0 && missedPass === undefined) {
     const found = answer(log, row, subjectsOf(log, log.statementOf(row)), maxSteps);
     if (missed.length === 0) return found;
-    return { ...found, title: translatableText('{0}. That line has called hot code, which has no records here.', found.title) };
+    return { ...found, title: translatableText('{0}. That line called code that ran too often to be recorded.', found.title) };
   }
   const lastRun = place === null ? undefined : chooseRun(log, runsOfLine(log, place.file, place.line));
   // An error is reported after its statement has ended, so a recorded run that has thrown can be its cause.
@@ -75,7 +75,7 @@ function askEvent(log: ValueLog, event: EventIndex, maxSteps: number): Answer | 
   const hot = missedPass ?? (isHot ? lastRun : isOutput(trace, event) ? missed[0] : undefined);
   if (hot === undefined) return place && askLine(log, place, maxSteps, (run) => rows.timeNs.at(run) <= trace.events.timeNs.at(event));
   const title = translatableText(
-    'This pass or call of the hot code at {0} has no records. Move the statement into a function of its own, which has its own budget.',
+    'This execution of {0} was not recorded, because that code ran too often. Move the statement into its own function, which gets its own recording limit.',
     at(log, hot),
   );
   return { ...answer(log, hot, [], maxSteps, []), title };
@@ -105,7 +105,10 @@ function askLine(
   const counts = [{ count: runs.indexOf(run) + 1 }, { count: runs.length }];
   const title = runs.length === 1 ? found.title : translatableText('{0} (recorded run {1} of {2})', found.title, ...counts);
   const isCut = log.isMissed(log.spotOf(run));
-  return { ...found, title: isCut ? translatableText('{0}. Its function is hot, so other runs may have no records.', title) : title };
+  return {
+    ...found,
+    title: isCut ? translatableText('{0}. Its function ran very often, so other executions may not be recorded.', title) : title,
+  };
 }
 
 /** The values that a statement has used, or else those of its condition. A text that it prints, and the result of `console.log`, tell nothing. */
@@ -148,7 +151,7 @@ function answer(
 ): Answer {
   const title: TranslatableText =
     subjects.length === 0
-      ? translatableText('{0}, in {1}, has used no recorded value', at(log, row), callAt(log, row))
+      ? translatableText('{0}, in {1}, used no recorded value', at(log, row), callAt(log, row))
       : translatableText('{0}, in {1}: {2}', at(log, row), callAt(log, row), listValues(log, subjects, 100));
   return {
     title,
@@ -171,7 +174,7 @@ function askValue(log: ValueLog, text: string, maxSteps: number): Answer | null 
   const appeared: Origin = {
     kind: 'appeared',
     message: translatableText(
-      '{0} That is its first record, in {1}. Previews are cut, so it may have existed before.',
+      '{0} It was first recorded there, in {1}. Recorded values are truncated, so it may have existed earlier.',
       was(log, first),
       callAt(log, first),
     ),

@@ -18,5 +18,5 @@ export function withPresumedCall(trace: Trace, found: Found): Found {
     .find((each) => isAtPlace(sourceLocation(trace, sourceOfCommand(trace, each))));
   const call = command && callsOf(trace).byCommand.get(command);
   if (command === undefined || call?.basis !== 'presumed' || call.task === command.writer?.task) return found;
-  return { ...found, message: translatableText('{0} It is presumed which call has sent {1}.', found.message, nameOf(trace, command)) };
+  return { ...found, message: translatableText('{0} It is not certain which call sent {1}.', found.message, nameOf(trace, command)) };
 }

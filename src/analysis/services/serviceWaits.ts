@@ -131,7 +131,7 @@ export const adviceForConnecting: TranslatableText = translatableText(
 export function adviceFor({ queuedNs, connectingNs, behindNs, serverNs, busyNs }: ServiceWait): TranslatableText {
   if (connectingNs > Math.max(queuedNs, behindNs, serverNs, busyNs)) return adviceForConnecting;
   if (busyNs > queuedNs + behindNs + serverNs)
-    return translatableText('The thread was too busy to read the answer: split its work, or move it to a worker.');
+    return translatableText('The thread was too busy to read the response: split its work, or move it to a worker.');
   if (queuedNs > behindNs && queuedNs > serverNs)
     return translatableText(
       'Most of the time passed before the command was sent: hold connections for a shorter time, or enlarge the pool.',

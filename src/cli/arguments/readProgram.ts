@@ -39,7 +39,7 @@ function rejectMisplacedProgram({ values, flags, positionals: [first, second] }:
   const option = Object.keys(recordingOptions).find((name) => recordingOptions[name]!.field && isScript(values.get(name)));
   if (option !== undefined) {
     const advice = option === 'message-fields' ? '; to record the values of variables, use --variables' : '';
-    throw new UsageError(`--${option} needs a name before the program, and has taken ${values.get(option)} for that name${advice}`);
+    throw new UsageError(`--${option} needs a name before the program, and took ${values.get(option)} for that name${advice}`);
   }
   if (flags.has('variables') && isScript(second))
     throw new UsageError(`--variables takes no value, so ${first} would be the program; to choose files, use --variables-in`);

@@ -89,5 +89,5 @@ function historiesOfLine(trace: Trace, target: string): Listed {
   if (histories.count + objects.count > 0)
     return { things: [...histories.things, ...objects.things], count: histories.count + objects.count };
   const kinds = 'a timer, stream, file, child process, lock or table';
-  throw new UsageError(printable(`found no resource at ${target}; expected a line that has made or used ${kinds}, at level full`));
+  throw new UsageError(printable(`found no resource at ${target}; expected a line that created or used ${kinds}, at level full`));
 }

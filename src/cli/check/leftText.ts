@@ -74,7 +74,7 @@ function countOfWaits(report: CheckReport, all: readonly IdleWait[], maxPlaces: 
   const count = waits.reduce((sum, wait) => sum + wait.count, 0);
   const places = waits.slice(0, maxPlaces).map(({ place }) => formatLocation(place, style));
   const rest = waits.length > maxPlaces ? ', and more that check lists' : '';
-  return [`${count === 1 ? '1 call was' : `${count} calls were`} left waiting, which can be intended: ${places.join(', ')}${rest}`];
+  return [`${count === 1 ? '1 call was' : `${count} calls were`} left waiting, which may be intentional: ${places.join(', ')}${rest}`];
 }
 
 function lineOf({ message, place }: ReportedLeft, style: TextStyle): string {

@@ -130,7 +130,7 @@ function reportStory(log: ValueLog, story: Story, findings: readonly Finding[]):
 
 export function questionOf(log: ValueLog, { target, value, output, nth }: WhyRequest): Question {
   const place = target === undefined ? null : parseLine(target);
-  if (value === '' || output === '') throw new UsageError('expected a text to search for, found an empty one');
+  if (value === '' || output === '') throw new UsageError('expected a string to search for, found an empty one');
   if (place !== null && output === undefined)
     return { kind: 'line', file: fileOf(log, place.name, place.line), line: place.line, nth, text: value };
   const given = [target, value, output, nth].filter((each) => each !== undefined);
@@ -173,9 +173,9 @@ function outputWith(trace: Trace, text: string, nth = 1): number {
 
 function describeMiss(log: ValueLog, question: Question): string {
   if (question.kind === 'value')
-    return `no recorded value has ${JSON.stringify(question.text)}; long values are cut, and hot code has none`;
+    return `no recorded value has ${JSON.stringify(question.text)}; long values are truncated, and very frequent code is not recorded`;
   if (question.kind === 'row') return `found no value @${question.row}; expected an id from an answer for this trace`;
-  if (question.kind !== 'line') return 'no recorded code of yours has printed that line; name the FILE:LINE that has used the value';
+  if (question.kind !== 'line') return 'none of your recorded code printed that line; name the FILE:LINE that used the value';
   const { file, line, nth, text } = question;
   const place = `${showPath(file)}:${line}`;
   if (runsOfLine(log, file, line).length > 0)
@@ -186,5 +186,5 @@ function describeMiss(log: ValueLog, question: Question): string {
     spot.file === file && spot.role === 'statement' && log.rowsOfSpot(at).length > 0 ? [spot.line] : [],
   );
   const [nearest] = lines.sort((a, b) => Math.abs(a - line) - Math.abs(b - line));
-  return `${place} has no code, has not run, or ran only in hot code or in a part of the run without records${nearest === undefined ? '' : `; the nearest recorded line is ${nearest}`}`;
+  return `${place} has no code, has not run, or ran only where nothing was recorded, as in a long loop${nearest === undefined ? '' : `; the nearest recorded line is ${nearest}`}`;
 }

@@ -26,7 +26,7 @@ export class KeptRuns {
   /** The cause of a dropped failure may be chance, and not the runner. */
   get doubts(): readonly TranslatableText[] {
     if (!this.#hasDroppedFailure) return [];
-    return [translatableText('A run has failed in a reused Vitest process, but not in a new one, so that failure was not counted.')];
+    return [translatableText('A run failed in a reused Vitest process, but not in a new one, so that failure was not counted.')];
   }
 
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {

@@ -28,7 +28,7 @@ For a schedule of "explore --faults" or "explore --step":
 
   --without NAME#N  Lose the Nth message with this name. On a stream, that
                     resets its connection
-  --with FAULT      Add a fault, written in JSON as those of the file are
+  --with FAULT      Add a fault, in the JSON format of the schedule file
   --out FILE        Save the schedule of this run
   --json            Print one JSON object in place of the nodes' output
   --start COMMAND, --invariants F

@@ -34,7 +34,7 @@ function describeKeptTurns(count: number, { schedule }: Run): string {
   const all = schedule.threads.flatMap(({ turns = {} }) => Object.values(turns));
   const early = all.filter(({ number, unanswered }) => number <= count && unanswered.length > 0).length;
   if (early === 0) return kept;
-  return `${kept} ${formatCount(early)} of them left before an earlier one had its answer, so the server may have run them in another order.`;
+  return `${kept} ${formatCount(early)} of them were sent before an earlier one had its reply, so the server may have run them in another order.`;
 }
 
 /** 0 unless each recorded command has had its turn, after all the answers that it had followed then. */

@@ -24,7 +24,7 @@ ${exportFormats.map(({ name, description }) => `  --format ${name.length > 8 ? `
   --variables       Include the values that "run --variables" has recorded: all
                     in html and ndjson, the inputs of calls in otlp and chrome
 
-Of a very long run, an HTML file contains the end, and other formats need a time
+If a run is very long, an HTML file has its end, and other formats need a time
 range.
 `;
 

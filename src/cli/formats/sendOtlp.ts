@@ -77,7 +77,7 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
     });
     const bytes = await readLimited(response);
     const type = response.headers.get('content-type')?.toLowerCase() ?? '';
-    if (response.ok && type.startsWith('text/html')) return { problem: 'expected an answer of OTLP, found a web page', isTransient: false };
+    if (response.ok && type.startsWith('text/html')) return { problem: 'expected an OTLP response, found a web page', isTransient: false };
     if (response.ok) return { partialSuccess: partialSuccessIn(bytes, type) };
     const message = errorMessageIn(bytes).slice(0, 200);
     const after = response.headers.get('retry-after') ?? '';
@@ -88,7 +88,7 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
     const { name, cause } = error as Error;
     const { code, message } = objectIn(cause);
     const problem =
-      name === 'TimeoutError' ? `no answer within ${timeoutMs / 1000} s` : textIn(code ?? message) || 'the request has failed';
+      name === 'TimeoutError' ? `no response within ${timeoutMs / 1000} s` : textIn(code ?? message) || 'the request has failed';
     return { problem, isTransient: true };
   }
 }
@@ -114,7 +114,7 @@ function partialSuccessIn(bytes: Uint8Array, type: string): unknown {
     attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ??
     (/json|^text/.test(type) ? undefined : attempt(() => decodeProtobuf(bytes, otlpMessages.response)));
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer))
-    return { errorMessage: 'its answer cannot be read, so it may have rejected some' };
+    return { errorMessage: 'its response cannot be read, so it may have rejected some' };
   const { partialSuccess, partial_success } = objectIn(answer);
   // The names of the fields in the definition are valid in JSON too.
   const { rejected_spans: rejectedSpans, error_message: errorMessage, ...fields } = objectIn(partialSuccess ?? partial_success);

@@ -34,9 +34,9 @@ import { printNotice, warnOfDamage, warnOfExcerpt } from '../terminal/warnings.t
 
 const help = `Usage: trace-concurrency steps [TRACE] [options]
 
-Shows in which order your code has run, with a column for each call and a row
-for each step. A step has its queue, its line, and what it has printed, sent,
-read, written or locked, or else how it ends.
+Shows in which order your code ran, with a column for each call and a row
+for each step. A step has its queue, its line, and what it printed, sent,
+read, wrote or locked, or else how it ended.
 
   --from 1.5s, --to 2s
                 Show only the steps in this time

@@ -21,16 +21,16 @@ import { printNotice, warnOfDamage } from '../terminal/warnings.ts';
 const help = `Usage: trace-concurrency why [TRACE|PID] [FILE:LINE|@ID] [options]
 
 Says where the values of a line came from, in a trace that was recorded with
---variables. A race comes first, as the story of two calls. Each origin has an
-id such as @120, from which you can go on.
+--variables. A race is listed first, with the steps of both calls. Each origin
+has an id such as @120, which you can pass to trace it further.
 
-Of a line that ran several times, it takes the last run that has thrown, or else
-printed, or else the last one.
+If the line ran several times, it uses the last execution that threw, else the
+last that printed, else the last one.
 
-  --match TEXT   Find where this value first appeared. With FILE:LINE, take the
-                 run of the line that has this value
-  --output TEXT  Start at the code that has first printed this text
-  --nth N        Take this recorded run of the line, counted from 1
+  --match TEXT   Find where this value first appeared. With FILE:LINE, use the
+                 execution of the line that has this value
+  --output TEXT  Start at the code that first printed this text
+  --nth N        Use the Nth recorded execution of the line
   --steps N      Show up to this many origins (default: ${defaultSteps})
   --json         Print one JSON object
 `;
@@ -79,7 +79,9 @@ function whyText(trace: Trace, { title, limit, story, values, origins, hasMore }
     colors.heading(printable(title)),
     ...(limit === undefined ? [] : wrap(printable(limitText(limit)), width)),
     ...(steps.length === 0 ? ['No earlier origin is recorded.'] : ['', ...steps.flat()]),
-    ...(`${title}${steps}`.includes(mask) ? wrap(`${mask} hides a text that has had a name such as token or password.`, width) : []),
+    ...(`${title}${steps}`.includes(mask)
+      ? wrap(`${mask} hides a string that was stored under a name such as token or password.`, width)
+      : []),
     ...(hasMore || values.length > 1 ? [''] : []),
     ...(values.length > 1 ? [`To follow one value, ask for its id: ${choices}.`] : []),
     ...(hasMore ? ['There are more origins. Ask for the id of one, or raise --steps.'] : []),

@@ -11,7 +11,9 @@ export function mergeText({ run, ambiguous }: MergeResult, out: string): string 
   const lines = [
     `Merged ${formatQuantity(runs.length, 'run')} of ${formatQuantity(machines.length, 'machine')} into ${out}`,
     ...machineLines(machines),
-    ...(ambiguous === 0 ? [] : [`${formatQuantity(ambiguous, 'message')} without the other side, because several connections fit.`]),
+    ...(ambiguous === 0
+      ? []
+      : [`${formatQuantity(ambiguous, 'message')} could not be matched to a peer, because several connections fit.`]),
   ];
   return lines.map((line) => `${printable(line)}\n`).join('');
 }

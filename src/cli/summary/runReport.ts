@@ -143,9 +143,7 @@ function excerptLines({ excerpt }: TraceHeader, trace: string, { colors }: TextS
   if (excerpt === null) return [];
   const length = formatDuration(excerpt.toNs - excerpt.fromNs);
   return [
-    colors.dim(
-      `${indent}Only the last ${length} were searched for problems and for what is left. For more: trace-concurrency check ${trace}`,
-    ),
+    colors.dim(`${indent}Only the last ${length} were searched for problems and pending work. For more: trace-concurrency check ${trace}`),
   ];
 }
 

@@ -56,7 +56,7 @@ export function doubtsOf({ expectations, invariants, fields }: Checked, evidence
 function doubtsOfStates(followed: readonly string[], { values, fieldsRead, violatedWithEnded }: Evidence): readonly TranslatableText[] {
   const absent = [...(fieldsRead ?? [])].filter((name) => !values.has(name) && !followed.map(keyOfField).includes(name));
   const ofEnded = [...(violatedWithEnded ?? [])].map((name) =>
-    translatableText('"{0}" held only because a node with one of these values had ended before the other value occurred.', name),
+    translatableText('"{0}" held only because the node with one of these values had exited before another node got the other value.', name),
   );
   return [...(absent.length === 0 ? [] : [describeAbsentFields(absent)]), ...ofEnded];
 }
@@ -96,12 +96,10 @@ function doubtsOfNetwork({ events, hits, nodes = [] }: Evidence): readonly Trans
   if (![...events.keys()].some((event) => event.startsWith('send ')))
     return [
       hasInner
-        ? translatableText('The nodes sent no message that a fault can hit, so nothing is known about them as a cluster.')
-        : translatableText('The nodes sent no message, so nothing is known about them as a cluster.'),
+        ? translatableText('The nodes sent no message that a fault can affect, so their behavior as a cluster was not tested.')
+        : translatableText('The nodes sent no message, so their behavior as a cluster was not tested.'),
     ];
-  return hits === 0
-    ? [translatableText('No fault has affected a message or a node, so the search has no result yet. Allow more runs.')]
-    : [];
+  return hits === 0 ? [translatableText('No fault affected a message or a node, so the search has no result yet. Allow more runs.')] : [];
 }
 
 /** One for each field that can't be read, so that its invariant has checked nothing. */
@@ -110,7 +108,7 @@ export function unreadFields({ fields }: Pick<Expectation, 'fields'>, values: Ev
     const seen = values.get(keyOfField(name));
     if (seen === undefined)
       return translatableText(
-        'No assignment to {0} was followed. Check its spelling. If only a constructor assigns to it, or if its object is local or one of several, name the class or the variable too, as in Node.{1} or me.{1}. A field in a package or behind an index needs an annotation.',
+        'No assignment to {0} was recorded. Check its spelling. If only a constructor assigns to it, or if its object is local or one of several, name the class or the variable too, as in Node.{1} or me.{1}. A field in a package or behind an index needs an annotation.',
         name,
         keyOfField(name),
       );

@@ -83,7 +83,7 @@ export class FaultSearch {
     );
     if (baseline.failure !== null) [this.failing, this.isShrunk] = [baseline, true];
     else if (this.kinds.length === 0)
-      throw new NotSimulatedError(`none of these faults can hit the program: ${explainRefusal(kinds, baseline)}`);
+      throw new NotSimulatedError(`none of these faults can affect the program: ${explainRefusal(kinds, baseline)}`);
     for (let next = 1; this.failing === undefined && next < (maxRuns ?? Number.POSITIVE_INFINITY) && !isTimeUp(); next += roundSize) {
       const count = Math.min(roundSize, (maxRuns ?? Number.POSITIVE_INFINITY) - next);
       const seeds = Array.from({ length: count }, (_, at) => seed + next + at);

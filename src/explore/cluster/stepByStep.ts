@@ -118,7 +118,7 @@ export class StepByStep {
     const { message, copy } = held;
     const { injector } = this.#simulation.coordinator;
     if (kind === 'repeat' && message.transport !== 'datagram') return 'only a datagram can arrive twice';
-    if (kind === 'lose' && message.transport === 'awaited') return 'its transport waits for the result, so it can only be late';
+    if (kind === 'lose' && message.transport === 'awaited') return 'the sender waits for its result, so it can only be delayed';
     // A stream keeps its order.
     const earlier = [...pending].filter(([other, each]) => other < id && each.copy.lane === copy.lane).map(([other]) => other);
     for (const each of [...earlier, id]) this.#release(each);

@@ -88,7 +88,7 @@ function tellHeldUp({ delayed, to, messages }: HeldUp, nameOf: NameOf): readonly
 
 function tellOvertaking({ message, overtaken, to, atMs }: Overtaking, nameOf: NameOf): StorySentence {
   const event = describeEvent({ events: [], sender: message.from, receiver: to, message, isReceipt: true }, [], nameOf);
-  const effect = translatableText('it has overtaken the earlier datagram {0}', at(nameOfMessage(overtaken), overtaken.place));
+  const effect = translatableText('it overtakes the earlier datagram {0}', at(nameOfMessage(overtaken), overtaken.place));
   const text = translatableText('At {0}, {1}, and {2}.', duration(atMs), event, effect);
   return { text, atMs, sentMs: message.atMs, places: [overtaken.place ?? [], message.place ?? []].flat() };
 }

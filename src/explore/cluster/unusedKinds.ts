@@ -27,7 +27,7 @@ function reasonFor(kind: FaultKind, { nodes, events }: ClusterRun): string {
   const hasInstances = nodes.some(({ actor, host }) => actor !== host);
   if (fatalFaults.includes(kind)) return 'a node needs a process of its own for that';
   if ((kind === 'pause' || kind === 'partition') && !hasInstances) return `the servers share a thread; ${addInstances}`;
-  if (transports.size === 0) return 'no message can be held, and a direct call is never torn apart';
+  if (transports.size === 0) return 'no message can be held, and a direct call is never interrupted';
   if (kind === 'partition') return 'there is only one node';
   if (kind === 'lose' && transports.has('inner'))
     return "the program's own transport loses nothing; add lose to the kinds of faults to try it";

@@ -96,13 +96,22 @@ export class AllOrders {
 
   #describeRest(): readonly TranslatableText[] {
     const open = { count: Math.max(1, this.#tree.openBranches) };
-    const rest = [translatableText('The search has stopped before its end. Further orders that were known by then: {0}.', open)];
+    const rest = [translatableText('The search stopped early. Orders that were known but not tried: {0}.', open)];
     const line = this.runs.find(({ notUnderstoodAt }) => notUnderstoodAt !== undefined)?.notUnderstoodAt;
     if (line !== undefined)
-      rest.push(translatableText('What the code at {0} uses is not known, so each order of the later callbacks has to be tried.', line));
+      rest.push(
+        translatableText(
+          'It is unknown which data the code at {0} reads and writes, so every order of the later callbacks must be tried.',
+          line,
+        ),
+      );
     return rest;
   }
 }
 
-const endless = translatableText('A run has not ended, so the search has stopped. An interval or an endless loop has endless orders.');
-const divergence = translatableText('The same order has led to different callbacks in two runs, so something else decides too.');
+const endless = translatableText(
+  'The search stopped because a run did not end. An interval or an endless loop has infinitely many orders.',
+);
+const divergence = translatableText(
+  'Two runs with the same order ran different callbacks, so the program also depends on something other than the order.',
+);

@@ -22,7 +22,7 @@ export function gatherCharts(index: TraceIndex, layout: RowLayout, window: TileW
     if (crowded !== 'chart') continue;
     const concurrency = index.groups.get(lane)?.waiting ?? countActivities(index, index.activities.lanes.get(lane)?.spans ?? []);
     const peak = concurrency.peakIn(-Infinity, Infinity);
-    const label = kind === 'tasks' ? t('up to {0} waiting', formatCount(peak)) : t('up to {0} at once', formatCount(peak));
+    const label = kind === 'tasks' ? t('up to {0} waiting', formatCount(peak)) : t('up to {0} concurrently', formatCount(peak));
     if (peak > 0)
       charts.push({ row, hue, peak, label, ...stepsOf(concurrency, window, lifeOf(index.trace, index.trace.lanes[lane].thread).to) });
   }

@@ -41,7 +41,7 @@ export function clockShapes(
   }
   const notes = [
     !isComplete && t('Zoom in to see all clocks.'),
-    shapes.length > 0 && diagram.hasFolds && t('Clocks also count the folded events.'),
+    shapes.length > 0 && diagram.hasFolds && t('Vector clocks also count the collapsed events.'),
   ];
   room.add(notes.filter(Boolean).join(' '), 'accent', [[frame.left, top]]);
   return shapes;

@@ -73,7 +73,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   lineEnd: {
     section: 'events',
     name: translatable('start or ordinary end'),
-    detail: translatable('This includes an end that the parent has asked for.'),
+    detail: translatable('This includes a stop that the parent requested.'),
     scene: dot('end'),
   },
   state: { section: 'events', name: translatable('change of state'), scene: dot('state') },
@@ -81,7 +81,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   down: {
     section: 'events',
     name: translatable('crash'),
-    detail: translatable('The node has failed, or has ended while it was needed.'),
+    detail: translatable('The node failed, or ended while another node still needed it.'),
     scene: dot('down'),
   },
   up: { section: 'events', name: translatable('restarted'), scene: dot('up') },
@@ -97,7 +97,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   reply: {
     section: 'arrows',
     name: translatable('reply'),
-    detail: translatable('If it is named after its request, it has the same color.'),
+    detail: translatable('A reply that is named after its request has the request’s color.'),
     scene: arrow({ name: 1 }),
   },
   lost: { section: 'arrows', name: translatable('not delivered'), scene: arrow({ isLost: true }) },
@@ -106,7 +106,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   life: {
     section: 'arrows',
     name: translatable('start or end of a thread'),
-    detail: translatable('It orders events as a message does.'),
+    detail: translatable('It orders events, just like a message.'),
     scene: link('start'),
   },
   indirect: {
@@ -131,7 +131,9 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   cut: {
     section: 'order',
     name: translatable('consistent cut'),
-    detail: translatable('The border of the past of the selected event. Whatever has arrived before it was also sent before it.'),
+    detail: translatable(
+      'The boundary of everything that happened before the selected event. Each message that arrived before this line was also sent before it.',
+    ),
     scene: { order: { cutX: [middle - 11] } },
   },
   violation: {

@@ -34,7 +34,7 @@ const launchOptions: OptionTable = {
     group: 'common',
     value: 'COMMAND',
     several: 'list',
-    help: 'Run this line of the shell as a node of a cluster. Repeat it for each node. Their output is printed under their names, and Ctrl+C ends all. A program after the options is their client: it starts when they listen, and its end ends the run',
+    help: 'Run this shell command as a node of a cluster. Repeat it for each node. Their output is printed under their names, and Ctrl+C ends all. A program after the options is their client: it starts when they listen, and the run ends when it exits',
   },
   allow: {
     group: 'launch',
@@ -78,19 +78,19 @@ export const recordingOptions: OptionTable = {
   'no-output': {
     group: 'content',
     setting: 'recordOutput',
-    help: 'Do not record what the program prints, nor the messages of its errors. Includes --no-names',
+    help: 'Do not record console output or error messages. Includes --no-names',
   },
   'no-names': {
     group: 'content',
     setting: 'recordNames',
-    help: 'Do not record the names of messages, the words of calls, the shapes of queries, nor annotations',
+    help: 'Do not record message names, literal arguments, the shapes of queries, or annotations',
   },
   'name-field': {
     group: 'content',
     value: 'FIELD',
     setting: 'nameField',
     field: 'nameField',
-    help: 'Name messages after this field, where they have it',
+    help: 'Name each message after this field, if it has one',
   },
   'message-fields': {
     group: 'content',
@@ -106,7 +106,7 @@ export const recordingOptions: OptionTable = {
     several: 'names',
     setting: 'stateFields',
     field: 'stateFields',
-    help: 'Follow the variables and fields with these names in your code, as the state of each node. Node.role is the field of one class or object. The trace then holds their values',
+    help: 'Record the variables and fields with these names as the state of each node. Node.role is the field of one class or object. The trace then holds their values',
   },
   instances: {
     group: 'common',
@@ -119,7 +119,7 @@ export const recordingOptions: OptionTable = {
   'record-arguments': {
     group: 'content',
     setting: 'recordArguments',
-    help: 'Record all arguments of other programs than Node.js, which can contain passwords. Default: only the program, its subcommand and the names of its options',
+    help: 'Record all arguments of programs other than Node.js, which can contain passwords. Default: only the program, its subcommand and the names of its options',
   },
   include: {
     group: 'content',
@@ -131,7 +131,7 @@ export const recordingOptions: OptionTable = {
   'no-heap-snapshot': {
     group: 'content',
     setting: 'heapSnapshot',
-    help: 'Do not look who holds the waits of a process that ends or is stopped while calls wait. That takes about half a second',
+    help: 'Skip the heap snapshot that finds what retains pending promises at exit. It takes about half a second',
   },
   profile: {
     group: 'common',
@@ -170,7 +170,7 @@ export const uploadOptions: OptionTable = {
   store: {
     group: 'flight',
     value: 'FOLDER|s3://BUCKET/PREFIX',
-    help: 'Upload what these events save, for "trace-concurrency pull". Peers with the same store upload the same seconds. Changes the default of --save-on to exit,error',
+    help: 'Upload the traces that --save-on saves, for "trace-concurrency pull". Peers with the same store upload the same seconds. Changes the default of --save-on to exit,error',
   },
   'store-all': { group: 'flight', help: 'Upload all records, and not only those around events' },
   'store-variables': { group: 'flight', help: 'Also upload the values of --variables' },

@@ -43,53 +43,63 @@ const needless = ({ english }: TranslatableText): Reason => ({ text: english, ou
 
 /** The most telling first. */
 export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
-  withoutFinding: sign(translatableText('Two at once ended worse, but a comment silences the finding, or records are missing.')),
+  withoutFinding: sign(
+    translatableText(
+      'Two concurrent requests had a worse result than two in sequence, but a comment suppresses the finding, or records are missing.',
+    ),
+  ),
   withoutLine: sign(
-    translatableText('The statements differ at once, which can be a race. It is unknown which code has sent them, as with callbacks.'),
+    translatableText(
+      'Concurrent requests sent different statements, which can be a race. The code that sent them is unknown, which happens with callbacks.',
+    ),
   ),
   crashed: sign(translatableText('The program had an uncaught error during these requests.')),
   unexplained: sign(
-    translatableText('Two at once ended worse, but no read of a database explains it. The cause can be a race in memory, or a rate limit.'),
+    translatableText(
+      'Two concurrent requests had a worse result than two in sequence, but no database read explains it. The cause can be a race in memory, or a rate limit.',
+    ),
   ),
   sameValue: sign(
     translatableText(
-      'Two at once wrote the same value, and the repetition another one. That is a lost update, unless the value is a time.',
+      'Two concurrent requests wrote the same value, and a later one wrote a different value. That is a lost update, unless the value is a timestamp.',
     ),
   ),
   missedRow: sign(
     translatableText(
-      'A request adds a row after a look that can miss the row of the other one. That is a race if it breaks a rule, such as one active row.',
+      'Each request inserts a row after a query that can miss the other request’s row. That is a race if it breaks a rule, such as one active row.',
     ),
   ),
-  calledTwice: sign(translatableText('Two at once both called another server, and the repetition did not. Check whether that does harm.')),
+  calledTwice: sign(
+    translatableText('Two concurrent requests both called another server, but a later one did not. Check whether that does harm.'),
+  ),
   acceptedTwice: sign(
     translatableText(
-      'Two at once were both accepted, unlike the repetition, and made the same change. Check for other effects, such as a mail.',
+      'Two concurrent requests were both accepted and made the same change, but a later one was rejected. Check for other effects, such as a mail.',
     ),
   ),
-  disturbed: sign(translatableText('The statements differ at once, but other work wrote to the database meanwhile.')),
-  unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request has sent it.')),
-  lateWork: obstacle(translatableText('The request goes on writing long after its answer.')),
+  disturbed: sign(translatableText('Concurrent requests sent different statements, but other work wrote to the database meanwhile.')),
+  unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request sent it.')),
+  lateWork: obstacle(translatableText('The request keeps writing long after its response.')),
   noOverlap: obstacle(
     translatableText(
-      'The two requests did not overlap. A lock can be the reason, but the statements of SQLite and those within TLS can’t be held to test that.',
+      'The two requests did not overlap. A lock can be the reason, but SQLite statements and encrypted statements can’t be delayed to test that.',
     ),
   ),
-  stream: obstacle(translatableText('The answer is a stream, or larger than 4 MB.')),
-  unanswered: obstacle(translatableText('A request had no answer after 10 seconds.')),
+  stream: obstacle(translatableText('The response is a stream, or larger than 4 MB.')),
+  unanswered: obstacle(translatableText('A request had no response after 10 seconds.')),
   upload: obstacle(translatableText('The upload is a stream, or larger than 16 MB. It was sent once.')),
   tls: obstacle(translatableText('Requests with TLS are sent once. Serve plain HTTP for this run.')),
   http2: obstacle(translatableText('Requests with HTTP/2 are sent once.')),
-  busy: obstacle(translatableText('It came while another request was repeated, and was sent once.')),
-  cut: obstacle(translatableText('The trace does not have all three requests, as when the program or the client has stopped.')),
+  busy: obstacle(translatableText('The request arrived while another one was being duplicated, so it was sent only once.')),
+  cut: obstacle(translatableText('The trace does not have all three requests, for example because the program or the client stopped.')),
   noChange: obstacle(
     translatableText(
-      'It changed nothing in a recorded database before its answer. State in memory, files and other services is not compared.',
+      'The request changed nothing in a recorded database before its response. State in memory, files and other services is not compared.',
     ),
   ),
-  writingGet: obstacle(translatableText('It writes to a database, but requests with this method are sent once.')),
-  onlyCalled: needless(translatableText('Only the copies of other requests called it.')),
-  onlyReads: needless(translatableText('Requests with this method only read, and are sent once.')),
+  writingGet: obstacle(translatableText('The route writes to a database, but requests with this HTTP method are not duplicated.')),
+  onlyCalled: needless(translatableText('The route was called only by the handlers of other duplicated requests.')),
+  onlyReads: needless(translatableText('Requests with this HTTP method only read, so they are not duplicated.')),
 };
 
 export interface RouteVerdict {

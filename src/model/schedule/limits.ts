@@ -60,7 +60,7 @@ const maxListed = 8;
 const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>> = {
   realFile: (names) =>
     translatableText(
-      'The program writes to files that are real and shared by all runs: {0}. Nothing undoes these changes, and no fault touches these files.',
+      'The program writes to files that are real and shared by all runs: {0}. These changes are not undone, and no fault is simulated for these files.',
       names,
     ),
   unsimulatedFile: (names) =>
@@ -80,19 +80,19 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   unseenProgram: (names) =>
     translatableText(
-      'The program starts other programs whose writes are not seen: {0}. It is not known whether they change real files.',
+      'The program starts other programs whose writes can’t be observed: {0}. It is not known whether they change real files.',
       names,
     ),
-  directCall: (names) => translatableText('No fault can hit these messages, because they are delivered synchronously: {0}.', names),
+  directCall: (names) => translatableText('No fault can affect these messages, because they are delivered synchronously: {0}.', names),
   takenMessage: (names) =>
-    translatableText('No fault can hit these messages, because their receiver takes them from a queue or a promise itself: {0}.', names),
+    translatableText('No fault can affect these messages, because their receiver takes them from a queue or a promise itself: {0}.', names),
   boundMessage: (names) =>
     translatableText(
-      'No fault can hit these messages, because the code that delivers them may rely on their being handled at once: {0}.',
+      'No fault can affect these messages, because the code that delivers them may expect them to be handled immediately: {0}.',
       names,
     ),
   packageCall: (names) =>
-    translatableText('No fault can hit these messages, because a package delivers them: {0}. Add --include with its folder.', names),
+    translatableText('No fault can affect these messages, because a package delivers them: {0}. Add --include with its folder.', names),
   drivenMessage: (names) =>
     translatableText(
       'These messages can be overtaken, but no timer runs while they are late, because the code that empties their queue waits for them: {0}.',
@@ -100,24 +100,30 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   arrangedQueue: (names) =>
     translatableText(
-      'Faults have moved these messages within the program’s own queue: {0}. A failure presumes that this queue stands for a network. If code relies on its order, as by reading its first entry or setting a clock from each entry, the program can’t fail in this way.',
+      'The search reordered these messages in the program’s own queue: {0}. It assumes that this queue simulates a network. If your code relies on the order of the queue, such a failure can’t really happen.',
       names,
     ),
   actorMessage: (names) =>
-    translatableText('Faults have held these messages between actors: {0}. A failure presumes that a network can lie between them.', names),
-  unknownSender: (names) => translatableText('No fault can hit these messages, because their sender is not certain: {0}.', names),
+    translatableText(
+      'The search delayed these messages between actors: {0}. Such a failure is real only if the actors can communicate over a network.',
+      names,
+    ),
+  unknownSender: (names) => translatableText('No fault can affect these messages, because their sender is not certain: {0}.', names),
   manyReadings: (names) =>
-    translatableText('These files read Date so often that no tick of the clock was tried between the later readings: {0}.', names),
+    translatableText('These files read Date so often that the search did not try advancing the clock between the later reads: {0}.', names),
   cutVariables: (names) =>
-    translatableText('The run that records variables has ended early ({0}), so no delay was aimed at those that it did not reach.', names),
+    translatableText(
+      'The run that looks for shared variables ended early ({0}), so the search did not target variables that are used later.',
+      names,
+    ),
   uncheckedWait: (names) =>
     translatableText(
-      'A run has left calls waiting ({0}), and its traced replay ended in another way. It is not known whether that is a deadlock.',
+      'A run ended with calls still waiting ({0}), but its traced replay ended differently. It is not known whether that is a deadlock.',
       names,
     ),
   youngCycle: (names) =>
     translatableText(
-      'A run has ended while calls waited for each other. That may be a deadlock, but they had not waited long enough to be sure: {0}.',
+      'A run ended while calls waited for each other. That may be a deadlock, but they had not waited long enough to be sure: {0}.',
       names,
     ),
   sharedMemory: (names) =>
@@ -129,21 +135,21 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     ),
   overlappingFiles: (names) =>
     translatableText(
-      'The program uses files synchronously while another file operation is under way, which may take effect at any moment: {0}. It was tried only between two callbacks. Is an await missing?',
+      'The program uses files synchronously while another file operation is under way, which may take effect at any moment: {0}. The search tried that only between callbacks. Check for a missing await.',
       names,
     ),
   sharedBuffer: (names) =>
     translatableText(
-      'The thread pool uses a buffer of the program, and may do so at any moment: {0}. That was tried only between two callbacks.',
+      'The libuv thread pool can read or write one of the program’s buffers at any moment: {0}. The search tried that only between callbacks.',
       names,
     ),
   unreferenced: (names) =>
     translatableText(
-      'The program has an unreferenced timer or immediate, and it was not tried in every order with the end of the program: {0}.',
+      'The program has an unreferenced timer or immediate, which was not tried both before and after the program’s exit: {0}.',
       names,
     ),
   chance: (names) =>
-    translatableText('The program uses chance for more than the length of a sleep, and other values were not tried: {0}.', names),
+    translatableText('The program uses random numbers for more than the length of a sleep, and other numbers were not tried: {0}.', names),
   clock: (names) => translatableText('The program or a function that it calls reads a clock, and other times were not tried: {0}.', names),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };

@@ -21,7 +21,7 @@ export function addFieldsRead(read: Set<string>, { holds }: Invariant, nodes: Re
 
 export function describeAbsentFields(names: readonly string[]): TranslatableText {
   return translatableText(
-    'An invariant reads fields that no node has ever had: {0}. Check their spelling, and follow them with --node-state or publish them as annotations.',
+    'An invariant reads fields that no node has ever had: {0}. Check their spelling, and record them with --node-state or publish them as annotations.',
     names.toSorted().join(', '),
   );
 }

@@ -45,5 +45,5 @@ export class UnknownReads {
 }
 
 export function describeUnknownReads(invariant: string, fields: Iterable<string>): TranslatableText {
-  return translatableText('{0} was not checked: it has read an unknown value of {1}.', invariant, [...fields].toSorted().join(', '));
+  return translatableText('{0} was not checked: it read an unrecorded value of {1}.', invariant, [...fields].toSorted().join(', '));
 }

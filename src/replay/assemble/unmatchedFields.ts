@@ -57,13 +57,13 @@ export function describeUnmatchedFields(
     ...(hosts.length > 0 &&
     hosts.every(({ node, messages }) => !node.inner.hasDeliveries && messages.length === 0 && node.mentioned.size === 0)
       ? [
-          `--instances ${chosen('instances').join()} made nodes, but no message to one of them was seen. Nodes that are only data, which plain functions take and return, need annotations.`,
+          `--instances ${chosen('instances').join()} made nodes, but no message to one of them was seen. If your nodes are plain data that functions take and return, add annotations to show them.`,
         ]
       : []),
     ...stateFields
       .filter((name) => !followed.has(name.slice(name.indexOf('.') + 1)))
       .map(
-        (name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was followed.${stateHint(name)}`,
+        (name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was recorded.${stateHint(name)}`,
       ),
   ];
 }

@@ -104,7 +104,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
 function noteOnWork(trace: Trace, span: SpanIndex, count: number): string | null {
   if (count > maxWorkRows) return t('Showing {0} of {1} rows.', formatCount(maxWorkRows), formatCount(count));
   if (isWatched(trace, span)) return t('At level watch, short calls and fast commands are missing.');
-  return count === 0 ? t('No async function, command or outgoing call is known to belong to it.') : null;
+  return count === 0 ? t('No async function, command or outgoing call is known to belong to this request or test.') : null;
 }
 
 /** Nothing if the lanes are all that there are. */
@@ -115,9 +115,9 @@ function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans, lacksL
   const note = [
     trace.spansUntilNs !== undefined && t('The latest records have not been read yet.'),
     lacksLatest && t('The latest requests have no lane.'),
-    isCut && t('The table also lists those without a lane.'),
+    isCut && t('The table also lists the requests that have no lane.'),
     (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
-    omitted > 0 && t('Under load, {0} more requests were only counted.', formatCount(omitted)),
+    omitted > 0 && t('Under heavy load, {0} more requests were counted but not recorded.', formatCount(omitted)),
     !isDetailed(trace) && t('Unfold a lane for its details.'),
   ].filter(Boolean);
   const label = isCut ? t('{0} of {1}', formatCount(spans.length), formatCount(count)) : '';

@@ -148,7 +148,8 @@ function describeEffects(index: TraceIndex, selection: Selection, anchor: Anchor
   const reason = selection.kind === 'message' && anchor.code === null ? unmatchedText(index.trace, selection.index) : '';
   return {
     steps,
-    end: reason === '' ? t('The recording shows no message or user code that this caused.') : t('No receive was recorded: {0}.', reason),
+    end:
+      reason === '' ? t('In the recording, this caused no message and ran none of your code.') : t('No receive was recorded: {0}.', reason),
   };
 }
 
@@ -158,12 +159,9 @@ const maxThreads = 256;
 function describeUnordered(trace: ClockIndex['trace'], total: number, order: readonly ThreadOrder[]): string {
   const events = translateCount(total, 'event', 'events');
   if (total === 0) return t('No event of another thread is concurrent with the selection.');
-  if (hasUnseenSockets(trace)) return t('No order is known with {0}, because the messages of an addon are not recorded.', events);
+  if (hasUnseenSockets(trace)) return t('Its order relative to {0} is unknown, because the messages of an addon are not recorded.', events);
   return order.some(({ isUnknown }) => isUnknown)
-    ? t(
-        'No recorded message orders it with {0}. For some, the order is unknown: a peer that was not traced may have connected them.',
-        events,
-      )
+    ? t('No recorded message determines its order relative to {0}. For some of them, an untraced peer may have determined it.', events)
     : t('It is concurrent with {0}: no recorded message fixes which comes first.', events);
 }
 
@@ -199,7 +197,7 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
     .map(rowOf);
   const sentences = [
     describeUnordered(trace, total, order),
-    total === 0 ? '' : t('Unlike a clock, this counts every recorded event, such as each await.'),
+    total === 0 ? '' : t('Unlike a vector clock, this counts every recorded event, such as each await.'),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
     caveatOf(trace),

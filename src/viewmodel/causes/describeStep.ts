@@ -82,8 +82,8 @@ function runText(index: TraceIndex, slice: SliceIndex, { from, to }: ChainStep):
   const { cpuWait, stopped, tracer } = times;
   const [name, ns] = [codeName(index, slice), unheldTime(index.trace, to.thread, from.atNs, to.atNs)];
   // The time of a debugger is no part of the step.
-  if (stopped - (to.atNs - from.atNs - ns) > ns / 2) return t('{0} was held up by a stop of its process', name);
-  if (tracer > (ns - cpuWait) / 2) return t('{0} was held up by work of the tracer itself', name);
+  if (stopped - (to.atNs - from.atNs - ns) > ns / 2) return t('{0} was delayed because its process was suspended', name);
+  if (tracer > (ns - cpuWait) / 2) return t('{0} was delayed by the tracer itself', name);
   return withOffCpu(t('{0} ran', name), { ns, ...offCpuParts(times) });
 }
 

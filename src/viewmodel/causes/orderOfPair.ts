@@ -34,7 +34,7 @@ const explanations: Readonly<Record<Connection['kind'], string>> = {
 };
 
 const queueRules: Readonly<Record<QueueRule, string>> = {
-  sameQueue: translatable('The same code has led to both, and {0} was queued first. That queue keeps its order.'),
+  sameQueue: translatable('The same code scheduled both, and {0} was queued first. That queue keeps its order.'),
   ticksFirst: translatable('Node.js runs all queued ticks before it turns to the microtasks, so the tick {0} comes before {1}.'),
   microtasksFirst: translatable(
     'Once Node.js runs microtasks, it runs all of them before the next tick, so the microtask {0} comes before {1}.',
@@ -65,7 +65,7 @@ export function orderOfPair({ index, clocks }: OpenTrace, a: Selection, b: Selec
       return {
         ...unconnected,
         verdict: t('Order unknown'),
-        explanation: t('No recorded message orders A and B, but a peer that was not traced may have.'),
+        explanation: t('No recorded message orders A and B, but an untraced peer may have ordered them.'),
       };
     const explanation = t('A and B are concurrent: no recorded message orders them. In another run, they may swap.');
     return { ...unconnected, verdict: t('Neither happened before the other'), explanation };

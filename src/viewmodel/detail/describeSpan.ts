@@ -78,7 +78,7 @@ function arrivalPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
   const blocked = formatDuration(trace.spans.endNs.at(stall) - trace.spans.startNs.at(stall));
   const link: Phrase = { text: blocked, select: { kind: 'span', index: stall } };
   return translatePhrases(
-    'It was read right after the event loop had been blocked for {0}. Its client may have waited that much longer.',
+    'The request was read right after the event loop had been blocked for {0}. Its client may have waited that much longer.',
     link,
   );
 }

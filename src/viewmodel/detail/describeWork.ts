@@ -34,7 +34,7 @@ export function describeWork(index: TraceIndex, activity: SpanIndex): WorkTree {
     omitted > 0 && t('… {0} more', formatCount(omitted)),
     isWatched(trace, activity)
       ? t('At level watch, short calls and fast commands are missing.')
-      : rows.length === 0 && t('No async function, command or outgoing call is known to belong to it.'),
+      : rows.length === 0 && t('No async function, command or outgoing call is known to belong to this request or test.'),
   ];
   return { rows, note: notes.filter(Boolean).join(' ') };
 }

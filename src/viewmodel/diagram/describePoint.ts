@@ -91,7 +91,7 @@ function describeClock(arrangement: Arrangement, past: readonly number[], folded
     ...(arrangement.graph.hasUnseenSockets
       ? [t('No order is known for the other events, because the messages of an addon are not recorded.')]
       : []),
-    ...(folded > 0 ? [t('This clock also counts the events within the folds before it: {0}.', formatCount(folded))] : []),
+    ...(folded > 0 ? [t('This vector clock also counts the collapsed events before it: {0}.', formatCount(folded))] : []),
     ...(follows('connect')
       ? [t('It also follows the arrows marked "connect": a node that accepts a connection knows that the other one has opened it.')]
       : []),
@@ -214,7 +214,9 @@ function describeFates(trace: Trace, graph: NodeGraph, point: number): readonly 
 function describeBasis({ messages, strings }: Trace, graph: NodeGraph, point: number): readonly string[] {
   const row = graph.points.kind[point] <= pointCode.receive ? graph.messages.row[graph.points.detail[point]] : -1;
   if (messageBases[messages.basis[row]] !== 'key') return [];
-  return [t('It passed {0}, which was not traced, and was recognized by its key.', strings[messages.peer[row]])];
+  return [
+    t('The message passed through {0}, which was not traced. Its send and receive were matched by its key.', strings[messages.peer[row]]),
+  ];
 }
 
 function describeChanges(before: Status, after: Status): readonly string[] {

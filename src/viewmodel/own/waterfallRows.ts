@@ -48,7 +48,7 @@ function noteOn(trace: Trace, span: SpanIndex, count: number, shown: number): { 
   if (shown < count) return { note: t('Showing {0} of {1} rows.', formatCount(shown), formatCount(count)) };
   if (isWatched(trace, span)) return { note: t('At level watch, short calls and fast commands are missing.') };
   const isAlone = count === 1 && (trace.spans.kind[span] === spanCode.request || trace.spans.kind[span] === spanCode.test);
-  return isAlone ? { note: t('No async function, command or outgoing call is known to belong to it.') } : {};
+  return isAlone ? { note: t('No async function, command or outgoing call is known to belong to this request or test.') } : {};
 }
 
 /** A command has no work of its own, so it is shown below its request and its call. */

@@ -135,7 +135,9 @@ function describeLongestWait(trace: Trace): string | null {
 function noteOnTime(trace: Trace, path: ActionSteps, headline: string): string | undefined {
   const level = !traceHas(trace, 'level full') && t('At the watch level, a wait includes the code that it waited for.');
   const guess = path.lastPresuming;
-  const doubt = guess && t('What ended a wait at {0} was not recorded. The timer before it may be unrelated.', formatInstant(guess.toNs));
+  const doubt =
+    guess &&
+    t('The trace does not show what ended a wait at {0}. The timer that fired before it may be unrelated.', formatInstant(guess.toNs));
   const loadingNs = totalTime(totalsByAction(path, allTime, ({ action }) => action.state === 'loading'));
   const loading = loadingNs > trace.header.durationNs * minLoadingShare && t('Recording makes imports slower.');
   return [level, doubt, loading, describeCpuWait(trace, headline)].filter(Boolean).join(' ') || undefined;

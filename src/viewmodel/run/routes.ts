@@ -39,7 +39,7 @@ export function* routesOf(trace: Trace): Pausable<Routes> {
   const notes = [
     all.length > maxRoutes && t('Routes not listed: {0}.', formatCount(all.length - maxRoutes)),
     omittedRequests(trace).count > 0 &&
-      t('Not counted: {0} requests without a record. So the medians are unknown.', formatCount(omittedRequests(trace).count)),
+      t('{0} requests were not recorded, so the medians are unknown.', formatCount(omittedRequests(trace).count)),
   ];
   return { routes: routes.sort((a, b) => b.slowestNs - a.slowestNs), note: notes.filter(Boolean).join(' ') };
 }

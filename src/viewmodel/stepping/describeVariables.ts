@@ -70,7 +70,7 @@ export function describeMembers(moment: Moment, object: RecordedObject): readonl
 /** @throws Error with a sentence for the user */
 export function describePath(moment: Moment, row: ValueIndex, expression: string): RecordedVariable {
   const path = parsePath(expression.trim());
-  if (path === null) throw new Error(t('A recording runs no code. Enter a name or a path, such as order.items[0].'));
+  if (path === null) throw new Error(t('Code can’t be evaluated in a recording. Enter a name or a path, such as order.items[0].'));
   const value = lookUp(moment, row, path);
   if (value === null) throw new Error(t('No value is recorded here.'));
   return describe(moment, value);

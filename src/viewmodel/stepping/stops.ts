@@ -22,7 +22,7 @@ export function move(log: ValueLog, at: ValueIndex, thread: number, motion: Moti
   const row = from < 0 ? -1 : steps[motion](log, from);
   if (row < 0) return stopAt(log, at, 'end', [t('The recording has no further step of this call.')]);
   const isSkipped = skipsCode(log, Math.min(from, row), Math.max(from, row), motion === 'stepIn');
-  return stopAt(log, row, 'step', isSkipped ? [t('The step has skipped code that ran without records.')] : []);
+  return stopAt(log, row, 'step', isSkipped ? [t('The debugger stepped over code that was not recorded.')] : []);
 }
 
 /** A gap, passes of a loop in the same call, or calls that the step would have entered. */
@@ -38,8 +38,9 @@ function run(log: ValueLog, at: ValueIndex, direction: Direction, breakpoints: B
   const end = direction > 0 ? t('End of the recording.') : t('Start of the recording.');
   const notes = [
     kind === 'end' && (log.trace.header.excerpt === null ? end : t('The loaded part of the recording ends here.')),
-    undecided > 0 && t('Hits skipped because the values of their condition are unknown: {0}.', formatCount(undecided)),
-    mayHaveMissed && t('A breakpoint may have been passed in code that ran without records.'),
+    undecided > 0 &&
+      t('Breakpoint hits that were skipped because the values in their condition were not recorded: {0}.', formatCount(undecided)),
+    mayHaveMissed && t('A breakpoint may have been passed in code that was not recorded.'),
   ].filter((note) => note !== false);
   return stopAt(log, row, kind, notes);
 }

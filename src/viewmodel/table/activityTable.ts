@@ -118,7 +118,7 @@ function noteOn(trace: Trace): string {
   return [
     trace.header.excerpt !== null && t('Only the loaded part of the run is listed.'),
     !traceHas(trace, 'no gaps') && t('The recording has gaps.'),
-    omitted > 0 && t('Under load, {0} more requests were only counted.', formatCount(omitted)),
+    omitted > 0 && t('Under heavy load, {0} more requests were counted but not recorded.', formatCount(omitted)),
     !traceHas(trace, 'level full') && t('At level watch, short calls and fast commands are missing.'),
   ]
     .filter(Boolean)

@@ -36,7 +36,7 @@ function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Fi
   const answer = asked && askWhy(log, asked);
   if (answer === null) return unanswered(question.kind === 'value' ? notFound(question.text) : nothingHere());
   const { limit } = answer;
-  const more = answer.hasMore ? t('There are more origins. Ask about one of these to go on.') : null;
+  const more = answer.hasMore ? t('The value has earlier origins. Select one of these to trace it further.') : null;
   return {
     title: translateText(answer.title),
     subjects: answer.subjects.map((row) => showValue(log, row)),
@@ -67,11 +67,14 @@ function unanswered(note: string): Content {
 }
 
 function notFound(text: string): string {
-  return t('No recorded value has “{0}” as a whole word or number. Long values are cut, and hot code has none.', text);
+  return t(
+    'No recorded value has “{0}” as a whole word or number. Long values are truncated, and code that runs very often is not recorded.',
+    text,
+  );
 }
 
 function nothingHere(): string {
-  return t('No values are recorded here. The code has not run, is outside the chosen files, or was over its budget.');
+  return t('No values are recorded here. The code did not run, is outside the chosen files, or ran too often to be recorded.');
 }
 
 function questionOf(log: ValueLog, question: Exclude<WhyQuestion, { kind: 'history' }>): Question | null {

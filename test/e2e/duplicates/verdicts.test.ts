@@ -39,15 +39,15 @@ it('accuses a route only if two requests at once end worse, and says why it has 
   });
   expect(code).toBe(1);
 
-  const evidence = report.findings.map(({ message }) => /^.*?Afterwards: [^.]*\./.exec(message)[0]).sort();
+  const evidence = report.findings.map(({ message }) => /^.*?A third, sent later, [^.]*\./.exec(message)[0]).sort();
   expect(evidence).toEqual([
-    'POST /charged-twice has a race. At once: 200 and 200. Afterwards: 409.',
-    'POST /code-used-twice has a race. At once: 200 and 200. Afterwards: 401.',
-    'POST /fails-at-once has a race. At once: 201 and 500. Afterwards: 409.',
-    'POST /in-test-transaction has a race. At once: 201 and 201, two rows. Afterwards: 409.',
-    'POST /lost-update has a race. At once: 200 and 200, the same value twice. Afterwards: 200, another value.',
-    'POST /replaced has a race. At once: 200 and 200, and the rows of both stay. Afterwards: 200, only its own.',
-    'POST /two-rows has a race. At once: 201 and 201, two rows. Afterwards: 409.',
+    'POST /charged-twice has a race. Two concurrent requests returned 200 and 200. A third, sent later, returned 409.',
+    'POST /code-used-twice has a race. Two concurrent requests returned 200 and 200. A third, sent later, returned 401.',
+    'POST /fails-at-once has a race. Two concurrent requests returned 201 and 500. A third, sent later, returned 409.',
+    'POST /in-test-transaction has a race. Two concurrent requests returned 201 and 201, and inserted a row each. A third, sent later, returned 409.',
+    'POST /lost-update has a race. Two concurrent requests returned 200 and 200, and wrote the same value. A third, sent later, returned 200 and wrote a different value.',
+    'POST /replaced has a race. Two concurrent requests returned 200 and 200, and the rows of both remained. A third, sent later, returned 200 and left only its own rows.',
+    'POST /two-rows has a race. Two concurrent requests returned 201 and 201, and inserted a row each. A third, sent later, returned 409.',
   ]);
   const { place, related } = report.findings.find(({ message }) => message.includes('/two-rows'));
   const lineAt = ({ file, line }) => readFileSync(file, 'utf8').split('\n')[line - 1];
@@ -94,9 +94,9 @@ it('gives a route with a race in a variable that verdict, unless a comment silen
       for (const path of ['add', 'silenced']) await post(url + '/' + path);`,
   });
   const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', 'app.mjs']);
-  expect(stdout).toContain('Found a race. Routes that may write: 1 with a race, 0 the same, 1 not checked.');
+  expect(stdout).toContain('Found a race. Write routes: 1 with a race, 0 passed, 1 not checked.');
   expect(stdout).toContain('With a race:\n  POST /add\n');
-  expect(stdout).toMatch(/a comment silences.*\n {2}POST \/silenced\n/s);
+  expect(stdout).toMatch(/a comment suppresses.*\n {2}POST \/silenced\n/s);
   expect(stdout).toContain('the results of tests mean nothing in this run');
   expect(code).toBe(1);
 });
@@ -126,5 +126,7 @@ it('finds a race that ends in an uncaught error, and repeats the requests that t
     { name: 'POST /join', verdict: 'race' },
     { name: 'POST /note', verdict: 'same' },
   ]);
-  expect(findings).toMatchObject([{ message: expect.stringContaining('At once: 201 and no answer. Both'), place: { line: 11 } }]);
+  expect(findings).toMatchObject([
+    { message: expect.stringContaining('Two concurrent requests returned 201 and no response. Both'), place: { line: 11 } },
+  ]);
 });

@@ -83,7 +83,7 @@ describe('a bug in a package', () => {
   it('explains code by the error that it has caught, and says why a text is masked', async () => {
     const answer = await why('--output', 'not closed');
     expect(answer).toContain("caught Error('short by 1')");
-    expect(await why('@the/till/index.js:3')).toContain('*** hides a text');
+    expect(await why('@the/till/index.js:3')).toContain('*** hides a string');
   });
 
   it('explains code by the variable through which it was called', async () =>
@@ -167,7 +167,7 @@ it('gives probes only to the concurrent files of an indirect package, and why le
   expect(usual.files).toEqual(expect.arrayContaining(['kit/index.js', 'sums/index.js']));
   expect(usual.files).not.toContain('sums/double.js');
   expect(usual.answer.limit).toEqual({
-    message: expect.stringContaining('a file of the package sums that has no probes'),
+    message: expect.stringContaining('a file of the package sums that was not instrumented'),
     option: expect.stringMatching(/^--include .*sums/),
   });
 
@@ -188,7 +188,7 @@ it('takes a timer for concurrency unless its file is large, and why does not gue
   await runCliHere(cwd, 'run', '--quiet', '--deep', '--out', 'a.ctrace', 'app.mjs');
   const files = valueLogOf(loadTrace(`${cwd}/a.ctrace`).trace).files.map(pathInPackage);
   expect(files.filter((file) => file?.startsWith('sums'))).toEqual(['sums/timer.js']);
-  expect((await runCliHere(cwd, 'why', 'a.ctrace', '--output', 'price')).stdout).toContain('by code without records');
+  expect((await runCliHere(cwd, 'why', 'a.ctrace', '--output', 'price')).stdout).toContain('by unrecorded code');
 });
 
 describe('why after --deep', () => {
@@ -222,7 +222,7 @@ describe('why after --deep', () => {
     expect((await why('--output', 'rate 1'))[0].place).toMatchObject({ file: expect.stringMatching(/app.mjs$/), line: 4 }));
 
   it("takes a package's bookkeeping for no race, and its failed import for no reason", async () =>
-    expect(JSON.stringify(await why('--output', 'line 1'))).not.toMatch(/can be intended|missing/));
+    expect(JSON.stringify(await why('--output', 'line 1'))).not.toMatch(/may be intentional|missing/));
 
   it('does not take the write of another file for a lost update', async () =>
     expect(JSON.stringify(await why('app.mjs:13'))).not.toContain('lost update'));

@@ -53,7 +53,7 @@ it('proves a race in a package with the option that why has named, also if the p
     return askWhy(trace, '--output', 'greeting ');
   };
   const { origins, limit } = await ask(...(await ask()).limit.option.split(' '));
-  expect(origins[0].message).toMatch(/^A foreign value: chosen was 'es'/);
+  expect(origins[0].message).toMatch(/^Overwritten by another call: chosen was 'es'/);
   expect(limit).toBeUndefined();
 });
 
@@ -64,5 +64,5 @@ const findAll = async (options) => clone(options).id;
 const findOne = async (options) => await findAll(clone(options));
 console.log('found', await findOne({ id: 7 }));`;
   const { trace } = await recordSource('main.mjs', source, ['--variables']);
-  expect(JSON.stringify(await askWhy(trace, '--output', 'found'))).not.toContain('A foreign value');
+  expect(JSON.stringify(await askWhy(trace, '--output', 'found'))).not.toContain('Overwritten by another call');
 });

@@ -51,7 +51,7 @@ it('says that the pass which has printed has no records, and explains no other p
 });
 
 it('starts at the caller of a call that has printed without records', () => {
-  expect(why({ output: 'large size' }).title).toMatch(/^main.mjs:17.*That line has called hot code/);
+  expect(why({ output: 'large size' }).title).toMatch(/^main.mjs:17.*That line called code that ran too often/);
 });
 
 it('counts only the runs with the value', () => {

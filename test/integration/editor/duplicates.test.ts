@@ -67,7 +67,11 @@ it('Find a Failure duplicates requests only if the user agrees, and shows the re
   await expect.poll(readProblems).toContainEqual(expect.stringMatching(/shop\.cjs:11 POST \/users has a race/));
 
   const report = await workbench.timeline('body:has-text("Found a race.")');
-  await report.getByRole('link', { name: 'At once: 201 and 201, two rows. Afterwards: 409.' }).click();
+  await report
+    .getByRole('link', {
+      name: 'Two concurrent requests returned 201 and 201, and inserted a row each. A third, sent later, returned 409.',
+    })
+    .click();
   await page.locator('.tab.active[data-resource-name="shop.cjs"]').waitFor();
   await page.locator('.statusbar-item', { hasText: 'Ln 11, Col' }).waitFor();
   await workbench.takeScreenshot('duplicates');

@@ -85,7 +85,7 @@ it('takes a closer look at a live run', async () => {
   await page.locator('.toolbar').getByRole('button', { name: 'Record More…' }).click();
   await w.answer('Record More', 'Full detail for');
   await page.locator('.labels .row', { hasText: 'main thread' }).click();
-  await shown('.properties', /level watch, sampled to 10\.0 ms, starting at .*; closer look on demand, starting at/);
+  await shown('.properties', /level watch, sampled to 10\.0 ms, starting at .*; full detail on demand, starting at/);
   writeFileSync(w.path('enough'), '');
   await shown('.status .outcome');
 });

@@ -9,7 +9,7 @@ import { patiently, startRunning, waits } from '../../e2e/support/runningProgram
 it('the headline of a server without clients is not about the wait of its launcher', async () => {
   const { folder, stop } = startRunning('launcher.mjs');
   await vi.waitFor(() => expect(hasListeningThread(replayRun(folder, readRunUntilNow(folder)))).toBe(true), patiently);
-  expect((await stop()).analysis.story.ofRun.headline).toMatch(/^Listened without a request, and was stopped after/);
+  expect((await stop()).analysis.story.ofRun.headline).toMatch(/^Listened but got no request, and was stopped after/);
 });
 
 it('calls that wait for a library are listed by line', async () => {

@@ -11,7 +11,7 @@ async function list(response) {
 const quick = async () => await null;
 
 const server = createServer(async (_request, response) => {
-  list(response); // dropped-promise: Nothing waited for this call of list, and GET / was answered before it had finished.
+  list(response); // dropped-promise: Nothing waited for this call of list, and GET / got its response before the call finished.
   void list(response);
   quick();
   finished(response);

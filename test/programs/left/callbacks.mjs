@@ -12,7 +12,7 @@ load(null, () => {});
 
 const bus = new EventEmitter().setMaxListeners(0);
 for (let round = 0; round < 16; round++) {
-  bus.once('close', () => {}); // listeners: The listeners for "close" on EventEmitter have grown to at least 16 before they were removed, added here.
+  bus.once('close', () => {}); // listeners: At least 16 listeners for "close" on EventEmitter piled up before they were removed. They were added here.
   await new Promise(setImmediate);
 }
 bus.emit('close');
@@ -22,7 +22,7 @@ server.listen(0, '127.0.0.1', () => {
   const options = { host: '127.0.0.1', port: server.address().port, agent: new Agent({ maxSockets: 2 }) };
   get({ ...options, path: '/feed' }, (response) => { // call: The response of GET …/feed has been open for …
     response.resume();
-    get({ ...options, path: '/silent' }); // call: GET …/silent has had no answer for …
+    get({ ...options, path: '/silent' }); // call: GET …/silent has had no response for …
     get({ ...options, path: '/queued' }); // call: GET …/queued has waited … for a connection, or for the end of its body.
   });
 });
@@ -33,7 +33,7 @@ async function connect() {
   (await openClient(server.address().port)).destroy();
   const closed = createServer().listen(0, '127.0.0.1', () => {
     const { port } = closed.address();
-    closed.close(() => createClient(port, 3).on('close', () => setTimeout(end, 100))); // refused: 3 connections to 127.0.0.1:… were refused, and no data has got through since the first.
+    closed.close(() => createClient(port, 3).on('close', () => setTimeout(end, 100))); // refused: 3 connections to 127.0.0.1:… were refused, and no data was transferred after the first refusal.
   });
 }
 

@@ -24,7 +24,7 @@ for (let round = 0; round < 5; round++) {
 }
 
 await transaction(async () => await setImmediate()); // dropped-promise: transaction returned at the first await of this callback, and only passed its promise back.
-each([1, 2], async () => await setImmediate()); // dropped-promise: each dropped the promise of this callback, and did not wait for it.
+each([1, 2], async () => await setImmediate()); // dropped-promise: each ignored the promise that this callback returned, and did not wait for it.
 
 async function* pages() {
   yield 1; // generator: The generator pages is suspended here.
@@ -33,7 +33,7 @@ await pages().next();
 
 const lock = { acquire: async () => {}, release() {} };
 async function update(isValid) {
-  await lock.acquire(); // lock: update has ended, but what it got from lock.acquire() has been held for …
+  await lock.acquire(); // lock: update has ended, but the resource that it acquired with lock.acquire() has not been released for …
   if (isValid) lock.release();
 }
 await update(false);

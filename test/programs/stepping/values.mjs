@@ -52,7 +52,7 @@ function objects() {
   const stock = new Map([['a', 1]]);
   stock.set('b', 2);
   stock.delete('a');
-  mark(); // stock → Map(1) { 'b' => 2 }; stock.size → 1; stock.get('b') → A recording runs no code*
+  mark(); // stock → Map(1) { 'b' => 2 }; stock.size → 1; stock.get('b') → Code can’t be evaluated in a recording*
   const account = new Account();
   account.add(account.balance);
   mark(); // account.balance → last seen as 5*

@@ -52,7 +52,7 @@ describe('a comparison', () => {
   it('reports a timer that fired before it could be cancelled', () => {
     const start = 'enter(f) call(setTimeout) init(t,Timeout) await(f)';
     expect(compare(`${start} resume(f) cancel(t) exit(f) settle(f)`, `${start} before(t) after(t) ${finish('f')}`)).toEqual([
-      'In B, the setTimeout callback at app.ts:3 ran before f resumed at app.ts:2. In A, only the latter happened.',
+      'In B, the setTimeout callback at app.ts:3 ran before f resumed at app.ts:2. In A, only the second of these happened.',
     ]);
   });
 

@@ -118,5 +118,5 @@ it.each<readonly [string, readonly string[], (nodes: GlobalState) => boolean, st
 ])('with an unknown state, an invariant that %s', (_, roles, holds, expected) => {
   const steps = roles.map((name, node) => role(node, name));
   const { result, message } = resultOf(traceOfThreads(roles.length, steps), { name: 'check', holds });
-  expect([result, JSON.stringify(message).includes('has read an unknown value')]).toEqual([expected, expected === 'unknown']);
+  expect([result, JSON.stringify(message).includes('read an unrecorded value')]).toEqual([expected, expected === 'unknown']);
 });

@@ -89,5 +89,5 @@ it('a finding about a command says that its call is presumed', () => {
     evidence,
   } as const;
   const { message } = withPresumedCall(trace, { ...found, message: translatableText('It failed.') });
-  expect(translateText(message)).toMatch(/^It failed\. It is presumed which call has sent /);
+  expect(translateText(message)).toMatch(/^It failed\. It is not certain which call sent /);
 });

@@ -39,11 +39,11 @@ it.each([
     [
       ...limits,
       'canceled',
-      'that a fault can hit',
+      'that a fault can affect',
       '2 of them failed',
       'EADDRINUSE',
       'No invariant',
-      'not ended after 30',
+      'still running after 30',
       'proves nothing',
     ],
   ],

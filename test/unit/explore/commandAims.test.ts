@@ -122,7 +122,7 @@ it('a replay claims no order of commands that have left without the answer to an
   const names = ['DELETE carts', ...race];
   const describe = (recorded, replayed) => describeReplay({ ...recorded.schedule, failure: noFailure }, replayed, [{ address: 'db' }]);
   const slow = runOf(names, undefined, 'DELETE carts');
-  expect(describe(slow, slow)).toContain('2 of them left before an earlier one had its answer');
+  expect(describe(slow, slow)).toContain('2 of them were sent before an earlier one had its reply');
   expect(describe(runOf(names), slow)).not.toContain('recorded order');
 });
 

@@ -35,7 +35,7 @@ it('a failure has only the doubts of the invariant that has failed', () => {
 it.each([
   [{}, { hits: 3 }, []],
   [{}, { events: new Map() }, ['sent no message']],
-  [{}, { hits: 0 }, ['No fault has affected']],
+  [{}, { hits: 0 }, ['No fault affected']],
   [{ invariants: 'a.js', fields: { stateFields: ['rol', 'role'] } }, {}, ['No assignment to rol was']],
   [{ invariants: 'a.js', fields: { stateFields: ['rol'] }, expectations: ['same rol in the end'] }, {}, ['No assignment to rol was']],
   [{ invariants: 'a.js' }, { values: new Map() }, ['No node has a state']],

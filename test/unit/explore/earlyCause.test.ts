@@ -58,7 +58,7 @@ it.each([
   expect(await explore(timersMs, (lateMs) => lateMs > 100)).toEqual({
     3: expect.stringMatching(/Found a failure.*\n {2}late 3\n\n {2}Replay it: .*a.json$/),
     6: expect.stringMatching(/^.*It fails when setTimeout \(app.mjs:2\) fires before stat .*\n.*First.*\n.*Second.*$/),
-    14: 'This is enough to cause that:\n  stat (app.mjs:1) takes 100 ms longer.',
+    14: 'These delays are enough to cause that order:\n  stat (app.mjs:1) takes 100 ms longer.',
   });
 });
 

@@ -53,6 +53,6 @@ it('finds a test that fails without delays and passes with one', async () => {
 
 it('blames Math.random, and not the order, if the seed decides', async () => {
   expect(await explain(({ seed }) => ({ ended: seed % 2, output: '', schedule: { seed, threads: [] } }))).toEqual([
-    expect.stringContaining('the numbers that Math.random returns'),
+    expect.stringContaining('depends on Math.random'),
   ]);
 });

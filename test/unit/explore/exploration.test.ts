@@ -57,5 +57,5 @@ it('does not blame Math.random for the order in which a database answers, which 
 it('has a doubt if it is canceled between a failure and its repetition', async () => {
   const exploration = explorationOf((count) => (count === 2 ? expect.fail('canceled') : count));
   await expect(exploration.explore()).rejects.toThrow('canceled');
-  expect(exploration.doubts).toMatchObject([{ english: expect.stringContaining('A run has failed') }]);
+  expect(exploration.doubts).toMatchObject([{ english: expect.stringContaining('A run failed') }]);
 });

@@ -88,9 +88,9 @@ describe('a long run', () => {
     const selected = [folded, open].map((each) => orderOf(each, point, pastOf(each.graph, [point])).clock);
     expect([clock, ...selected]).toEqual(Array(3).fill([151, 151]));
     expect(describePoint(new TraceIndex(trace), folded, [point]).clockNotes).toEqual([
-      'This clock also counts the events within the folds before it: 238.',
+      'This vector clock also counts the collapsed events before it: 238.',
     ]);
-    expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Clocks also count the folded events.<');
+    expect(exportDiagram(trace, 'svg', allTime, { showsClocks: true })).toContain('>Vector clocks also count the collapsed events.<');
   });
 
   it('leaves out the clocks that have no room, and says so', () => {

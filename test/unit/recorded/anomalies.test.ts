@@ -54,7 +54,9 @@ it('tells a check that has run before the write of another call', async () => {
 });
 
 it('tells the closure of another call, through a wrapper with rest parameters', async () => {
-  expect((await why('price')).origins[0].message).toMatch(/^A foreign value: .*\('EUR'\) has used what .*\('USD'\) made/);
+  expect((await why('price')).origins[0].message).toMatch(
+    /^Overwritten by another call: .*\('EUR'\) used the value that .*\('USD'\) created/,
+  );
 });
 
 it('gives a callback to the call that has made it, and not to the one that has started the flush', async () => {
@@ -65,7 +67,7 @@ it('gives a callback to the call that has made it, and not to the one that has s
 
 it('leads from the chunk of a response into the server', async () => {
   const { origins } = await why('user');
-  expect(origins[0].message).toMatch(/^A foreign value: user was '\/ben'.*First GET \/ada ran/);
+  expect(origins[0].message).toMatch(/^Overwritten by another call: user was '\/ben'.*First GET \/ada ran/);
   expect(origins.filter(({ kind }) => kind === 'late')).toEqual([]);
 });
 
@@ -75,9 +77,9 @@ it.each([
   [
     'a write that has come after a copy of its object',
     'costs',
-    /^An early read: product was .*reprice\(80\) ran product\.price = 80.* can be intended\.$/,
+    /^An early read: product was .*reprice\(80\) ran product\.price = 80.* may be intentional\.$/,
   ],
-  ['a call of the callback that another call has made', 'mailed', /^A foreign value: .*mail\('Ada'\).*mail\('Grace'\)/],
+  ['a call of the callback that another call has made', 'mailed', /^Overwritten by another call: .*mail\('Ada'\).*mail\('Grace'\)/],
 ])('tells %s', async (_, output, text) => {
   expect((await why(output)).origins[0].message).toMatch(text);
 });
@@ -102,7 +104,9 @@ it('blames no call of a package that had another key', async () => {
 });
 
 it('leads from the content of a file to its writer', async () => {
-  expect((await why('built')).origins[0].message).toMatch(/^A foreign value, presumably: .*then build\('about'\) ran writeFileSync/);
+  expect((await why('built')).origins[0].message).toMatch(
+    /^Overwritten by another call, presumably: .*then build\('about'\) ran writeFileSync/,
+  );
 });
 
 it('says which call has used the object of a package during the wait, and how to go further', async () => {

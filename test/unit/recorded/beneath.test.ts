@@ -38,8 +38,8 @@ const queue = (later: number) =>
     main();`);
 
 it('says from when a queue runs fewer calls at once', async () => {
-  expect(await check(await queue(2))).toMatch(/into the run, upload ran at most 2 at a time instead of 6/);
-  expect(await check(await queue(6))).not.toContain('at a time');
+  expect(await check(await queue(2))).toMatch(/into the run, at most 2 calls of upload ran concurrently instead of 6/);
+  expect(await check(await queue(6))).not.toContain('ran concurrently');
 });
 
 it('an earlier part of a run has the exit code of the run', async () => {

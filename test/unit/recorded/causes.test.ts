@@ -48,6 +48,6 @@ describe('a timer before a callback with an unknown cause', () => {
     const guesses = steps.filter(({ presumesTimer }) => presumesTimer).map(({ action }) => action.label);
     expect(guesses).toEqual(['unrelatedTimer.mjs waited for an unknown cause']);
     const { timeSpent } = withoutPauses(createStory(storyInputOf(new TraceIndex(trace)), [])).ofRun;
-    expect(timeSpent.note).toContain('The timer before it may be unrelated.');
+    expect(timeSpent.note).toContain('The timer that fired before it may be unrelated.');
   });
 });

@@ -16,7 +16,7 @@ beforeAll(async () => {
 it('puts the write of another request first, from the line of the client that has printed', async () => {
   const { origins } = await why(at('sum'));
   expect(origins[0].message).toBe(
-    `A foreign value: rate.factor was 7 at ${at('answer')}. First GET /2 ran rate.factor = 2 at ${at('factor')}, but then GET /7 ran rate.factor = 7 at ${at('factor')}. That order can be intended.`,
+    `Overwritten by another call: rate.factor was 7 at ${at('answer')}. First GET /2 ran rate.factor = 2 at ${at('factor')}, but then GET /7 ran rate.factor = 7 at ${at('factor')}. This order may be intentional.`,
   );
   expect(origins[0].related.map(({ place }) => place.line)).toEqual(['factor', 'wait', 'answer'].map(lineOf));
   expect(origins).toContainEqual(step('message', 'answer'));
@@ -41,8 +41,8 @@ it('ends at the command of a database, and tells the write that came after it', 
   });
   const { origins } = await askWhy(stored, '--output', 'stock');
   expect(origins.slice(0, 2).map(({ message }) => message)).toEqual([
-    "An early read, presumably: redis.get('stock') was sent at stored.cjs:13. Only after that read, save(4) ran redis.set('stock', 4) at stored.cjs:7. It was still waiting at stored.cjs:6. That order can be intended.",
-    "await redis.get(…) was '5' at stored.cjs:13. It came from the answer to Redis GET at stored.cjs:13.",
+    "An early read, presumably: redis.get('stock') was sent at stored.cjs:13. Only after that read, save(4) ran redis.set('stock', 4) at stored.cjs:7. It was still waiting at stored.cjs:6. This order may be intentional.",
+    "await redis.get(…) was '5' at stored.cjs:13. It came from the response to Redis GET at stored.cjs:13.",
   ]);
 });
 

@@ -25,7 +25,7 @@ it('names the lines at which passed runs have left calls waiting, and is then no
     leftWaiting: { runs: 3, places: ['a.js:3', 'a.js:4'] },
   });
   expect(verdict).toMatchObject({ text: expect.stringContaining('No failure in 5 schedules'), emphasis: 'heading' });
-  expect(note).toEqual({ text: 'In 3 schedules, the program ended with calls still waiting, which can be intended: a.js:3, a.js:4.' });
+  expect(note).toEqual({ text: 'In 3 schedules, the program ended with calls still waiting, which may be intentional: a.js:3, a.js:4.' });
 });
 
 it.each([true, false])('suggests --in-place only if no deadlock explains the failure (hasDeadlock: %s)', (hasDeadlock) => {

@@ -72,7 +72,7 @@ it('failed tests come first with their error, however many tests follow them', (
     for (let id = 1; id <= 300; id++) serve(records, { id, atMs: id * 2, kind: 'test', error: id === 7 ? 'expected 1 to be 2' : '' });
   });
   expect(linesOf(layoutOf(suite)).slice(0, 3)).toEqual([
-    '200 of 300 | The table also lists those without a lane.',
+    '200 of 300 | The table also lists the requests that have no lane.',
     'test 7 | failed | 1.00 ms | expected 1 to be 2',
     'test 102 | succeeded | 1.00 ms',
   ]);
@@ -83,7 +83,7 @@ it('only the latest requests have a lane, and the list says so', () => {
   expect([lines.length, lines[0], lines.at(-1)]).toEqual([
     201,
     'GET /801 | 200 | 1.00 ms',
-    '200 of 1,000 | The table also lists those without a lane.',
+    '200 of 1,000 | The table also lists the requests that have no lane.',
   ]);
 });
 

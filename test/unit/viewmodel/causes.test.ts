@@ -97,7 +97,7 @@ describe('causes', () => {
           "",
         ],
         [
-          "The recording shows no message or user code that this caused.",
+          "In the recording, this caused no message and ran none of your code.",
         ],
       ]
     `);

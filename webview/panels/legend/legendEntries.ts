@@ -36,7 +36,7 @@ function threadEntries(): readonly LegendEntry[] {
   const loading = { ...strip([1]), labels: [{ from: 10, to: 90, texts: [t('load')], isUserCode: true }] };
   return [
     {
-      meaning: t('A thread: the higher a column, the more it ran. Among many threads, those of one file share a color.'),
+      meaning: t('A thread: taller columns mean more time running. If there are many threads, those that run the same file share a color.'),
       threads: [strip(shares)],
     },
     { meaning: t('Gray: Node.js, libraries, and untraced callbacks that they call.'), threads: [strip(shares, [0, 0, 0.5, 0])] },
@@ -72,7 +72,7 @@ function threadEntries(): readonly LegendEntry[] {
       ...span('paused'),
     },
     { meaning: t('Level watch: requests and long calls were recorded, but only samples of the short ones.'), ...span('watch') },
-    { meaning: t('Closer look: recorded in full detail, like the parts without dots.'), ...span('look') },
+    { meaning: t('Temporarily recorded in full detail, like the parts without dots.'), ...span('look') },
   ];
 }
 
@@ -138,7 +138,10 @@ function functionEntries(): readonly LegendEntry[] {
     { meaning: t('Running. Fainter while a function that it called runs.'), slices: slice(10, 90), calls: bar(40, 75) },
     { meaning: t('Calls that are narrower than a pixel.'), strips: shortSlices(20, 21, 35, 36, 37, 50, 64, 65, 80) },
     { meaning: t('Waiting: for a timer, a response or another task.'), ...wait(0) },
-    { meaning: t('Ready: only its thread held it up. A result from outside may have come later.'), ...wait(1) },
+    {
+      meaning: t('Ready: the task was only waiting for its busy thread. A result from outside may have arrived later than shown.'),
+      ...wait(1),
+    },
     { meaning: t('Error: the task was rejected.'), ...failure(80) },
     { meaning: t('Request, test, command or outgoing call. Red: it has failed.'), spans: activities() },
     { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },

@@ -105,7 +105,7 @@ function createCaption(pathLength: HTMLElement): HTMLElement {
     line(
       t('Program'),
       element('span', {}, t('top-level code')),
-      t('What the top-level code ran and awaited. After its end: how busy the program was.'),
+      t('Shows what the top-level code ran and awaited, and after that, how busy the program was.'),
     ),
     line(
       t('Critical path'),

@@ -69,7 +69,7 @@ function isLeftUnusual({ left, waiting }: RunStory): boolean {
 }
 
 function noFindingsSection({ noFindings, missing, isAllClear, isAboutDuration }: RunStory): Child {
-  const limits = isAllClear ? [...missing, t('The rules cannot tell whether a result is right.')] : missing;
+  const limits = isAllClear ? [...missing, t('The checks can’t tell whether the program’s results are correct.')] : missing;
   // The heading of the page may have that sentence.
   const result = isAboutDuration ? null : element('p', {}, noFindings);
   if (result === null && limits.length === 0) return null;

@@ -95,7 +95,7 @@ function vectorClock(detail: Detail): Child {
   );
   const table = element('table', { class: 'clock' }, element('tbody', {}, ...rows));
   const basis = t(
-    'It counts the events that the Messages view draws, such as sends and receives. Code between two of them has the clock of the earlier one.',
+    'The vector clock counts the events that the Messages view draws, such as sends and receives. Code between two of them has the clock of the earlier one.',
   );
   return rows.length === 0 ? null : disclosure('clock', t('Vector clock'), table, element('p', { class: 'dim' }, basis));
 }

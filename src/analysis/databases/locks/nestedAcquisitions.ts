@@ -101,7 +101,7 @@ function describeNesting(trace: Trace, nestings: readonly Nesting[]) {
         trace,
         source,
         source === trace.tasks.source[own.opener]
-          ? translatableText('{0} has begun the transaction', nameOfCall(own.opener))
+          ? translatableText('{0} began the transaction', nameOfCall(own.opener))
           : translatableText('{0} has held its connection since this line', nameOfCall(own.isManaged ? own.holder : own.opener)),
       ),
     ),

@@ -89,7 +89,7 @@ export function withLockHolder(trace: Trace, found: Found, command: Command): Fo
   const held = blocker.held.command;
   const holder = activityOfCommand(trace, held) ?? senderOf(trace, held);
   const location = lineOfCommand(trace, held);
-  const taken: TranslatableText = translatableText('{0} has taken the lock here', statementName(trace, held));
+  const taken: TranslatableText = translatableText('{0} took the lock here', statementName(trace, held));
   return {
     ...found,
     message: translatableText('{0} A transaction of {1} held a lock on its row for most of that time.', found.message, holder),

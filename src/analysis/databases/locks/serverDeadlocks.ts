@@ -111,7 +111,7 @@ function earlierOf(trace: Trace, command: Command): readonly Command[] {
 
 function messageOf(trace: Trace, members: readonly Member[], isProven: boolean): Found['message'] {
   const [victim, other] = members.map(({ wants }) => wants);
-  const aborted = translatableText('Deadlock in {0}: the server has aborted {1}.', victim.service, statementName(trace, victim));
+  const aborted = translatableText('Deadlock in {0}: the server aborted {1}.', victim.service, statementName(trace, victim));
   if (isProven) return translatableText('{0} It was in a cycle of {1} transactions.', aborted, { count: members.length });
   if (other === undefined) return translatableText('{0} The other transaction is unknown.', aborted);
   return translatableText('{0} The other statement was probably {1}.', aborted, statementName(trace, other));

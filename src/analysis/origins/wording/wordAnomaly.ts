@@ -19,13 +19,13 @@ import { at, callText, changeText, nameAt, nameOfFrame, related, valueAt, was } 
 const traits: Readonly<Record<AnomalyType, readonly [kind: OriginKind, title: TranslatableText]>> = {
   lostUpdate: ['overwritten', translatableText('A lost update')],
   staleCheck: ['late', translatableText('A stale read')],
-  overwritten: ['overwritten', translatableText('A foreign value')],
-  foreign: ['overwritten', translatableText('A foreign value')],
+  overwritten: ['overwritten', translatableText('Overwritten by another call')],
+  foreign: ['overwritten', translatableText('Overwritten by another call')],
   interleaved: ['interleaved', translatableText('A write during a wait')],
   overtaken: ['overtaken', translatableText('Writes out of order')],
   early: ['late', translatableText('An early read')],
   stale: ['late', translatableText('A stale read')],
-  shared: ['shared', translatableText('A value of an earlier call')],
+  shared: ['shared', translatableText('A value left by an earlier call')],
 };
 
 export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
@@ -42,7 +42,7 @@ export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   return {
     kind,
     // A call can expect any other order, as with `if (current !== mine) return`.
-    message: isCertain ? message : translatableText('{0} That order can be intended.', message),
+    message: isCertain ? message : translatableText('{0} This order may be intentional.', message),
     ...(!isCertain && read.of === 'service' && { withoutDoubt: message }),
     from,
     to: type === 'lostUpdate' || type === 'staleCheck' ? other.row : read.row,
@@ -68,11 +68,17 @@ function sentenceOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly,
     case 'lostUpdate':
       return translatableText('{0} Then {1}, and {2}, computed from the old value.', start, done, deedOf(log, one, own!));
     case 'staleCheck':
-      return translatableText('{0} Then {1}, and {2}, after a test of the old value.', start, done, deedOf(log, one, own!));
+      return translatableText('{0} Then {1}, and {2}, after checking the old value.', start, done, deedOf(log, one, own!));
     case 'overwritten':
       return translatableText('{0} First {1}, but then {2}.', start, deedOf(log, one, own!), done);
     case 'foreign':
-      return translatableText('{0} {1} has used what {2} made at {3}, in place of its own.', start, one, another, at(log, other.row));
+      return translatableText(
+        '{0} {1} used the value that {2} created at {3} instead of its own.',
+        start,
+        one,
+        another,
+        at(log, other.row),
+      );
     case 'interleaved':
       return translatableText('{0} While {1} waited at {2}, {3}.', start, one, wait, done);
     case 'overtaken':

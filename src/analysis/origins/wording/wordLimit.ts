@@ -30,7 +30,10 @@ export function wordLimit(log: ValueLog, steps: readonly SliceStep[], anomaly: A
 
 function limitOf(log: ValueLog, step: SliceStep): Limit | undefined {
   if ((step.type === 'hot' || step.type === 'doubt') && step.doubt >= 0 && log.shapeOf(step.doubt) === 'missed') {
-    const message = translatableText('The chain ends at {0}, where code ran too often to have its values recorded.', at(log, step.doubt));
+    const message = translatableText(
+      'The value can’t be traced further than {0}, where code ran too often to have its values recorded.',
+      at(log, step.doubt),
+    );
     const files = new Set([log.spotOf(step.doubt).file]);
     for (let node: SliceNode | undefined = step.node; node; node = node.parent) files.add(log.spotOf(node.row).file);
     return { files: files.size < log.files.length ? [...files] : [], packageName: '', message };
@@ -52,8 +55,12 @@ function packageLimit(log: ValueLog, call: ValueIndex): Limit | undefined {
   const packageName = packageOf(log, call);
   const isPartly = isPartlyRecorded(log, packageName);
   const message = isPartly
-    ? translatableText('The chain ends in a file of the package {0} that has no probes, at {1}.', packageName, at(log, call))
-    : translatableText('The chain ends in the package {0}, at {1}.', packageName, at(log, call));
+    ? translatableText(
+        'The value can’t be traced further than {1}, in a file of the package {0} that was not instrumented.',
+        packageName,
+        at(log, call),
+      )
+    : translatableText('The value can’t be traced further than {1}, in the package {0}.', packageName, at(log, call));
   const isRecorded = !isPartly && log.files.some((file) => innermostPackageOf(file) === packageName);
   return packageName === '' || isRecorded ? undefined : { files: [log.spotOf(call).file], packageName, message };
 }

@@ -42,10 +42,10 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
   const [start, place, call] = [was(log, to), at(log, from), callAt(log, from)];
   switch (step.type) {
     case 'equalCopy':
-      return translatableText('{0} It is presumably the equal value at {1}, in {2}.', start, place, call);
+      return translatableText('{0} It probably comes from the identical value at {1}, in {2}.', start, place, call);
     case 'equalOutside':
       return translatableText(
-        '{0} It came through code outside yours, presumably from the equal value that {1} had at {2}.',
+        '{0} It passed through code that is not yours, and probably comes from the identical value that {1} had at {2}.',
         start,
         call,
         place,
@@ -64,8 +64,8 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
       return translatableText('{0} The loop at {1} gave it this value.', start, place);
     case 'argument':
       return from === node.row
-        ? translatableText('{0} Code without records has passed it to {1}.', start, log.functionOf(log.rows.frame[from]).name)
-        : translatableText('{0} It is an argument of {1}. The code at {2} has led to that call.', start, callAt(log, node.row), place);
+        ? translatableText('{0} Unrecorded code passed it to {1}.', start, log.functionOf(log.rows.frame[from]).name)
+        : translatableText('{0} It is an argument of {1}. The code at {2} led to that call.', start, callAt(log, node.row), place);
     case 'result':
       return resultSentence(log, to, from);
     case 'hot':
@@ -77,7 +77,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
     case 'caught':
       return translatableText('This code ran because {0} caught {1} at {2}.', call, log.previewOf(from), place);
     case 'tested':
-      return translatableText('{0} That is the last test before this code ran.', start);
+      return translatableText('{0} That is the last condition that was checked before this code ran.', start);
     case 'calledThrough':
       return translatableText(
         'This code was called through {0}, which was {1} at {2}, in {3}.',
@@ -87,7 +87,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         call,
       );
     case 'ended':
-      return translatableText('{0} The wait for it ended with {1}, which has returned nothing.', start, call);
+      return translatableText('{0} The wait for it ended with {1}, which returned nothing.', start, call);
     case 'returned':
       return translatableText('{0} It came after {1} had returned {2} at {3}.', start, call, valueAt(log, from), place);
     case 'woken':
@@ -102,7 +102,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
       return translatableText('{0} Before that, {1} ran {2} at {3}.', start, call, changeText(log, step.change), place);
     case 'moved':
       return translatableText(
-        '{0} The last recorded change that can have set it is {1} at {2}, in {3}.',
+        '{0} The last recorded change that could have set it is {1} at {2}, in {3}.',
         start,
         changeText(log, step.change),
         place,
@@ -111,7 +111,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
     case 'element':
       return kind === 'presumed'
         ? translatableText(
-            '{0} It is presumably the equal value that {1} put there, with {2} at {3}.',
+            '{0} It is probably the identical value that {1} stored there, with {2} at {3}.',
             start,
             call,
             changeText(log, step.change),
@@ -141,11 +141,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
         placeOfSource(log.trace, step.write.source) ?? translatableText('an unknown line'),
       );
     case 'outsideWrite':
-      return translatableText(
-        '{0} It was changed outside your code, or by code without records, after {1}.',
-        start,
-        changeAt(log, step.change),
-      );
+      return translatableText('{0} It was changed outside your code, or by unrecorded code, after {1}.', start, changeAt(log, step.change));
     case 'doubt':
       return step.change === null
         ? translatableText('{0} Its writer is unknown, because {1}.', start, doubtText(log, step))
@@ -167,8 +163,8 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
       return messageSentence(log, step);
     case 'command':
       return step.isKnown
-        ? translatableText('{0} It came from the answer to {1} at {2}.', start, nameOf(log.trace, step.command), place)
-        : translatableText('{0} It presumably came from the answer to {1} at {2}.', start, nameOf(log.trace, step.command), place);
+        ? translatableText('{0} It came from the response to {1} at {2}.', start, nameOf(log.trace, step.command), place)
+        : translatableText('{0} It probably came from the response to {1} at {2}.', start, nameOf(log.trace, step.command), place);
   }
 }
 
@@ -186,11 +182,11 @@ function resultSentence(log: ValueLog, subject: ValueIndex, call: ValueIndex): T
 }
 
 function doubtText(log: ValueLog, { doubt, from }: StepOf<'doubt' | 'hot'>): TranslatableText {
-  if (doubt === from) return translatableText('a masked value allows no comparison');
+  if (doubt === from) return translatableText('the value is masked, so it can’t be compared');
   if (doubt < 0) return translatableText('the trace has a gap');
   return log.shapeOf(doubt) === 'missed'
     ? translatableText('a later write at {0} has no record of its target', at(log, doubt))
-    : translatableText('the object that {0} has changed is not recorded', at(log, doubt));
+    : translatableText('the object that {0} changed was not recorded', at(log, doubt));
 }
 
 function stateSentence(log: ValueLog, given: StepOf<'effects'>['given'], row: ValueIndex): TranslatableText {

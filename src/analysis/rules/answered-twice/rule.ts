@@ -12,15 +12,15 @@ import { findRepeatedHandlers } from './repeatedHandlers.ts';
 
 export const answeredTwice: Rule = {
   name: 'answered-twice',
-  question: 'Who answered the request first?',
+  question: 'Which code responded to the request first?',
   help: [
-    'Code tried to answer an HTTP request whose response had already ended. The client only gets the first answer. The second one is lost, or throws `ERR_HTTP_HEADERS_SENT`.',
-    'Typical causes are a missing `return` after an error response, and a timeout that answers while the handler is still working.',
-    "At level `full`, the rule also reports a handler that runs twice for one request, even if the framework drops its second answer. That happens after a hook of Fastify that returns a promise and also calls `done`. The handler must be written inside a call such as `app.post('/orders', …)`, with two parameters.",
-    'The rule covers `node:http` and `node:https`, and frameworks that pass the second answer on to them. On a busy server, the place of the first answer is recorded only for some requests. The rule is silent during passing tests.',
+    'Code tried to respond to an HTTP request whose response had already ended. The client only gets the first response. The second one is lost, or throws `ERR_HTTP_HEADERS_SENT`.',
+    'Typical causes are a missing `return` after an error response, and a timeout that responds while the handler is still working.',
+    "At level `full`, the rule also reports a handler that runs twice for one request, even if the framework drops its second response. That happens after a hook of Fastify that returns a promise and also calls `done`. The handler must be written inside a call such as `app.post('/orders', …)`, with two parameters.",
+    'The rule covers `node:http` and `node:https`, and frameworks that pass the second response on to them. On a busy server, the line of the first response is recorded only for some requests. The rule is silent during passing tests.',
   ].join('\n\n'),
   severity: 'warning',
-  suggestion: translatableText('Return after the first answer, or check headersSent before the second one.'),
+  suggestion: translatableText('Return after the first response, or check headersSent before the second one.'),
   find(trace) {
     const bySecond = Map.groupBy(findAnswers(trace), ({ second }) => findingId('answeredTwice', second, ''));
     return findRepeatedHandlers(trace).concat(Array.from(bySecond, ([id, alike]) => describeAnswers(id, alike)));
@@ -54,8 +54,8 @@ function describeAnswers(id: string, alike: readonly Answers[]): Found {
     evidence: alike.map(({ task }) => ({ kind: 'task', index: task })),
     message:
       first === null
-        ? translatableText('A request was answered again at {0}, after its response had ended.', shortLocation(second))
-        : translatableText('A request was answered twice: first at {0}, then at {1}.', shortLocation(first), shortLocation(second)),
-    related: first === null ? [] : [{ location: first, message: translatableText('The first answer was sent here') }],
+        ? translatableText('A second response was sent at {0}, after the first had ended.', shortLocation(second))
+        : translatableText('A request got two responses: first at {0}, then at {1}.', shortLocation(first), shortLocation(second)),
+    related: first === null ? [] : [{ location: first, message: translatableText('The first response was sent here') }],
   };
 }

@@ -112,8 +112,8 @@ function describeLostAnswer(trace: Trace, exit: EventIndex, request: MessageInde
     message:
       route === ''
         ? translatableText('{0} called process.exit while a connection was in use, so the client got {1}.', name, errorCode)
-        : translatableText('{0} called process.exit before it had answered {1}, so the client got {2}.', name, route, errorCode),
-    suggestion: translatableText('Call server.close() first, and exit when the open requests have been answered.'),
+        : translatableText('{0} called process.exit before it had responded to {1}, so the client got {2}.', name, route, errorCode),
+    suggestion: translatableText('Call server.close() first, and exit when the open requests have finished.'),
     evidence: [{ kind: 'event', index: exit }],
     related: client === null ? [] : [{ location: client, message: translatableText('The client waited here') }],
   };

@@ -23,7 +23,7 @@ export const closedByPeer: Rule = {
   help: [
     'A client got `ECONNRESET`, `EPIPE`, "socket hang up" or "other side closed", because the server closed a TCP connection that was in use. The finding shows the line that closed it. If that was a timeout or a library, it shows where the server was started.',
     'Let requests finish before a shutdown, and give the server longer timeouts than its clients.',
-    '`process.exit` waits neither for open requests nor for writes. The rule reports its line if a client lost its answer, or if a message to another process, a socket or a piped `stdout` had not been sent in full. Set `process.exitCode` instead, or exit in the callback of the write.',
+    '`process.exit` waits neither for open requests nor for writes. The rule reports its line if a client lost its response, or if a message to another process, a socket or a piped `stdout` had not been sent in full. Set `process.exitCode` instead, or exit in the callback of the write.',
     'Both ends of a connection must be traced. The rule is silent if the server is killed or crashes, if a client goes away, and during passing tests. If the run succeeds, the error of a client is information.',
   ].join('\n\n'),
   severity: 'warning',

@@ -37,12 +37,12 @@ function* describeReads(trace: Trace, request: SpanIndex, entry: Use, reads: rea
     yield {
       source: use.source,
       severity: 'warning',
-      message: translatableText('The store of {0} is empty here, although the request {1} has entered it.', name, route),
+      message: translatableText('The store of {0} is empty here, although the request {1} had set one.', name, route),
       suggestion: translatableText(
         'The events of a request run outside of its store: wrap their listener, or the next of a body parser, in AsyncResource.bind.',
       ),
       tasks: [use.task, entry.task],
-      related: [[entry.source, translatableText('The request entered it here')]],
+      related: [[entry.source, translatableText('The request set the store here')]],
     };
   }
 }

@@ -43,7 +43,7 @@ function unexplainedReads(trace: Trace): readonly Occurrence[] {
 function messageOf(trace: Trace, { kind, source, step }: Loss): TranslatableText {
   const name = nameOfSource(trace, source);
   if (step === 'batch') {
-    return translatableText('The jobs of a batch share one AsyncLocalStorage context, instead of those of their callers.');
+    return translatableText('The jobs of a batch share one AsyncLocalStorage context, instead of using their callers’ contexts.');
   }
   if (step === 'work') {
     return kind === 'missingContext'

@@ -62,8 +62,12 @@ function describeHandler(trace: Trace, alike: readonly ContinuedHandler[]): Foun
     location,
     count: new Set(alike.map((each) => each.request)).size,
     message: hasSucceeded
-      ? translatableText('The client gave up on {0} after {1}, but its handler continued beside the retry, and succeeded.', route, after)
-      : translatableText('The client gave up on {0} after {1}, but its handler continued beside the retry.', route, after),
+      ? translatableText(
+          'The client gave up on {0} after {1}, but its handler kept running alongside the retry, and succeeded.',
+          route,
+          after,
+        )
+      : translatableText('The client gave up on {0} after {1}, but its handler kept running alongside the retry.', route, after),
     suggestion: translatableText('Give both requests the same idempotency key, or cancel the work when the connection closes.'),
     evidence: [
       { kind: 'task', index: handler },
@@ -91,8 +95,8 @@ function describe(trace: Trace, id: string, alike: readonly Overlap[]): Found {
     location: first.caller.location,
     count: new Set(alike.map((each) => each.first.row.index)).size,
     message: hasSucceeded
-      ? translatableText('{0} timed out after {1}, but continued beside the next call of it, and succeeded.', name, after)
-      : translatableText('{0} timed out after {1}, but continued beside the next call of it.', name, after),
+      ? translatableText('{0} timed out after {1}, but kept running alongside its next call, and succeeded.', name, after)
+      : translatableText('{0} timed out after {1}, but kept running alongside its next call.', name, after),
     suggestion,
     evidence: [first.row, retry.row],
     related: [

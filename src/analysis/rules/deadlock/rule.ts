@@ -54,7 +54,7 @@ export const deadlock: Rule = {
   severity: 'error',
   causes: 'hang',
   headlines: { hang: () => translatableText('The program ran into a deadlock') },
-  suggestion: translatableText('Break the cycle: one side must finish or answer without waiting for the other.'),
+  suggestion: translatableText('Break the cycle: one side must finish or reply without waiting for the other.'),
   find(trace) {
     const graph = waitGraphOf(trace);
     const cycles = findDeadlocks(graph);
@@ -87,7 +87,7 @@ function describeCycle(graph: WaitGraph, cycle: readonly WaitNode[], listed: Nod
       holder < 0
         ? translatableText('A job that was queued here holds a slot')
         : translatableText(
-            '{0} holds what it got from {1}',
+            '{0} holds the resource from {1}',
             capitalizedFunctionName(nameOfTask(trace, holder)),
             nameOfSource(trace, source),
           ),

@@ -49,7 +49,7 @@ export const eventLoopBlocked: Rule = {
             ...adviceFor(found),
             ...(found.packageName !== '' && {
               suggestion: translatableText(
-                'Give {0} less to do at once, cache its results, or call it in a worker thread.',
+                'Give {0} less work per call, cache its results, or call it in a worker thread.',
                 found.packageName,
               ),
             }),
@@ -119,7 +119,7 @@ function delayedBy(trace: Trace, stall: SpanIndex): Finding['related'] {
   // The only task without a source that counts as delayed is that of a server.
   if (tasks.source[task] === 0) {
     const servers = handlesOpenDuring(trace, spans.thread[stall], startNs, startNs).filter(({ kind }) => kind === 'server');
-    return servers.map(({ location }) => ({ location, message: translatableText('This server could not answer meanwhile') }));
+    return servers.map(({ location }) => ({ location, message: translatableText('This server could not respond meanwhile') }));
   }
   const wait = taskKinds[tasks.kind[task]] === 'timer' ? awaitBehind(trace, task, spans.endNs.at(stall)) : -1;
   const name = capitalizedFunctionName(strings[tasks.name[wait < 0 ? task : waits.task[wait]]]);

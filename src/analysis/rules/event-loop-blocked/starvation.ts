@@ -54,7 +54,7 @@ function describeLoop(
     name,
     location,
     message: translatableText(
-      '{0} kept timers and I/O from running for {1}: at least {2} times, this line went on without a turn of the event loop.',
+      '{0} kept timers and I/O from running for {1}: at least {2} times, this line ran again without yielding to the event loop.',
       subject,
       { ns: toNs - fromNs },
       { count: rounds.count },

@@ -23,7 +23,7 @@ export const flagLeftSet: Rule = {
   help: [
     'A function sets a flag such as `busy`, does its work, and resets the flag. One call left in between, by an error or an early `return`. Later calls found the flag set, and nothing changed it until the end of the run. The finding is at the line that set it, and shows where the call left, where the error was created, and which check turned the others away.',
     'Reset the flag in a `finally` block, or in the `finally` callback of the promise.',
-    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. Two texts that are each assigned under their own condition are states, and not a flag. A computed value that is stored after an `await`, such as `id = reply.id`, is not a flag, unless the function then awaits that variable or field itself. So a promise that is stored there and awaited only through another name, or in a `Promise.race`, is missed. A value that is reset only after a failure is meant to stay unless the call throws. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
+    'A flag is a variable or field that a function checks, assigns and later resets, also in a callback. It may be a counter, a pending promise, or a key in a `Set`, `Map` or object. Its name does not matter. Two strings that are each assigned under their own condition are states, and not a flag. A computed value that is stored after an `await`, such as `id = reply.id`, is not a flag, unless the function then awaits that variable or field itself. So a promise that is stored there and awaited only through another name, or in a `Promise.race`, is missed. A value that is reset only after a failure is meant to stay unless the call throws. If the flag is reset in a `then` callback, the rule sees an error only if the same chain also has an error handler. It does not work under a debugger. The locks of libraries are reported by [resource-exhausted](resource-exhausted.md).',
   ].join('\n\n'),
   severity: 'warning',
   needs: 'no gaps',
@@ -79,7 +79,7 @@ function describe(trace: Trace, history: readonly Row[]): readonly Found[] {
       explains: tests.map(({ task }) => ({ kind: 'task', index: task })),
       message:
         last.count === 1
-          ? translatableText('{0} was set here and never reset, because of {1}. A later test found it still set.', flag, cause)
+          ? translatableText('{0} was set here and never reset, because of {1}. A later check found it still set.', flag, cause)
           : translatableText(
               '{0} was set here and never reset, because of {1}. At least {2} later checks found it still set.',
               flag,

@@ -34,7 +34,7 @@ export const ignoredBackpressure: Rule = {
             amountOf(fill),
           ),
           suggestion: adviceForOverfill(fill),
-          related: relatedAt(trace, stream, translatableText('The stream is from here')),
+          related: relatedAt(trace, stream, translatableText('The stream was created here')),
         };
       }),
     ),

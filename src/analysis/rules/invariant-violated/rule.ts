@@ -19,7 +19,7 @@ export const invariantViolated: Rule = {
     'A run of `explore --faults` needs no file, because its trace has its verdict. The rule then also reports a command that has failed, and a cluster that has not finished after its faults.',
   ].join('\n\n'),
   severity: 'error',
-  suggestion: translatableText('Follow the messages that lead to this cut in the Messages view.'),
+  suggestion: translatableText('In the Messages view, follow the messages that led to these states.'),
   headlines: { abort: ({ severity, message }) => (severity === 'error' ? message : null) },
   find: (trace) =>
     checkInvariants(trace)
@@ -40,7 +40,9 @@ function describe(trace: Trace, { name, result, message, points }: InvariantResu
     evidence: events.map((index) => ({ kind: 'event', index })),
     related: events.flatMap((event) => {
       const location = sourceLocation(trace, trace.events.source[event]);
-      return location === null ? [] : [{ location, message: translatableText('At the cut: {0}', trace.strings[trace.events.name[event]]) }];
+      return location === null
+        ? []
+        : [{ location, message: translatableText('States at the violation: {0}', trace.strings[trace.events.name[event]]) }];
     }),
   };
 }

@@ -29,8 +29,8 @@ export const listenFailed: Rule = {
   name: 'listen-failed',
   question: 'Which server could not listen?',
   help: [
-    'A call of `listen` has failed, usually because another process has its port. That is often an earlier copy of the same program, which goes on answering with the old code. The failure can go unnoticed: Express 5 passes the error to the callback of `listen`, and a callback that ignores its argument reports a success.',
-    'The rule covers the servers of `node:net`, `node:http`, `node:https` and `node:http2`, and frameworks that use them, such as Express and Fastify. If the error is not caught, the finding has the same text, but belongs to `uncaught-exception` or `unhandled-rejection`.',
+    'A call of `listen` has failed, usually because another process has its port. That is often an earlier copy of the same program, which keeps responding with the old code. The failure can go unnoticed: Express 5 passes the error to the callback of `listen`, and a callback that ignores its argument reports a success.',
+    'The rule covers the servers of `node:net`, `node:http`, `node:https` and `node:http2`, and frameworks that use them, such as Express and Fastify. If the error is not caught, the finding has the same message, but belongs to `uncaught-exception` or `unhandled-rejection`.',
     'The finding is an error if the run has failed with an exit code, and otherwise a warning. It is information if a retry succeeds, or if a passing test provoked it. A retry is a `listen` of the same server, or one that the error has caused. At level `watch` and under a debugger, a new server counts only if the `error` listener itself starts it. Nothing is reported if a package fails on a further address of a port that the thread serves, as Fastify does for `localhost` without IPv6.',
     'A host name that cannot be resolved, and the line of a worker of `node:cluster`, are seen only at level `full` and without a debugger. UDP sockets are not covered.',
   ].join('\n\n'),

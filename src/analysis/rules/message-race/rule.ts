@@ -20,7 +20,7 @@ export const messageRace: Rule = {
   name: 'message-race',
   question: 'Did the order of two messages decide a result?',
   help: [
-    'Two results or messages overwrote the same state with different values, so the one that arrived last won. It is a warning if the result of an older call replaced that of a newer one, as in a search box that shows the hits for an earlier query. It is information if two `message` handlers did so, and neither message was sent before the other according to their vector clocks: another run can have the other result.',
+    'Two results or messages overwrote the same state with different values, so the one that arrived last won. It is a warning if the result of an older call replaced the result of a newer one, as in a search box that shows the hits for an earlier query. It is information if two `message` handlers did so, and neither message was sent before the other according to their vector clocks: another run can have the other result.',
     'Number the requests or messages and ignore outdated ones, cancel the older request, or keep one value for each sender.',
     'The rule is silent if the code reads the old value or checks shared state first, and for names such as `lastResult`, which are meant to hold whatever came last. It sees only assignments in the function that receives the result or message, and for results also in setters of the same file.',
   ].join('\n\n'),
@@ -41,7 +41,10 @@ function* staleResults(trace: Trace): Generator<Occurrence, void> {
     yield {
       source,
       severity: 'warning',
-      message: translatableText('The late result of an older call overwrote that of a newer call in {0}.', nameOfSource(trace, source)),
+      message: translatableText(
+        'The late result of an older call overwrote the result of a newer call in {0}.',
+        nameOfSource(trace, source),
+      ),
       tasks: [task, other.task],
       related: [],
     };

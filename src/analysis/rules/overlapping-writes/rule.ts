@@ -13,7 +13,7 @@ export const overlappingWrites: Rule = {
   isAboutOrder: true,
   question: 'Which calls write the same file at the same time?',
   help: [
-    '`writeFile` and `createWriteStream` truncate a file when they open it, and write later. If two of them have it open at the same time, both write from its start. The file can then have the older content, or the shorter text followed by the rest of the longer one.',
+    '`writeFile` and `createWriteStream` truncate a file when they open it, and write later. If two of them have it open at the same time, both write from its start. The file can then have the older content, or the shorter content followed by the rest of the longer one.',
     'Await each write before the next one starts, for example through a promise chain. Or write to a new file, and rename that.',
     'The rule reports only writes that have both opened and closed the file, also from different processes of one machine. It is silent for a file that is also appended to, written in place or replaced by a rename.',
   ].join('\n\n'),

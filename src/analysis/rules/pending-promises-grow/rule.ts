@@ -18,7 +18,7 @@ export const pendingPromisesGrow: Rule = {
   help: [
     'The number of pending promises from one line kept growing. Each of them holds its callbacks and their variables in memory. Typical causes are requests that never get a reply, a producer that is faster than its consumer, and `Promise.race` with a long-lived promise, which keeps the result of every race.',
     'Settle each promise on every path, for example after a timeout. Let a producer wait while its queue is full. Instead of racing against a long-lived promise, add an abort listener and remove it afterwards.',
-    'The rule needs at least 200 pending promises, level `full` and a recording without gaps. It is silent for a batch that is created at once, for promises that wait for a timer, and for those that have lost a race. It can’t see whether a pending promise was garbage collected.',
+    'The rule needs at least 200 pending promises, level `full` and a recording without gaps. It is silent for a batch that is created in one go, for promises that wait for a timer, and for those that have lost a race. It can’t see whether a pending promise was garbage collected.',
   ].join('\n\n'),
   severity: 'warning',
   thresholds,

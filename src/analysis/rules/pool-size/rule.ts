@@ -19,7 +19,7 @@ import { thresholds } from './thresholds.ts';
 export const poolSize: Rule = {
   name: 'pool-size',
   question: 'Is a thread pool too small or too large?',
-  help: `File operations, \`dns.lookup\` and asynchronous \`crypto\` functions share the libuv thread pool, which has 4 threads by default. When slow requests occupy all of them, even a quick one has to wait. The finding is at the code that occupied the pool. Run fewer of these requests at once, or set \`UV_THREADPOOL_SIZE\` before Node.js starts.
+  help: `File operations, \`dns.lookup\` and asynchronous \`crypto\` functions share the libuv thread pool, which has 4 threads by default. When slow requests occupy all of them, even a quick one has to wait. The finding is at the code that occupied the pool. Run fewer of these requests concurrently, or set \`UV_THREADPOOL_SIZE\` before Node.js starts.
 
 The rule also reports ${thresholds.minWorkersPerCpu.text} or more busy worker threads per CPU. They finish no sooner than one per CPU, and they take memory and slow down the main thread.
 
@@ -28,7 +28,7 @@ It ignores queues of quick requests, and computations that only wait for each ot
   isAboutTime: true,
   thresholds,
   needs: 'level full',
-  suggestion: translatableText('Run fewer of these requests at once, or increase UV_THREADPOOL_SIZE.'),
+  suggestion: translatableText('Run fewer of these requests concurrently, or increase UV_THREADPOOL_SIZE.'),
   find: (trace) => [
     ...poolQueuesOf(trace, thresholds.minQueuedNs.value).flatMap((queue) => findFullPool(trace, queue)),
     ...findTooManyWorkers(trace),

@@ -11,15 +11,15 @@ export function messageOf(trace: Trace, race: RowRace, isCauseOfFailure: boolean
   let message = describeKind(trace, race);
   if (race.rows === 'perhaps')
     return translatableText(
-      '{0} It was not checked whether that did harm, because hashes can’t show if the condition covers those rows.',
+      '{0} It is unknown whether that did harm, because the trace has only hashes of values, which don’t show whether the condition matches those rows.',
       describeOverlap(trace, race),
     );
-  if (race.rows === 'presumed') message = translatableText('{0} The check is presumed to cover those rows.', message);
+  if (race.rows === 'presumed') message = translatableText('{0} The check’s condition is assumed to match those rows.', message);
   if (race.presumedLevel !== undefined)
     message = translatableText('{0} The isolation level is presumed to be {1}.', message, race.presumedLevel.toUpperCase());
   if (race.mayBeConstrained) message = translatableText('{0} That does harm unless a CHECK constraint enforces the same limit.', message);
-  if (isCauseOfFailure) return translatableText('{0} It is the likely cause of a request that has failed.', message);
-  return race.isHarmful ? message : translatableText('{0} That order can be intended.', message);
+  if (isCauseOfFailure) return translatableText('{0} This probably made a request fail.', message);
+  return race.isHarmful ? message : translatableText('{0} This order may be intentional.', message);
 }
 
 function describeOverlap(trace: Trace, { read, write, other, before }: RowRace): TranslatableText {
@@ -66,12 +66,12 @@ export function describeKind(trace: Trace, race: RowRace): TranslatableText {
       return translatableText('Two calls computed a new row from the same result of {0}, and inserted the same value.', read);
     case 'writeSkew':
       return translatableText(
-        'Write skew: two calls passed the check of {0} at once, and then each changed another row that it covers.',
+        'Write skew: two concurrent calls passed the check of {0}, and then each changed a different row that the check depends on.',
         read,
       );
     case 'readSkew':
       return translatableText(
-        'Read skew: {1} stored what was computed from {0} before the changes of another call, and from a read after them.',
+        'Read skew: {1} stored a value computed from two inconsistent reads: {0} ran before another call’s changes, and a second read ran after them.',
         read,
         write,
       );
@@ -101,7 +101,7 @@ export function adviceFor({ kind, read, write }: RowRace): TranslatableText | nu
   if (kind === 'filledTwice') return translatableText('If only one call should do that work, let it claim a key with SET NX first.');
   if (kind === 'lostUpdate' && service === 'Redis')
     return translatableText('Change it with one atomic command, such as INCR, HSET or RPUSH. Otherwise use WATCH or a script.');
-  if (kind === 'usedTwice') return translatableText('Make this change first, and go on only if it has had an effect.');
+  if (kind === 'usedTwice') return translatableText('Make this change first, and continue only if it had an effect.');
   if (service === 'Redis')
     return translatableText('Use one atomic command, such as INCR or SET NX, and check its reply. Otherwise use WATCH or a script.');
   if (kind === 'nextNumber')
@@ -116,7 +116,7 @@ export function adviceFor({ kind, read, write }: RowRace): TranslatableText | nu
   const atomic =
     kind === 'lostUpdate' || kind === 'staleCache'
       ? translatableText('Let one atomic statement compute the new value, and write only the columns that change.')
-      : translatableText('Repeat the condition in the update, and go on only if that has changed a row.');
+      : translatableText('Repeat the condition in the update, and continue only if it changed a row.');
   return hasRowLocks ? translatableText('{0} Or read with FOR UPDATE in a transaction.', atomic) : atomic;
 }
 

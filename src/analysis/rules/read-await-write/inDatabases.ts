@@ -25,7 +25,7 @@ import { isOnlyNoted, noteUncheckedCommands, noteUnrecordedDrivers } from './unc
 
 const overlapLabels = {
   read: translatableText('The earlier statement is here.'),
-  otherWrite: translatableText('That of the other call is here.'),
+  otherWrite: translatableText('The other call’s statement is here.'),
 };
 
 export function racesInDatabases(trace: Trace): readonly Race[] {
@@ -129,7 +129,7 @@ function describeExpiredLock(trace: Trace, { grant, nextGrant, release }: Expire
   const read = accessOfCommand(trace, grant);
   return {
     severity: 'warning',
-    message: translatableText('A lock in Redis has expired under its holder: another call got it before this one had released it.'),
+    message: translatableText('A lock in Redis expired while it was in use: another call acquired it before this one released it.'),
     suggestion: translatableText('Let the lock outlast the work, or extend it meanwhile.'),
     subject: 'lock',
     location: read.location,

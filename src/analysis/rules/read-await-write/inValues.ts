@@ -74,6 +74,6 @@ function textsOf({ type, own, mayBeIntended, isHarmful }: ValueRace, subject: st
   const texts = textsByKind.act!(subject);
   if (isHarmful) return { ...texts, severity: 'error' };
   if (!mayBeIntended) return texts;
-  const message = own === null ? translatableText('{0} One of them has then thrown an error.', texts.message) : texts.message;
-  return { severity: 'information', message: translatableText('{0} That order can be intended.', message) };
+  const message = own === null ? translatableText('{0} One of them then threw an error.', texts.message) : texts.message;
+  return { severity: 'information', message: translatableText('{0} This order may be intentional.', message) };
 }

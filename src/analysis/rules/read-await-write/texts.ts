@@ -17,7 +17,7 @@ export const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> =
   }),
   act: (name) => ({
     severity: 'warning',
-    message: translatableText('Several calls passed the check of {0} at once, because it changes only after they have waited.', name),
+    message: translatableText('Several concurrent calls passed the check of {0}, because it is updated only after an await.', name),
     suggestion: translatableText('Make the change before waiting, or hold a lock. In a cache, store the promise instead of its result.'),
   }),
   clear: (name) => ({
@@ -27,7 +27,7 @@ export const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> =
   }),
   use: (name) => ({
     severity: 'warning',
-    message: translatableText('A call set {0}, waited, and then read the value of another call.', name),
+    message: translatableText('A call set {0}, waited, and then read a value that another call had set.', name),
     suggestion: translatableText('Keep the value in a local variable or an AsyncLocalStorage.'),
   }),
 };

@@ -17,30 +17,49 @@ export function messageOfTrial(trace: Trace, trial: Trial, race: RowRace, usual:
   const cause = race.isFromTrial && harm.kind !== 'lostUpdate' ? describeCause(trace, harm) : usual;
   const message = translatableText('{0} has a race. {1} {2}', route, describeOutcomes(trial, harm), cause);
   const isPresumed = race.isFromTrial && trial.presumed.has(harm.write);
-  return isPresumed ? translatableText('{0} Only their time shows that these requests have sent them.', message) : message;
+  return isPresumed ? translatableText('{0} The statements were matched to these requests only by their timing.', message) : message;
 }
 
 function describeOutcomes({ first, second, repetition }: Trial, { kind, write, otherWrite }: Harm): TranslatableText {
   const atOnce = [first.status, second.status].sort((a, b) => (a || Infinity) - (b || Infinity));
-  const statuses = [...atOnce, repetition.status].map((status) => (status === 0 ? translatableText('no answer') : String(status)));
+  const statuses = [...atOnce, repetition.status].map((status) => (status === 0 ? translatableText('no response') : String(status)));
   // The failure of a copy can have taken the repetition with it.
-  if (kind === 'failed' && isFailure(repetition)) return translatableText('At once: {0} and {1}.', ...statuses.slice(0, 2));
+  if (kind === 'failed' && isFailure(repetition))
+    return translatableText('Two concurrent requests returned {0} and {1}.', ...statuses.slice(0, 2));
   if (kind === 'leftTwice')
-    return translatableText('At once: {0} and {1}, and the rows of both stay. Afterwards: {2}, only its own.', ...statuses);
-  if (kind === 'failed' || kind === 'acceptedTwice') return translatableText('At once: {0} and {1}. Afterwards: {2}.', ...statuses);
+    return translatableText(
+      'Two concurrent requests returned {0} and {1}, and the rows of both remained. A third, sent later, returned {2} and left only its own rows.',
+      ...statuses,
+    );
+  if (kind === 'failed' || kind === 'acceptedTwice')
+    return translatableText('Two concurrent requests returned {0} and {1}. A third, sent later, returned {2}.', ...statuses);
   if (kind === 'lostUpdate')
-    return translatableText('At once: {0} and {1}, the same value twice. Afterwards: {2}, another value.', ...statuses);
+    return translatableText(
+      'Two concurrent requests returned {0} and {1}, and wrote the same value. A third, sent later, returned {2} and wrote a different value.',
+      ...statuses,
+    );
 
   const addsTwoRows = write.statement.verb === 'insert' && write.content.count + otherWrite.content.count === 2;
   const isRefusedLater = repetition.status >= 400;
-  if (addsTwoRows && isRefusedLater) return translatableText('At once: {0} and {1}, two rows. Afterwards: {2}.', ...statuses);
-  if (addsTwoRows) return translatableText('At once: {0} and {1}, two rows. Afterwards: {2}, no new row.', ...statuses);
-  return translatableText('At once: {0} and {1}, two changes. Afterwards: {2}, no such change.', ...statuses);
+  if (addsTwoRows && isRefusedLater)
+    return translatableText(
+      'Two concurrent requests returned {0} and {1}, and inserted a row each. A third, sent later, returned {2}.',
+      ...statuses,
+    );
+  if (addsTwoRows)
+    return translatableText(
+      'Two concurrent requests returned {0} and {1}, and inserted a row each. A third, sent later, returned {2} and inserted none.',
+      ...statuses,
+    );
+  return translatableText(
+    'Two concurrent requests returned {0} and {1}, and each made the change. A third, sent later, returned {2} and did not make it.',
+    ...statuses,
+  );
 }
 
 function describeCause(trace: Trace, { read, write }: Harm): TranslatableText {
   const last = statementName(trace, write.command);
-  if (read === undefined) return translatableText('The request that failed came as far as {0}.', last);
+  if (read === undefined) return translatableText('The last statement of the failed request was {0}.', last);
   if (read === write) return translatableText('The condition of {0} did not see the row of the other request.', last);
   return translatableText(
     'Both requests passed {0} before either had written, and went on to {1}.',

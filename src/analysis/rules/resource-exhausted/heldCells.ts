@@ -25,7 +25,7 @@ export function describeHeldCell(graph: WaitGraph, node: WaitNode, listed: NodeS
     severity: hasExited ? 'error' : 'information',
     count: 1,
     message: hasExited
-      ? translatableText('The thread {0} has exited without releasing its lock, so calls are blocked at {1}.', ...values)
+      ? translatableText('The thread {0} exited without releasing its lock, so calls are blocked at {1}.', ...values)
       : translatableText('The thread {0} still holds its lock, so calls are blocked at {1}.', ...values),
     evidence: [{ kind: 'task', index: holder }],
     explains: hasExited ? tasksAmong(graph, waitingBehind(graph, [node], listed)) : [],

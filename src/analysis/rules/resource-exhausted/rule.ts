@@ -107,8 +107,8 @@ function describeLeak(trace: Trace, lost: readonly LockUse[]): Found {
     severity: 'error',
     message:
       outcomes[tasks.outcome[hold.holder]] === 'rejected'
-        ? translatableText('{0} threw an error and never released what it got from {1}, so later calls are blocked.', ...values)
-        : translatableText('{0} never released what it got from {1}, so later calls are blocked.', ...values),
+        ? translatableText('{0} threw an error and never released the resource from {1}, so later calls are blocked.', ...values)
+        : translatableText('{0} never released the resource from {1}, so later calls are blocked.', ...values),
     related: isElsewhere ? relatedAt(trace, last, translatableText('This was its last await')) : [],
   };
 }
@@ -148,7 +148,7 @@ function describeLease(trace: Trace, { thread, served, blocked, behind }: Stalle
     ...foundAt(trace, 'exhausted', last.task, last.source),
     severity: trace.threads[thread].isFinished ? 'error' : 'information',
     message: translatableText(
-      'Calls are blocked at {0}: earlier calls have probably not released what they got from it.',
+      'Calls are blocked at {0}: earlier calls probably did not release what they acquired there.',
       nameOfSource(trace, blocked[0].source),
     ),
     ...(isNested && describeNested(trace, last.task, blocked[0].source)),
@@ -164,7 +164,7 @@ function describeLease(trace: Trace, { thread, served, blocked, behind }: Stalle
 function describeNested(trace: Trace, holder: TaskIndex, request: SourceIndex): Pick<Found, 'message' | 'suggestion'> {
   const values = [capitalizedFunctionName(nameOfTask(trace, holder)), nameOfSource(trace, request), placeOf(trace, request)];
   return {
-    message: translatableText('{0} probably still holds what it got from {1}, and waits for another request for it at {2}.', ...values),
+    message: translatableText('{0} probably still holds the resource from {1}, and waits to acquire it again at {2}.', ...values),
     suggestion: translatableText('Pass on what the caller already holds, or release it before requesting it again.'),
   };
 }

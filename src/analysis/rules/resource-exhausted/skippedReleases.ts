@@ -35,7 +35,7 @@ export function findSkippedReleases(trace: Trace, minTimeoutNs: number): readonl
         severity: 'error',
         count: 1,
         message: translatableText(
-          'This path does not call {0}, so it keeps what it got from {1}, and a later call gave up waiting.',
+          'This path does not call {0}, so it never releases the resource from {1}, and a later call gave up waiting.',
           ...values,
         ),
         suggestion: translatableText('Call {0} on every path, also before an early return.', values[0]),

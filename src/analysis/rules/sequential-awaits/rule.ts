@@ -36,7 +36,7 @@ export const sequentialAwaits: Rule = {
   question: 'Which awaits could run together, and what would it save?',
   help: [
     'A function awaits calls one after another, although none of them uses the result of another: in consecutive statements, or once for each item of a loop (the N+1 problem). The estimate assumes that the calls don’t slow each other down.',
-    'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run at once.',
+    'Start the calls together and await `Promise.all`, or request all items in one call. For a long list, limit how many run concurrently.',
     `The rule reports only calls whose results are used, and only if at least ${thresholds.minSavingNs.text} can be saved. A function of the same file counts if it only reads, as with \`fetch\`, \`readFile\` or \`query\`, or only waits for one timer and returns a value from its arguments. It does not count if it also prints, changes something or pauses. A function of another file counts in a loop, if it waited for nothing but reads. A name such as \`getUser\` is taken at its word, and one that suggests a change, such as \`createUser\`, silences the rule. It is silent for loops that can end early or carry a value to the next iteration, and for the code of tests. It can’t see dependencies inside the called functions.`,
     `With a [database](../reference/services.md#findings), it also reports a loop that sends the same read or write at least ${thresholds.minQueries.text} times, whatever its code looks like and however fast the server is. The loop must be part of a request, or have one round for each row of an earlier result. Loops that pause, and those that read pages of equal size, don’t count.`,
   ].join('\n\n'),

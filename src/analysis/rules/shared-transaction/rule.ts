@@ -123,7 +123,7 @@ function findingOf(trace: Trace, transaction: Transaction, command: Command, mes
       ...at(end, (other) =>
         astray
           ? translatableText('This command got another connection')
-          : translatableText('{0} ended it here for both', nameOf(trace, other)),
+          : translatableText('{0} ended the shared transaction here', nameOf(trace, other)),
       ),
     ],
   };

@@ -36,9 +36,9 @@ export const slowAwait: Rule = {
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
-The rule checks the slowest answered requests of each route, and tests that passed. If the wait is in a package, the finding says [what happened there](../reference/hangs.md#waits-in-packages). It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](../reference/attribution.md) is presumed.
+The rule checks the slowest completed requests of each route, and tests that passed. If the wait is in a package, the finding says [what happened there](../reference/hangs.md#waits-in-packages). It ignores many short waits at one line, a sleep directly in a test or at top level, and a run whose wait was ended by its own timeout. At level \`watch\`, it can check a request or test only if one of its async functions ran right before its end, as a handler does that awaits a query and then responds. The finding says "probably" where the [link to the request or to the command](../reference/attribution.md) is presumed.
 
-A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../reference/services.md) if the thread polled its sockets and found no answer for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
+A busy thread can make any wait long. So at level \`full\`, the rule ignores a wait if the thread was busy for most of it. At level \`watch\`, it does so only if stalls fill most of it. At both levels, it still reports a wait for a [database or broker](../reference/services.md) if the thread polled its sockets and found no reply for most of that time. If that server runs on the same thread, as a mock does, the rule ignores the wait at both levels if the thread was busy for most of it.`,
   severity: 'information',
   isAboutTime: true,
   thresholds,
@@ -214,7 +214,7 @@ function findingOf(
         backOff,
       ),
       suggestion: translatableText(
-        'Avoid the failure, for example by sending fewer calls at once. A shorter back-off only repeats it sooner.',
+        'Avoid the failure, for example by sending fewer concurrent calls. A shorter back-off only repeats it sooner.',
       ),
     }),
     related,

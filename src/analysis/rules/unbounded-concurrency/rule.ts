@@ -36,7 +36,7 @@ const maxPeaks = 10;
 
 export const unboundedConcurrency: Rule = {
   name: 'unbounded-concurrency',
-  question: 'What starts too much at once?',
+  question: 'What starts too many concurrent operations?',
   help: [
     'One function started many operations at the same time, typically with `Promise.all(items.map(…))`. They compete for file descriptors, connections, memory and the threads of the libuv pool, where all other file, DNS and crypto work has to queue behind them.',
     'Limit the concurrency: let a fixed number of loops take items from the list, or use a package such as `p-limit`.',
@@ -46,7 +46,7 @@ export const unboundedConcurrency: Rule = {
   severity: 'warning',
   thresholds,
   needs: 'level full',
-  suggestion: translatableText('Limit how many run at once, for example with p-limit or a fixed number of loops.'),
+  suggestion: translatableText('Limit how many run concurrently, for example with p-limit or a fixed number of loops.'),
   find(trace) {
     const bySource = new Map<number, Found>();
     for (const peak of findPeaks(trace).slice(0, maxPeaks)) {
@@ -137,8 +137,8 @@ function findingOf(
     count: 1,
     message:
       harm === null
-        ? translatableText('{0} started {1} at once.', capitalizedFunctionName(name), what)
-        : translatableText('{0} started {1} at once, and {2}.', capitalizedFunctionName(name), what, harm),
+        ? translatableText('{0} started {1} concurrently.', capitalizedFunctionName(name), what)
+        : translatableText('{0} started {1} concurrently, and {2}.', capitalizedFunctionName(name), what, harm),
     suggestion: unboundedConcurrency.suggestion,
     evidence: Array.from(operations, (index) => ({ kind: 'task', index })),
     explains: Array.from(started, (index) => ({ kind: 'task', index })),

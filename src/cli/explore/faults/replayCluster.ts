@@ -134,7 +134,7 @@ function describeMiss({ kind, when }: Fault, { events, nodes }: ClusterRun): str
   const ids = nodes.slice(0, 12).map(({ id }) => id);
   const what = 'event' in when ? `${when.event.replace(/^send /, '')}#${when.nth}` : `${when.atMs} ms`;
   return printable(
-    `the fault "${kind}" at ${what} has hit nothing that can have it. The messages of this run: ${sent.slice(0, 12).join(', ') || 'none'}. The ids of its nodes: ${ids.join(', ')}`,
+    `the fault "${kind}" at ${what} matched no message or node to which it applies. The messages of this run: ${sent.slice(0, 12).join(', ') || 'none'}. The ids of its nodes: ${ids.join(', ')}`,
   );
 }
 

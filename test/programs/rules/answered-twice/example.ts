@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 const server = createServer(async (_request, response) => {
   setTimeout(() => response.writeHead(503).end('timeout'), 10);
   await new Promise((resolve) => setTimeout(resolve, 50));
-  response.on('error', () => {}).end('result'); // finds: answered-twice: A request was answered twice: first at example.ts:7, then at example.ts:9.
+  response.on('error', () => {}).end('result'); // finds: answered-twice: A request got two responses: first at example.ts:7, then at example.ts:9.
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -11,7 +11,7 @@ function send(response: ServerResponse, status: number): void {
 const server = createServer((request, response) => {
   try {
     if (request.headers.authorization === undefined) send(response, 401);
-    send(response, 200); // finds: answered-twice: A request was answered twice: first at missingReturn.ts:13, then at missingReturn.ts:14.
+    send(response, 200); // finds: answered-twice: A request got two responses: first at missingReturn.ts:13, then at missingReturn.ts:14.
   } catch {}
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');

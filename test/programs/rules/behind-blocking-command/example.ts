@@ -4,7 +4,7 @@ import { connectToRedis } from '../../locks/services.ts';
 const redis = await connectToRedis();
 
 async function consume(): Promise<void> {
-  await redis.blpop('jobs', '0'); // finds: behind-blocking-command: Redis RPUSH at example.ts:11 has had no answer for …: it was sent behind Redis BLPOP, which blocks their connection.
+  await redis.blpop('jobs', '0'); // finds: behind-blocking-command: Redis RPUSH at example.ts:11 has had no response for …: it was sent behind Redis BLPOP, which blocks their connection.
 }
 
 async function produce(): Promise<void> {

@@ -12,7 +12,7 @@ if (process.argv[2] === 'hasty') {
   process.send!(result, () => process.exit(0));
 } else if (process.argv[2] === 'server') {
   const server = createServer(() => {
-    process.exit(0); // finds: closed-by-peer: … called process.exit before it had answered GET /report, so the client got ….
+    process.exit(0); // finds: closed-by-peer: … called process.exit before it had responded to GET /report, so the client got ….
   }).listen(0, '127.0.0.1', () => process.send!((server.address() as AddressInfo).port));
 } else {
   // One after the other, so that no await takes half of the run.

@@ -7,7 +7,7 @@ const user = new AsyncLocalStorage<string>();
 const seen: unknown[] = [];
 const routes = {
   lost() {
-    seen.push(user.getStore()); // finds: context-lost: The store of user is empty here, although the request POST /lost has entered it.
+    seen.push(user.getStore()); // finds: context-lost: The store of user is empty here, although the request POST /lost had set one.
   },
   restored() {
     if (user.getStore() === undefined) user.run('ada', () => seen.push(user.getStore()));

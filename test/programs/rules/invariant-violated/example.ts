@@ -8,4 +8,4 @@ trace.publish({ node: 'a', state: { role: 'leader' } });
 trace.publish({ node: 'a', send: 1, to: 'b', name: 'takeOver' });
 trace.publish({ node: 'a', state: { role: 'follower' } });
 trace.publish({ node: 'b', receive: 1 });
-trace.publish({ node: 'b', state: { role: 'leader' } }); // finds: invariant-violated: oneLeader held in this run, but is violated in an order that its messages allow.
+trace.publish({ node: 'b', state: { role: 'leader' } }); // finds: invariant-violated: oneLeader held in this run, but is violated in another order of the same events that the messages allow.

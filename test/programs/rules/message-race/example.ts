@@ -9,7 +9,7 @@ async function search(query: string) {
 }
 
 async function onInput(query: string) {
-  shown = await search(query); // finds: message-race: The late result of an older call overwrote that of a newer call in shown.
+  shown = await search(query); // finds: message-race: The late result of an older call overwrote the result of a newer call in shown.
 }
 
 await Promise.all([onInput('c'), onInput('cat')]);

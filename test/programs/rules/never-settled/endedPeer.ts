@@ -7,7 +7,7 @@ async function ask(worker: Worker, type: string): Promise<void> {
     worker.once('message', resolve);
     worker.postMessage({ type });
   });
-  await answer; // finds: never-settled: ask was still waiting after the worker … had called process.exit at endedPeer.ts:24 without an answer to "sum".
+  await answer; // finds: never-settled: ask was still waiting after the worker … had called process.exit at endedPeer.ts:24 without replying to "sum".
 }
 
 async function collect(): Promise<void> {

@@ -2,7 +2,7 @@
 import { createServer, get } from 'node:http';
 
 class Accounts {
-  async profile(reply) { // finds: never-settled: GET /profile got no response for …. Accounts.profile has returned, and no other code of yours works for it.
+  async profile(reply) { // finds: never-settled: GET /profile got no response for …. Accounts.profile has returned, and none of your code is still handling its request.
     await null;
     reply.setHeader('cache-control', 'no-store');
     setTimeout(() => console.log('stop me')).unref();

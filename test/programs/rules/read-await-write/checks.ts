@@ -5,12 +5,12 @@ const wallet = { coins: 10 };
 async function spend(coins: number) {
   if (wallet.coins < coins) throw new Error('not enough');
   await pause();
-  wallet.coins -= coins; // finds: read-await-write: Several calls passed the check of wallet.coins…
+  wallet.coins -= coins; // finds: read-await-write: Several concurrent calls passed the check of wallet.coins…
 }
 
 let connection: object | undefined;
 async function connect() {
-  connection ??= await pause({}); // finds: read-await-write: Several calls passed the check of connection…
+  connection ??= await pause({}); // finds: read-await-write: Several concurrent calls passed the check of connection…
 }
 
 const cache = new Map<string, object>();
@@ -18,7 +18,7 @@ async function lookUp(id: number) {
   let user = cache.get(`user:${id}`);
   if (user === undefined) {
     user = await pause({ id });
-    cache.set(`user:${id}`, user); // finds: read-await-write: Several calls passed the check of cache.get…
+    cache.set(`user:${id}`, user); // finds: read-await-write: Several concurrent calls passed the check of cache.get…
   }
   return user;
 }

@@ -5,7 +5,7 @@ const guests = ['host'];
 async function join(name: string) {
   if (guests.length >= 2) return;
   await pause();
-  guests.push(name); // finds: read-await-write: Several calls passed the check of guests.length…
+  guests.push(name); // finds: read-await-write: Several concurrent calls passed the check of guests.length…
 }
 
 const posts = ['first'];

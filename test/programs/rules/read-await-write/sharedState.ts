@@ -6,7 +6,7 @@ function audit() {
   console.log(currentUser);
 }
 async function handle(user: string) {
-  currentUser = user; // finds: read-await-write: A call set currentUser, waited, and then read the value of another call.
+  currentUser = user; // finds: read-await-write: A call set currentUser, waited, and then read a value that another call had set.
   await pause();
   audit();
 }

@@ -15,7 +15,7 @@ async function audit(): Promise<void> {
 }
 
 async function save(): Promise<void> {
-  const guard = await mutex.lock(); // finds: resource-exhausted: save probably still holds what it got from mutex.lock(), …
+  const guard = await mutex.lock(); // finds: resource-exhausted: save probably still holds the resource from mutex.lock(), …
   await audit();
   guard[Symbol.dispose]();
 }

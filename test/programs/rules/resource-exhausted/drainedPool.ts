@@ -7,7 +7,7 @@ const pool = {
 };
 
 async function find(id: number): Promise<void> {
-  const connection = await pool.acquire(); // finds: resource-exhausted: find never released what it got from pool.acquire(), …
+  const connection = await pool.acquire(); // finds: resource-exhausted: find never released the resource from pool.acquire(), …
   if (id === 2) return;
   pool.release(connection);
 }

@@ -4,7 +4,7 @@ import { Semaphore } from '../../locks/locks.ts';
 const connections = new Semaphore(2);
 
 async function save(text: string): Promise<void> {
-  await connections.acquire(); // finds: resource-exhausted: save threw an error and never released what it got from connections.acquire()…
+  await connections.acquire(); // finds: resource-exhausted: save threw an error and never released the resource from connections.acquire()…
   JSON.parse(text);
   connections.release();
 }

@@ -16,7 +16,7 @@ function release(): void {
 }
 
 async function run(job: number): Promise<void> {
-  await acquire(); // finds: resource-exhausted: run never released what it got from acquire()…
+  await acquire(); // finds: resource-exhausted: run never released the resource from acquire()…
   await sleep(1);
   if (job !== 2) release();
 }

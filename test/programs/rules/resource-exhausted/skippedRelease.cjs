@@ -11,7 +11,7 @@ const pool = {
 function load(isAllowed, next) {
   pool.connect((error, _client, done) => {
     if (error) return next();
-    if (!isAllowed) return next(); // finds: resource-exhausted: This path does not call done, so it keeps what it got from pool.connect(), and a later call gave up waiting.
+    if (!isAllowed) return next(); // finds: resource-exhausted: This path does not call done, so it never releases the resource from pool.connect(), and a later call gave up waiting.
     done();
     next();
   });

@@ -12,5 +12,5 @@ async function download(url: string) {
 }
 
 const urls = Array(60).fill(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-await Promise.all(urls.map(download)); // finds: unbounded-concurrency: Top-level code started 60 connections at once, and HTTP 429 followed.
+await Promise.all(urls.map(download)); // finds: unbounded-concurrency: Top-level code started 60 connections concurrently, and HTTP 429 followed.
 server.close();

@@ -93,7 +93,10 @@ it('the route with the slowest request is first, even if another one took more t
 it('the median of a route is unknown if requests have no record', () => {
   const omitted = { kind: 'omittedRequests', count: 5000, failed: 0, timeNs: 0, task: 0, source: 0 } as const;
   const { routes, note } = withoutPauses(routesOf({ ...trace, observations: [omitted] }));
-  expect([routes.map(({ medianNs }) => medianNs), note]).toEqual([[null, null], expect.stringContaining('Not counted: 5,000')]);
+  expect([routes.map(({ medianNs }) => medianNs), note]).toEqual([
+    [null, null],
+    expect.stringContaining('5,000 requests were not recorded'),
+  ]);
 });
 
 it('a function that two routes call is in the tree of each request, with only the calls of that one', () => {

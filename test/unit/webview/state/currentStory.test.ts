@@ -14,7 +14,7 @@ const story = {
 
 it.each([
   [414, false, '414 requests so far', 'No problems found so far'],
-  [3000, false, '3,000 requests so far', 'Problems were looked for in only 414 requests'],
+  [3000, false, '3,000 requests so far', 'The search for problems covered only 414 requests'],
   [3000, true, 'Analyzing the trace', ''],
 ])('with %i requests in the lanes (stopped: %s), it says "%s"', (requests, isStoryOutdated, headline, noFindings) => {
   const tally = tallyOf(requests);
@@ -24,6 +24,6 @@ it.each([
 it('gives no all-clear while the lanes themselves are behind the program', () => {
   expect(currentStory({ story, isStoryOutdated: false, tally: { ...tallyOf(414), isBehind: true } })).toMatchObject({
     headline: 'At least 414 requests so far',
-    noFindings: 'Problems were looked for in only 414 requests',
+    noFindings: 'The search for problems covered only 414 requests',
   });
 });

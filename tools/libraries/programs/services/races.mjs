@@ -203,7 +203,7 @@ await runCases({
       await redis.incr('used'); // redis error: A check of a value in Redis
     });
     await overlap(async (n, both) => {
-      while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis has expired
+      while (!(await redis.set('lease', n, 'PX', 20, 'NX'))) await sleep(10); // redis warning: A lock in Redis expired
       await both();
       await redis.del('lease'); // redis overlap
     });
