@@ -7,4 +7,4 @@ async function query() {
   if (++active > 10) throw new Error('too many clients');
 }
 
-await Promise.allSettled(Array.from({ length: 100 }, query)); // finds: unbounded-concurrency: … 100 calls of query at once, and 90 of them failed.
+await Promise.allSettled(Array.from({ length: 100 }, query)); // finds: unbounded-concurrency: … 100 calls of query concurrently, and 90 of them failed.
