@@ -15,7 +15,7 @@ function outcomesOf(exchange: Exchange, chunkBytes: number): readonly string[] {
     if (statement !== null && statement.role !== 'connect' && step !== 'failing')
       log.push(`${statement.name}: ${step}${error ? ` (${error})` : ''}${rows > 0 ? `, ${rows} rows` : ''}`);
   };
-  const recorder = { clock: { time: 0 }, now() {}, requestFlush() {}, observe() {}, note: () => log.push('stopped') };
+  const recorder = { clock: { time: 0 }, now() {}, requestFlush() {}, observe() {}, noteLoss: () => log.push('stopped') };
   const parts = { recorder, commands: { sent() {}, ended }, link() {} } as unknown as ConnectionDependencies;
   const first = Buffer.from(exchange[0]![1], 'latin1');
   const connection = new ServiceConnection(parts, protocolOf(first, first.length)!, 1, '');
@@ -243,7 +243,7 @@ describe('Postgres', () => {
 it('a fault of a decoder is reported, and unknown bytes are not', () => {
   const reported: string[] = [];
   reportFailures((part, error) => reported.push(`${part}: ${error}`));
-  const recorder = { clock: { time: 0 }, now() {}, requestFlush() {}, observe() {}, note() {} };
+  const recorder = { clock: { time: 0 }, now() {}, requestFlush() {}, observe() {}, noteLoss() {} };
   const parts = { recorder, commands: { sent() {}, ended() {} }, link() {} };
   const fault = () => {
     throw new TypeError('planted');

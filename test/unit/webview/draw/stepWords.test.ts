@@ -97,7 +97,8 @@ it('the cycle of a deadlock is drawn behind its lanes, with an arrow for each', 
 
 it.each([
   ['deadlock', 'alarm'],
-  ['read-await-write', 'warning'],
+  ['read-await-write', 'alarm'],
+  ['message-race', 'warning'],
 ])('the outlines of the steps of %s have the color of its severity', async (rule, expected) => {
   const { shapes } = await drawExample(({ subject }) => subject, rule);
   const outlines = shapes.filter(({ kind, ink }) => kind === 'box' && ['alarm', 'warning'].includes(ink));
