@@ -13,15 +13,16 @@ import { importWithEditor } from '../../support/importWithEditor.ts';
 import { commandLine } from '../../unit/cli/commandLine.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
-/** Short enough to be recorded as a literal argument. */
-const marker = 'Zorvq';
+const marker = 'Zorvath';
+/** Short enough to be recorded as an argument of a call. */
+const literal = marker.slice(0, 5);
 const programs = {
   'app.mjs': `async function visit(city) {
   await new Promise(() => {});
 }
 await visit('Zor' + 'vath');`,
   'literal.mjs': `async function unlock(card, pin) {}
-await unlock('${marker}', 73914682);
+await unlock('${literal}', 73914682);
 process.exitCode = 1;`,
   'fine.mjs': `const city = 'Zor' + 'vath';`,
 };
@@ -36,7 +37,7 @@ function uploadsHaveMarker(store: string): boolean {
   expect(entries.filter(({ name }) => name.endsWith('.zst'))).not.toEqual([]);
   return entries.some(({ parentPath, name }) => {
     const bytes = readFileSync(join(parentPath, name));
-    return (name.endsWith('.zst') ? zstdDecompressSync(bytes) : bytes).includes(marker);
+    return (name.endsWith('.zst') ? zstdDecompressSync(bytes) : bytes).includes(literal);
   });
 }
 
@@ -80,7 +81,7 @@ it('a page has values only on request, and otherwise the same trace', async () =
 
 it('the literal arguments of a call are in a plain trace, and in what is shared only on request', async () => {
   await here('run --quiet --level full --store plain --out literal.ctrace literal.mjs');
-  expect((await here('steps literal.ctrace --json')).stdout).toContain(`unlock('${marker}', …)`);
+  expect((await here('steps literal.ctrace --json')).stdout).toContain(`unlock('${literal}', …)`);
   expect(uploadsHaveMarker('plain')).toBe(false);
   const outputs = async (option: string): Promise<readonly string[]> => {
     const page = await here(`export literal.ctrace --format html --overwrite -o literal.html${option}`);
@@ -89,8 +90,8 @@ it('the literal arguments of a call are in a plain trace, and in what is shared 
     for (const { stderr } of [page, lines, picture]) expect(stderr.includes('the arguments of calls were left out')).toBe(option === '');
     return [read('literal.html') + recordsOfPage('literal.html'), read('literal.ndjson'), picture.stdout];
   };
-  for (const text of await outputs(' --variables')) expect(text).toContain(marker);
-  for (const text of await outputs('')) expect([text.includes('unlock'), /Zorvq|73914682/.test(text)]).toEqual([true, false]);
+  for (const text of await outputs(' --variables')) expect(text).toContain(literal);
+  for (const text of await outputs('')) expect([text.includes('unlock'), /Zorva|73914682/.test(text)]).toEqual([true, false]);
 
   writeFileSync(join(cwd, 'shared.ctrace'), recordsOfPage('literal.html'));
   await here('export shared.ctrace --format ndjson -o shared.ndjson');
