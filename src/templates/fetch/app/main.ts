@@ -14,8 +14,8 @@ import { openInput } from '../src/input/open.ts';
 import { hasFailures } from '../src/outcomes.ts';
 import { Store } from '../src/storage/store.ts';
 
-/** `out` is the SQLite file from which the next run resumes. */
-async function runJob(origin: string, out: string): Promise<void> {
+/** `out` is the SQLite file from which the next run resumes. Without `idempotencyHeader`, a POST that may have arrived is not repeated. */
+async function runJob(origin: string, out: string, idempotencyHeader?: string): Promise<void> {
   const stop = new AbortController();
   process.once('SIGINT', () => stop.abort());
   const list = `${import.meta.dirname}/customers.csv`;
@@ -25,7 +25,7 @@ async function runJob(origin: string, out: string): Promise<void> {
     headers: { 'x-region': '{region}' },
     keepColumns: true,
   });
-  const status = await fetchAll(input, { out, rate: 10, signal: stop.signal });
+  const status = await fetchAll(input, { out, rate: 10, idempotencyHeader, signal: stop.signal });
   const selection = { each: 'orders', fields: ['id', 'total.cents'] };
   const rows = selectRows(() => Store.readBatches(out), selection);
   await exportFile(rows, 'results.csv');
@@ -43,7 +43,8 @@ async function runWithStandIn(): Promise<void> {
   const [{ origin }] = await once(standIn, 'message');
   const folder = mkdtempSync('stand-in-');
   try {
-    await runJob(origin, `${folder}/results.db`);
+    // The stand-in changes nothing, so a request can be repeated.
+    await runJob(origin, `${folder}/results.db`, 'Idempotency-Key');
   } finally {
     if (standIn.connected) standIn.disconnect();
     rmSync(folder, { recursive: true });
