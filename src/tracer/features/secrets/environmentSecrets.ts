@@ -43,11 +43,13 @@ export const environmentSecrets: Feature = {
     return {
       afterActivity: () => void (isBehind && readWithinBudget()),
       beforeEnd: read,
+      // This thread may print what the worker sends.
+      workerCreated: (_worker, options) => void learnSecrets(plainVariablesOf(dataProperty(options, 'env'))),
     };
   },
 };
 
-/** For an object with which the program has replaced `process.env`. Runs none of its code. */
+/** For variables in an object of the program. Runs none of its code. */
 function plainVariablesOf(environment: unknown): NodeJS.ProcessEnv {
   if (typeof environment !== 'object' || environment === null || isProxy(environment)) return {};
   return Object.fromEntries(Object.keys(environment).map((key) => [key, dataProperty(environment, key) as string | undefined]));
