@@ -14,7 +14,10 @@ import { openInput } from '../src/input/open.ts';
 import { hasFailures } from '../src/outcomes.ts';
 import { Store } from '../src/storage/store.ts';
 
-/** `out` is the SQLite file from which the next run resumes. Without `idempotencyHeader`, a POST that may have arrived is not repeated. */
+/**
+ * `out` is the SQLite file from which the next run resumes.
+ * Without `idempotencyHeader`, a POST that may have arrived is not repeated.
+ */
 async function runJob(origin: string, out: string, idempotencyHeader?: string): Promise<void> {
   const stop = new AbortController();
   process.once('SIGINT', () => stop.abort());
