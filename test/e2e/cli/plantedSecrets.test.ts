@@ -13,7 +13,7 @@ import { lazily } from '../support/inTurn.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder } from '../support/runs.ts';
 
-const byEnvironment = ['variable', 'urlPassword', 'loaded', 'loadedInFlood', 'loadedByWorker'] as const;
+const byEnvironment = ['variable', 'urlPassword', 'loaded', 'loadedInFlood', 'loadedByWorker', 'ofChild'] as const;
 const byShape = ['credentials', 'query', 'token', 'pathToken', 'mail', 'option'] as const;
 const places = [...byEnvironment, ...byShape, 'literal'] as const;
 /** Twelve characters. The digits let each one look like a token in a path. */
@@ -48,6 +48,8 @@ const program = `
   process.stdout.write(known[0].slice(9) + '\\n');
   writeFileSync('data-' + known[0], '');
   spawnSync(process.execPath, ['--version', known[1]]);
+  const env = { CHILD_TOKEN: '${secrets.ofChild}' };
+  console.log('child', String(spawnSync('/bin/sh', ['-c', 'echo $CHILD_TOKEN'], { env }).stdout));
   const server = http.createServer((request, response) => response.writeHead(500).end()).listen(0, '127.0.0.1');
   await once(server, 'listening');
   for (const path of [...${JSON.stringify(paths)}, '/' + known[0] + '?a=${secrets.query}'])

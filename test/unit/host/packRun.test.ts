@@ -106,7 +106,7 @@ describe('readRecordedRun', () => {
   it('rejects a folder of a newer format version', () => {
     const run = writeRunFolder([]);
     writeFileSync(join(run, 'run.json'), JSON.stringify({ ...manifest, version: 7 }));
-    expect(() => readRecordedRun(run)).toThrow(`${run}: format 7; this build reads up to 5`);
+    expect(() => readRecordedRun(run)).toThrow(`${run}: format 7; this build reads up to 6`);
   });
 
   it('rejects a manifest with an invalid field', () => {
