@@ -92,9 +92,10 @@ it('property: "explore" deletes and cuts no real file, and leaves no process', {
     const program = args.length > 1 ? source.replaceAll(/^.*spawnSync.*\n/gm, '') + pings : source + daemon;
     const { root, cwd, volume, options, expectNothingLeft } = makeWorld(program + noteSizes);
     const project = contentOf(cwd);
+    const allowed = [root, 'sh', 'sleep'].flatMap((action) => ['--allow', action]);
     const { code, stdout, stderr } = await run(
       node,
-      [commandLine, 'explore', '--runs', args.length > 1 ? '4' : '2', '--jobs', '1', ...args],
+      [commandLine, 'explore', '--runs', args.length > 1 ? '4' : '2', '--jobs', '1', ...allowed, ...args],
       options,
     );
     expect(code, stdout + stderr).toBe(0);

@@ -56,7 +56,7 @@ export async function expectTasks(name: string, [compile, lanes, hasRaces], tool
   const result = check(trace);
   const race = hasRaces ? [`read-await-write ${markedLine(files, '// RACE')}`] : [];
   expect(result).toMatchObject({
-    findings: [`never-settled ${markedLine(files)}`, ...race],
+    findings: [...race, `never-settled ${markedLine(files)}`],
     missing: name.includes('ES5') ? [expect.stringMatching(/shared state.*compiled to ES5/)] : [],
   });
   expect(result.names).toEqual(expect.arrayContaining([...lanes]));

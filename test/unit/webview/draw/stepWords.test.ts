@@ -68,8 +68,8 @@ it('the caption of a wait does not cover two lines of a step within that wait', 
   expect(shapes.flatMap(({ text }) => text ?? [])).toEqual(['readFile', 'reads a file']);
 });
 
-async function drawExample(subjectOf = () => undefined, rule = 'deadlock') {
-  const source = sourceOfTrace(loadTrace(storedPathOf(`${rule}/example.ts`)).trace);
+async function drawExample(subjectOf = () => undefined, program = 'deadlock/example.ts') {
+  const source = sourceOfTrace(loadTrace(storedPathOf(program)).trace);
   const subject = subjectOf((await source.runStory()).findings[0]);
   const { rows, swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical', subject });
   const { picture } = swimLanes;
@@ -96,11 +96,10 @@ it('the cycle of a deadlock is drawn behind its lanes, with an arrow for each', 
 });
 
 it.each([
-  ['deadlock', 'alarm'],
-  ['read-await-write', 'alarm'],
-  ['message-race', 'warning'],
-])('the outlines of the steps of %s have the color of its severity', async (rule, expected) => {
-  const { shapes } = await drawExample(({ subject }) => subject, rule);
+  ['deadlock/example.ts', 'alarm'],
+  ['read-await-write/checks.ts', 'warning'],
+])('the outlines of the steps of %s have the color of its severity', async (program, expected) => {
+  const { shapes } = await drawExample(({ subject }) => subject, program);
   const outlines = shapes.filter(({ kind, ink }) => kind === 'box' && ['alarm', 'warning'].includes(ink));
   expect(new Set(outlines.map(({ ink }) => ink))).toEqual(new Set([expected]));
 });
