@@ -6,7 +6,7 @@ import { type LaunchContract, launchVariable } from '../../model/contract/launch
 import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { refusesPreload } from '../../model/contract/permission.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
-import { learnSecrets, maskCommand } from '../../model/texts/secrets.ts';
+import { maskCommand } from '../../model/texts/secrets.ts';
 import { bindingWithoutWarning, processHandles } from '../base/bindingWithoutWarning.ts';
 import { guarded } from '../base/guard.ts';
 import { readNodeOptions } from '../base/ignoredNodeOptions.ts';
@@ -16,6 +16,7 @@ import { externalPipesOfChild } from '../base/pipeIds.ts';
 import { getSymbolProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Feature, Tracer } from './feature.ts';
+import { topicOf } from './topics.ts';
 
 const maxCommandLength = 1000;
 
@@ -170,8 +171,7 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
   const pairs = spawned.envPairs;
   const command = commandOf(spawned);
   const environment = Array.isArray(pairs) ? pairs.map(String) : Object.keys(process.env).map((name) => `${name}=${process.env[name]}`);
-  // This process may print the output of the child.
-  learnSecrets(Object.fromEntries(environment.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)])));
+  topicOf('childStarting').publish(environment);
   const prefix = 'NODE_OPTIONS=';
   // On Windows, the case of a name does not matter.
   const isOptions = (pair: string): boolean => (process.platform === 'win32' ? pair.toUpperCase() : pair).startsWith(prefix);

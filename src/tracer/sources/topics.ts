@@ -159,6 +159,8 @@ export interface Events {
   signalReceived: [name: string];
 
   workerCreated: [worker: Worker, options: unknown];
+  /** Before a child process starts, with its environment as `name=value` pairs. */
+  childStarting: [pairs: readonly string[]];
   /** Node.js drops such a message before it reaches a port. */
   postedToEndedWorker: [worker: object, message: unknown];
   /** Unlike `workerCreated`, this includes the thread of module hooks. It is published only in a run that takes heap snapshots. */

@@ -25,11 +25,13 @@ export const environmentSecrets: Feature = {
     let fullAtNs = 0;
     let isBehind = false;
 
+    const learn = (variables: NodeJS.ProcessEnv): void => {
+      for (const spellings of learnSecrets(variables)) fingerprintsOf(tracer).addLate(recorder.records, spellings);
+    };
     const read = (): void => {
       isBehind = false;
       const environment = dataProperty(process, 'env');
-      const variables = environment === ownEnvironment ? ownEnvironment : plainVariablesOf(environment);
-      for (const spellings of learnSecrets(variables)) fingerprintsOf(tracer).addLate(recorder.records, spellings);
+      learn(environment === ownEnvironment ? ownEnvironment : plainVariablesOf(environment));
     };
     const readWithinBudget = (): void => {
       const nowNs = recorder.clock.time;
@@ -43,11 +45,17 @@ export const environmentSecrets: Feature = {
     return {
       afterActivity: () => void (isBehind && readWithinBudget()),
       beforeEnd: read,
-      // This thread may print what the worker sends.
-      workerCreated: (_worker, options) => void learnSecrets(plainVariablesOf(dataProperty(options, 'env'))),
+      // This thread may print what a worker or a child process sends.
+      workerCreated: (_worker, options) => learn(plainVariablesOf(dataProperty(options, 'env'))),
+      childStarting: (pairs) => learn(Object.fromEntries(pairs.map(splitPair))),
     };
   },
 };
+
+function splitPair(pair: string): readonly [name: string, value: string] {
+  const end = pair.indexOf('=');
+  return [pair.slice(0, end), pair.slice(end + 1)];
+}
 
 /** For variables in an object of the program. Runs none of its code. */
 function plainVariablesOf(environment: unknown): NodeJS.ProcessEnv {
