@@ -16,6 +16,7 @@ import { externalPipesOfChild } from '../base/pipeIds.ts';
 import { getSymbolProperty } from '../base/properties.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Feature, Tracer } from './feature.ts';
+import { topicOf } from './topics.ts';
 
 const maxCommandLength = 1000;
 
@@ -170,6 +171,7 @@ function addTracerToPairs(spawned: SpawnOptions, contract: LaunchContract): stri
   const pairs = spawned.envPairs;
   const command = commandOf(spawned);
   const environment = Array.isArray(pairs) ? pairs.map(String) : Object.keys(process.env).map((name) => `${name}=${process.env[name]}`);
+  topicOf('childStarting').publish(environment);
   const prefix = 'NODE_OPTIONS=';
   // On Windows, the case of a name does not matter.
   const isOptions = (pair: string): boolean => (process.platform === 'win32' ? pair.toUpperCase() : pair).startsWith(prefix);
