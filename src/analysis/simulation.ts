@@ -28,7 +28,7 @@ export function verdictOf(trace: Trace): Verdict | null {
   const verdict = verdictsOf(trace).at(0);
   if (verdict === undefined) return null;
   const thread = trace.threads.findIndex(({ node }) => node?.simulated === hostId(verdict.node));
-  const name = thread < 0 ? null : trace.threads[thread].node!.name || trace.threads[thread].node!.title || nodeName(trace, thread);
+  const name = thread < 0 ? null : nodeName(trace, thread);
   const [message, label] = describeVerdict(verdict, name ?? translatableText('The cluster'));
   return { ...verdict, message, label };
 }

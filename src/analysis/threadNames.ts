@@ -2,16 +2,7 @@
 
 import { clusterOf } from '../model/contract/cluster.ts';
 import { isSimulated } from '../model/stored/machine.ts';
-import {
-  compareLabels,
-  givenNameKey,
-  givenPortKey,
-  labelCopies,
-  labelNodes,
-  ordinalOf,
-  type Traits,
-  workerDataKey,
-} from '../model/texts/copyNames.ts';
+import { compareLabels, givenNameKey, givenPortKey, labelNodes, ordinalOf, type Traits, workerDataKey } from '../model/texts/copyNames.ts';
 import type { ThreadIndex } from '../model/trace/indexes.ts';
 import { machineNameOf, processLaneOf, programThreadOf, runOf } from '../model/trace/runs.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
@@ -24,21 +15,27 @@ const extension = /\.[cm]?[jt]sx?$/;
 /** Unique in the trace: `crawler.ts` for a main thread, `reader 1` for one of several threads of `reader.ts`. */
 export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
   const { first, restarts } = livesOf(trace)[thread];
-  const name = titlesOf(trace).get(first) ?? nodeName(trace, first);
+  const name = titlesOf(trace).get(first) ?? nameAfterFile(trace, first);
   return restarts === 0 ? name : `${name} (restart ${restarts})`;
 }
 
-/** Like {@link threadName} for the first thread of a node, without its title. In a cluster, a mere position reads `server (1st)`, because the program has its own ids. */
+/** The name of the thread's node in diagrams, simulations and invariants. It is the same after a restart. */
 export function nodeName(trace: ThreadTables, thread: ThreadIndex): string {
-  return outputNamesOf(trace).get(thread) ?? nameAfterTraits(trace, thread);
+  const { first } = livesOf(trace)[thread];
+  return ownNamesOf(trace).get(first) ?? nameAfterFile(trace, first);
 }
 
-/** Like {@link nodeName}, but whatever its command is called in the output. Invariants can also use this name. */
-export function nameAfterTraits(trace: ThreadTables, thread: ThreadIndex): string {
-  const { names, labeled, hasOrdinals } = namesOf(trace);
-  const isNumbered = !hasOrdinals && !labeled.has(thread);
-  return commandNamesOf(trace).get(thread) ?? (isNumbered ? names[thread] : ownNodeName(trace, thread));
+/** The file, with what tells its copies apart. In a cluster, a mere position reads `server (1st)`, because the program has its own ids. */
+function nameAfterFile(trace: ThreadTables, first: ThreadIndex): string {
+  return outputNamesOf(trace).get(first) ?? commandNamesOf(trace).get(first) ?? namesOf(trace)[first];
 }
+
+/** By first thread: its name from an annotation, or else its `process.title`, unless another thread has the same one. */
+const ownNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
+  const firsts = new Set(livesOf(trace).map(({ first }) => first));
+  const byName = Map.groupBy(firsts, (first) => trace.threads[first].node?.name || trace.threads[first].node?.title);
+  return new Map([...byName].flatMap(([name, [first, other]]) => (name && other === undefined ? [[first, name] as const] : [])));
+});
 
 /** Whether invariants or schedules can refer to the threads. */
 function isCluster({ header, threads }: ThreadTables): boolean {
@@ -47,11 +44,6 @@ function isCluster({ header, threads }: ThreadTables): boolean {
     isSimulated(header) ||
     threads.some(({ node }) => node?.annotations.some(({ step }) => step === 'state'))
   );
-}
-
-/** Like {@link nodeName}, but never after the port in a variable, and with each position as an ordinal. Invariants can also use this name. */
-export function ownNodeName(trace: ThreadTables, first: ThreadIndex): string {
-  return namesOf(trace).positioned.get(first) ?? namesOf(trace).names[first];
 }
 
 /** The file of a thread, or the name that the program gave it, without a number at its end. */
@@ -77,7 +69,7 @@ export function familyKey(trace: ThreadTables, thread: ThreadIndex): string {
  * The program's process comes first. Threads often start in another order than the program has created and numbered them.
  * The copies of a file are in the order of their labels or else of their commands, and a restarted node follows its earlier thread.
  */
-export function inOrderOfCreation(trace: ThreadTables, followsLabels: boolean = true): readonly ThreadIndex[] {
+export function inOrderOfCreation(trace: ThreadTables): readonly ThreadIndex[] {
   const { threads } = trace;
   const lives = livesOf(trace);
   // Windows does not count its pids up.
@@ -97,7 +89,7 @@ export function inOrderOfCreation(trace: ThreadTables, followsLabels: boolean = 
     arrange(copies.sort((a, b) => startOf(a) - startOf(b) || ranks[a] - ranks[b]));
   const areProcesses = (copies: ReadonlyMap<ThreadIndex, string>): boolean =>
     [...copies.keys()].every((thread) => threads[thread].threadId === 0);
-  for (const copies of followsLabels ? copiesOf(trace).filter((each) => hasSeveralLabels(each) && areProcesses(each)) : [])
+  for (const copies of copiesOf(trace).filter((each) => hasSeveralLabels(each) && areProcesses(each)))
     arrange([...copies].sort(([, a], [, b]) => compareLabels(a, b)).map(([thread]) => thread));
   for (const thread of threads.keys()) ranks[thread] = moved.get(processLaneOf(trace, thread)) ?? ranks[thread];
   const compare = (a: ThreadIndex, b: ThreadIndex): number =>
@@ -161,17 +153,6 @@ function nameOfTestWorker(trace: ThreadTables, thread: ThreadIndex): string | un
 /** For each file whose processes differ in an argument, a script, a variable or a port: that value, by first thread. */
 const copiesOf = oncePerTrace((trace: ThreadTables) => findCopies(trace, (copies) => labelNodes(traitsOf(trace, copies))));
 
-/** By first thread: its name after the shortest recorded value that differs, whatever that means. Invariants can also use these names. */
-export const aliasesOf: (trace: ThreadTables) => ReadonlyMap<ThreadIndex, string> = oncePerTrace((trace: ThreadTables) => {
-  const labels = findCopies(trace, (copies) => labelCopies(traitsOf(trace, copies))).flatMap((copies) => [...copies]);
-  return new Map(
-    labels.map(([thread, label]) => [
-      thread,
-      label === '' ? plainName(trace, thread) : `${plainName(trace, thread).replace(extension, '')} ${label}`,
-    ]),
-  );
-});
-
 function traitsOf(
   { threads }: ThreadTables,
   copies: readonly ThreadIndex[],
@@ -206,21 +187,20 @@ function findCopies(
   });
 }
 
-const namesOf = oncePerTrace((trace: ThreadTables) => {
+/** By thread: its file, with the label or else the position that tells it from the other copies. */
+const namesOf = oncePerTrace((trace: ThreadTables): readonly string[] => {
   const names = trace.threads.map((_, thread) => plainName(trace, thread));
-  const positioned = new Map<ThreadIndex, string>();
+  const singleLabels = new Map<ThreadIndex, string>();
   for (const copies of copiesOf(trace)) {
     // A single label is no id among others, and may differ between runs. It only replaces a position.
     const isId = hasSeveralLabels(copies);
     for (const [thread, label] of copies) {
       const name = `${names[thread].replace(extension, '')} ${label}`;
       if (label !== '' && isId) names[thread] = name;
-      else if (label !== '') positioned.set(thread, name);
+      else if (label !== '') singleLabels.set(thread, name);
     }
   }
-  const labeled = new Set(positioned.keys());
-  numberCopies(trace, names, inOrderOfCreation(trace), (thread, name) => positioned.has(thread) || positioned.set(thread, name));
-  return { positioned, names, labeled, hasOrdinals: isCluster(trace) };
+  return numberCopies(trace, names).map((name, thread) => singleLabels.get(thread) ?? name);
 });
 
 /** By first thread: its name after the port or address in a variable of its command, where that is the best label, as it is in the output. */
@@ -249,7 +229,7 @@ const titlesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, st
   const { threads } = trace;
   const firsts = [...threads.keys()].filter((thread) => livesOf(trace)[thread].restarts === 0);
   const copies = Map.groupBy(firsts, (thread) => plainName(trace, thread));
-  const taken = new Set([...namesOf(trace).names, ...commandNamesOf(trace).values(), ...outputNamesOf(trace).values()]);
+  const taken = new Set([...namesOf(trace), ...commandNamesOf(trace).values(), ...outputNamesOf(trace).values()]);
   const titles = new Map<ThreadIndex, string>();
   for (const [title, [thread, other]] of Map.groupBy(firsts, (each) => threads[each].node?.title)) {
     if (!title || other !== undefined || taken.has(title)) continue;
@@ -260,23 +240,12 @@ const titlesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, st
   return titles;
 });
 
-/** By thread: `server 1`, `server 2` and so on, whatever tells the copies apart. Invariants can also use these names. */
-export const numberedNamesOf: (trace: ThreadTables) => readonly string[] = oncePerTrace((trace: ThreadTables) => {
-  const names = trace.threads.map((_, thread) => plainName(trace, thread));
-  // The copies that a program starts are counted as it has created them, whatever their labels are.
-  numberCopies(trace, names, inOrderOfCreation(trace, clusterOf(trace.header.command) !== null), () => undefined);
-  return names;
-});
-
-/** Appends a number to each name that several nodes have. `onPosition` gets the name with that number as an ordinal. */
-function numberCopies(
-  trace: ThreadTables,
-  names: string[],
-  order: readonly ThreadIndex[],
-  onPosition: (thread: ThreadIndex, name: string) => unknown,
-): void {
+/** Appends a position to each name that several nodes have. */
+function numberCopies(trace: ThreadTables, plainNames: readonly string[]): readonly string[] {
+  const names = [...plainNames];
+  const hasOrdinals = isCluster(trace);
   const lives = livesOf(trace);
-  const firsts = order.filter((thread) => lives[thread].restarts === 0);
+  const firsts = inOrderOfCreation(trace).filter((thread) => lives[thread].restarts === 0);
   const taken = new Set(names);
   const lastOrdinals = new Map<string, number>();
   for (const [name, threads] of Map.groupBy(firsts, (thread) => names[thread])) {
@@ -287,8 +256,8 @@ function numberCopies(
       let ordinal = (lastOrdinals.get(prefix) ?? 0) + 1;
       while (taken.has(prefix + ordinal)) ordinal++;
       lastOrdinals.set(prefix, ordinal);
-      names[thread] = prefix + ordinal;
-      onPosition(thread, `${stem} ${ordinalOf(ordinal)}`);
+      names[thread] = hasOrdinals ? `${stem} ${ordinalOf(ordinal)}` : prefix + ordinal;
     }
   }
+  return names;
 }

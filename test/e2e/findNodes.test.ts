@@ -199,7 +199,7 @@ it('a node is named by the argument that differs, and a message by the field on 
     for (const step of ['hold', 'free', 'hun'.concat('ter')]) a.ask(b, step);`;
   const { graph, trace } = await recordSource(source, ['--instances', 'Seat', '--node-state', 'asked']);
   expect(arrowsOf(graph)).toEqual(['hold', 'free', 'request'].map((name) => `Seat 0 -> Seat 1: ${name}`));
-  const invariant = { name: 'byNumber', holds: (nodes) => nodes['Seat #2']?.asked !== 1 };
+  const invariant = { name: 'byName', holds: (nodes) => nodes['Seat 1']?.asked !== 1 };
   expect(checkInvariants({ ...loadTrace(trace).trace, invariants: [invariant] })).toMatchObject([{ result: 'violated' }]);
 });
 

@@ -3,7 +3,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { graphOf } from '../../src/analysis/nodes/graphOf.ts';
-import { nameNodesFor } from '../../src/analysis/nodes/invariantNames.ts';
 import { fateCode } from '../../src/analysis/nodes/nodeGraph.ts';
 import { checksumsOf } from '../../src/explore/cluster/compareRuns.ts';
 import { doubtsOf } from '../../src/explore/cluster/doubts.ts';
@@ -170,10 +169,10 @@ it('a schedule that knows only the thread of several ports still hits its messag
   expect(run.history.map(({ text }) => text)).toEqual(['main sends baton to main', 'main sends baton to main', 'main ends']);
 });
 
-it('a node has one name in the run and its picture, and invariants also find it by its shortest argument @variant', async () => {
+it('a node has one name in the run, its picture and its invariants @variant', async () => {
   const file = join(makeFolder(), 'run.ctrace');
   const command = ['5001 5002', '5002 9000'].flatMap((rest) => ['--start', `node addressed.cjs localhost:${rest}`]);
-  const invariant: Invariant = { name: 'low', holds: (nodes) => nodes['addressed 9000']?.limit !== 9000 };
+  const invariant: Invariant = { name: 'low', holds: (nodes) => nodes['addressed :5002']?.limit !== 9000 };
   const setup = { plan: { seed: 0, faults: [] }, rules: usualRules, invariants: [invariant] };
   const run = await withSession(command, {}, ({ cluster }) =>
     cluster.run({ trace: file }, (machine) => new Simulation(machine, setup).run()),
@@ -181,8 +180,6 @@ it('a node has one name in the run and its picture, and invariants also find it 
   const [{ trace }, names] = [loadTrace(file), ['addressed :5001', 'addressed :5002']];
   expect([run, graphOf(trace)].map(({ nodes }) => nodes.map(({ name }) => name))).toEqual([names, names]);
   expect(run.failure?.detail).toBe('low');
-  const { lattice } = nameNodesFor(trace, { names, aliases: [], changes: [], byMember: [], hasGaps: false }, invariant);
-  expect(lattice.aliases[1]).toContain('addressed 9000');
 });
 
 it('a replay prints with the names of the picture @variant', async () => {

@@ -47,7 +47,7 @@ it.each([
   ["require('node:child_process').exec('sleep 1');", 'a node starts sleep, but only Node.js is simulated'],
   ["require('node:child_process').execSync('sleep 1');", 'app waits synchronously for sleep (app.js:1)'],
   ["require('node:cluster').fork();", 'app uses node:cluster (app.js:1)'],
-  ["require('node:fs').watch('.');", 'app watches a file (app.js:1)'],
+  ["require('node:fs').watch('.');", 'app.js watches a file (app.js:1)'],
   ['setTimeout(() => {}, 1);', 'none of these faults can hit the program'],
 ])('%s is refused in one line @variant %#', async (code, message) => {
   const { stdout, stderr, code: exitCode } = await exploreFiles({ 'app.js': code }, 'app.js');
@@ -61,7 +61,7 @@ it.skipIf(!canRunWithoutNetwork())('in a namespace without a network, a connecti
     ...withoutNetwork(process.execPath, commandLine, 'explore', '--faults=all', '--jobs=1', 'app.js'),
     { cwd },
   );
-  const message = 'app connects to 192.0.2.1:80, which is not simulated';
+  const message = 'app.js connects to 192.0.2.1:80, which is not simulated';
   expect([code, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
 

@@ -212,20 +212,3 @@ it('peers in one thread each have the band of their own object', async () => {
   const { trace } = await recordSource('ports.mjs', source);
   expect(bandsOf(loadTrace(trace).trace, 'turn').toSorted()).toEqual(['idle agreed', 'idle agreed', 'idle refused']);
 });
-
-it('an invariant still finds the copies of a command by their ports and their numbers, although their ids start at 0', async () => {
-  const folder = makeFolder();
-  // The graph has the copies in the order of their ports.
-  const ports = [await freePort(), await freePort()].sort((a, b) => a - b);
-  const source = `const server = require('node:net').createServer().listen(process.env.PORT, '127.0.0.1', () => server.close());
-    require('node:diagnostics_channel').channel('trace-concurrency').publish({ state: { port: Number(process.env.PORT) } });`;
-  writeFileSync(join(folder, 'main.cjs'), source);
-  const starts = ports.flatMap((port, index) => ['--start', `PORT=${port} INDEX=${index} node main.cjs`]);
-  await run(process.execPath, [commandLine, 'run', '--out', 'a.ctrace', ...starts], { cwd: folder });
-  const { trace } = loadTrace(join(folder, 'a.ctrace'));
-  expect(graphOf(trace).nodes.map(({ name }) => name)).toEqual(['main 0', 'main 1']);
-
-  const isNeverFirst = (name) => ({ name, holds: (nodes) => nodes[name]?.port !== ports[0] });
-  const results = checkInvariants({ ...trace, invariants: [`main ${ports[0]}`, 'main 1', 'main 0', 'main 2'].map(isNeverFirst) });
-  expect(results.map(({ result }) => result)).toEqual(['violated', 'violated', 'violated', 'holds']);
-});

@@ -2,6 +2,7 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import { describeAbsentFields } from '../../model/trace/fieldsRead.ts';
+import { describeUnknownName, watchMissedNames } from '../../model/trace/missedNames.ts';
 import type { Invariant } from '../../model/trace/nodes.ts';
 import { runsOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -12,13 +13,13 @@ import { partWithNodes } from '../runContacts.ts';
 import { verdictOf } from '../simulation.ts';
 import { hasUnseenSockets } from '../unseenSockets.ts';
 import { graphOf } from './graphOf.ts';
-import { findAbsentFields, findNamesRead, findSharedNames, nameNodesFor } from './invariantNames.ts';
+import { findAbsentFields, findSharedNames } from './invariantNames.ts';
 import { type GlobalState, type Lattice, latticeOf, pointsOf, stateAt, visitCuts, visitRun } from './searchCuts.ts';
 import { pointsOfVerdict } from './verdictCut.ts';
 
 export interface InvariantResult {
   readonly name: string;
-  /** `possible`: violated only in another order. `broken`: the predicate has thrown, or returned no boolean. */
+  /** `possible`: violated only in another order. `broken`: the predicate threw, returned no boolean, or read a name that no node has. */
   readonly result: 'violated' | 'possible' | 'holds' | 'unknown' | 'broken';
   /** The number of cuts on which it was evaluated. */
   readonly cuts: number;
@@ -62,19 +63,23 @@ function unchecked({ name }: Invariant, why: TranslatableText): InvariantResult 
 }
 
 /** A shared name is an obstacle only if the graph has one node for its threads, or if the invariant asks for it. */
-function checkByNames(trace: Trace, unnamed: Lattice, invariant: Invariant, budget: number): InvariantResult {
-  const { lattice, renamed } = nameNodesFor(trace, unnamed, invariant);
-  const shared = findSharedNames(trace);
-  const used = new Set(shared.length === 0 ? [] : [...graphOf(trace).nodes.map(({ name }) => name), ...findNamesRead(lattice, invariant)]);
-  const unclear = shared.find((name) => used.has(name));
+function checkByNames(trace: Trace, lattice: Lattice, invariant: Invariant, budget: number): InvariantResult {
+  const names = graphOf(trace).nodes.map(({ name }) => name);
+  const missed = new Set<string>();
+  const watched = watchMissedNames(invariant, (name) => missed.add(name));
+  const checked = checkInvariant(lattice, watched, budget);
+  const unclear = findSharedNames(trace).find((name) => names.includes(name) || missed.has(name));
   if (unclear !== undefined) return unchecked(invariant, translatableText('several threads have the name {0} at once', unclear));
-  const checked = checkInvariant(lattice, invariant, budget);
+  const unknown = [...missed].find((name) => !names.includes(name));
+  if (unknown !== undefined) {
+    // The node may yet start, or be in the part of the run that is missing.
+    const mayExist = trace.header.isRunning || lattice.hasGaps;
+    return resultOf(invariant.name, mayExist ? 'unknown' : 'broken', 0, describeUnknownName(invariant.name, unknown, names));
+  }
   // The result stays the same, because such a field may be optional.
   const absent = checked.result === 'holds' || checked.result === 'unknown' ? findAbsentFields(lattice, invariant) : [];
-  const result =
-    absent.length === 0 ? checked : { ...checked, message: translatableText('{0} {1}', checked.message, describeAbsentFields(absent)) };
-  if (renamed === undefined) return result;
-  return { ...result, message: translatableText('{0} Its "{1}" is the node that the diagram calls "{2}".', result.message, ...renamed) };
+  if (absent.length === 0) return checked;
+  return { ...checked, message: translatableText('{0} {1}', checked.message, describeAbsentFields(absent)) };
 }
 
 /** The simulation has checked its own invariants, and that the program finishes without an error. */

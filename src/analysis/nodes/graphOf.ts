@@ -81,12 +81,10 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
 /** Returns the node of each thread. Two threads that have one name at once are two nodes, unless declared messages go by names. */
 function addThreads(trace: Trace, draft: GraphDraft, hasDeclared: boolean): Int32Array {
   const nodeOf = new Int32Array(trace.threads.length);
-  const givenName = (thread: ThreadIndex): string => trace.threads[thread].node?.name || trace.threads[thread].node?.title || '';
-  const byName = Map.groupBy(new Set(livesOf(trace).map(({ first }) => first)), givenName);
   for (const thread of inOrderOfCreation(trace)) {
     const { first, restarts } = livesOf(trace)[thread];
     const goesByName = hasDeclared && Boolean(trace.threads[first].node?.name);
-    const name = ((goesByName || byName.get(givenName(first))!.length === 1) && givenName(first)) || nodeName(trace, first);
+    const name = goesByName ? trace.threads[first].node!.name : nodeName(trace, first);
     let node = restarts > 0 ? nodeOf[first] : draft.nodeNamed(name);
     // The title of one thread can be the name that another one has from its file.
     for (let position = 2; restarts === 0 && !goesByName && draft.nodes[node].threads.length > 0; position++)

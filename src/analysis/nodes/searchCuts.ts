@@ -19,8 +19,6 @@ interface Change {
 
 export interface Lattice {
   readonly names: readonly string[];
-  /** By member: further names under which a predicate finds its state. */
-  readonly aliases: readonly (readonly string[])[];
   /** In the order of time. */
   readonly changes: readonly Change[];
   readonly byMember: readonly (readonly Change[])[];
@@ -61,7 +59,7 @@ export function latticeOf(graph: NodeGraph, hasGaps = false): Lattice | null {
   const ends = changes.filter(({ point }) => kind[point] === pointCode.down || kind[point] === pointCode.end);
   for (const together of Map.groupBy(ends, ({ point }) => graph.points.event[point]).values())
     for (const change of together.slice(0, -1)) change.until = together.at(-1)!;
-  return { names, aliases: names.map(() => []), changes, byMember, hasGaps };
+  return { names, changes, byMember, hasGaps };
 }
 
 /** A cut has the number of changes of each member. Returns false to end the search. The cut is reused. */
@@ -107,7 +105,7 @@ export function visitCuts({ changes, byMember }: Lattice, visit: Visit): void {
 }
 
 /** Without the nodes that are down, or have no state yet. Null if it is unknown, or no state of the program. */
-export function stateAt({ names, aliases, byMember, hasGaps }: Lattice, cut: Int32Array): GlobalState | null {
+export function stateAt({ names, byMember, hasGaps }: Lattice, cut: Int32Array): GlobalState | null {
   const state: Record<string, NodeState> = {};
   for (let member = 0; member < cut.length; member++) {
     const last = cut[member] === 0 ? undefined : byMember[member][cut[member] - 1];
@@ -116,7 +114,6 @@ export function stateAt({ names, aliases, byMember, hasGaps }: Lattice, cut: Int
     if (status === null || status === 'down') continue;
     if (names[member] === '__proto__') Object.defineProperty(state, '__proto__', { value: status, enumerable: true });
     else state[names[member]] = status;
-    for (const alias of aliases[member]) Object.defineProperty(state, alias, { value: status });
   }
   return Object.freeze(state);
 }

@@ -22,6 +22,8 @@ export interface RunSetup {
   readonly plan: ContestPlan;
   readonly rules: RunRules;
   readonly invariants: readonly CheckedInvariant[];
+  /** The name under which the invariants get a node. By default, the one that it has in the simulation. */
+  readonly nameOf?: (node: SimulatedNode) => string;
   /** Gets what a node prints. */
   readonly onOutput?: ((node: SimulatedNode, text: string) => void) | undefined;
   /** Whether faults will be added while it runs. */
@@ -61,7 +63,7 @@ export class Coordinator implements LifeListener {
     this.#innerMessages = new InnerMessages(this.stage);
     this.lives = new Lives(this.stage, this.addresses, this.connections, this);
     this.injector = new Injector(this.stage, this.lives);
-    this.judge = new Judge(this.stage, invariants, rules.failOn);
+    this.judge = new Judge(this.stage, invariants, rules.failOn, setup.nameOf);
     const advanceContest = stageContest(plan, this.stage, this.injector);
     this.stage.onOccurrence = (occurrence) => {
       advanceContest(occurrence);

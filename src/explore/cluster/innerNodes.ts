@@ -43,12 +43,14 @@ export class InnerNodes {
     const bindings = [...this.#sockets, id].flatMap((each) => this.#addresses.find(each) ?? []);
     this.#sockets = bindings.map((binding) => binding.id);
     if (host.inner.size === 0 && new Set(bindings.map(({ address }) => address.port)).size < 2) return;
-    for (const binding of bindings) binding.node = this.#add(host, `:${binding.address.port}`, `${host.name} :${binding.address.port}`);
+    const ports = bindings.map(({ address }) => `:${address.port}`);
+    const [names] = nameInnerNodes([{ name: host.name, inner: ports }]);
+    for (const [at, binding] of bindings.entries()) binding.node = this.#add(host, ports[at]!, names![at]!);
   }
 
   /** After a restart of its process, it is the same node. */
-  #add(host: SimulatedNode, name: string, shownName: string): SimulatedNode {
-    const node = host.inner.get(name) ?? new SimulatedNode(innerId(host.id, name), shownName, host, null, this.#stage.machine.disk);
+  #add(host: SimulatedNode, name: string, givenName: string): SimulatedNode {
+    const node = host.inner.get(name) ?? new SimulatedNode(innerId(host.id, name), givenName, host, null, this.#stage.machine.disk);
     if (!host.inner.has(name)) this.#stage.nodes.push(node);
     host.inner.set(name, node);
     return Object.assign(node, { host, status: 'up', isServer: true, hasRun: true });

@@ -5,6 +5,7 @@ import type { FailureKind } from '../../model/kinds/faultKinds.ts';
 import type { Deed, Place } from '../../model/schedule/lockstep.ts';
 import { NotSimulatedError } from '../../model/schedule/machine.ts';
 import { addFieldsRead } from '../../model/trace/fieldsRead.ts';
+import { watchMissedNames } from '../../model/trace/missedNames.ts';
 import type { Invariant, NodeState } from '../../model/trace/nodes.ts';
 import { UnknownReads } from '../../model/trace/unknownStates.ts';
 import type { FailedTest } from '../failedTest.ts';
@@ -52,8 +53,13 @@ export class Judge {
   readonly violatedWithEnded: Set<string> = new Set();
   /** By the name of an invariant: the fields of which it has read an unknown value. */
   readonly unknownReads: Map<string, Set<string>> = new Map();
+  /** By each name that an invariant has looked up while no node with that name had a state: that invariant. */
+  readonly missedNames: Map<string, string> = new Map();
+  /** The names under which the invariants have got states. */
+  readonly stateNames: Set<string> = new Set();
   readonly causes: ChangeCauses = new ChangeCauses();
   readonly #stage: Stage;
+  readonly #nameOf: (node: SimulatedNode) => string;
   readonly #invariants: readonly CheckedInvariant[];
   readonly #wanted: ReadonlySet<string>;
   readonly #failOn: readonly FailureKind[];
@@ -63,8 +69,14 @@ export class Judge {
   readonly #lastStates = new Map<string, NamedState>();
   #lastChange: Pick<ClusterFailure, 'node' | 'place'> | undefined;
 
-  constructor(stage: Stage, invariants: readonly CheckedInvariant[], failOn: readonly FailureKind[]) {
+  constructor(
+    stage: Stage,
+    invariants: readonly CheckedInvariant[],
+    failOn: readonly FailureKind[],
+    nameOf = ({ name }: SimulatedNode): string => name,
+  ) {
     this.#stage = stage;
+    this.#nameOf = nameOf;
     this.#invariants = failOn.includes('invariant') ? invariants : [];
     this.#failOn = failOn;
     this.#wanted = new Set(['?', ...invariants.flatMap(({ values = [] }) => values.map(([, value]) => value))]);
@@ -151,7 +163,7 @@ export class Judge {
   #findViolated(isEnd: boolean): { readonly name: string; readonly states: readonly NamedState[] } | undefined {
     if (this.#invariants.length === 0) return undefined;
     const states = [...this.#states.values()].filter(({ hasEnded }) => isEnd || !hasEnded);
-    const nodes = statesByName(states);
+    const { nodes } = this.#byName(states);
     const violated = this.#invariants.find((invariant) => (invariant.isFinal ?? false) === isEnd && !this.#holds(invariant, states));
     if (!isEnd && violated === undefined) for (const invariant of this.#invariants) addFieldsRead(this.fieldsRead, invariant, nodes);
     return violated && { name: violated.name, states };
@@ -161,9 +173,35 @@ export class Judge {
     const { name } = invariant;
     const reads = new UnknownReads();
     const watched = withExpectedNames(states, invariant).map((state) => ({ ...state, fields: reads.watch(state.fields) }));
-    const answer = holds({ name, holds: (nodes) => reads.ask(invariant.holds, nodes) }, statesByName(watched));
+    const { nodes, shared } = this.#byName(watched);
+    const noting = watchMissedNames(invariant, (missed) => {
+      if (shared.has(missed)) throw new Error(`several nodes have the name ${missed}`);
+      this.missedNames.set(missed, name);
+    });
+    const answer = holds({ name, holds: (all) => reads.ask(noting.holds, all) }, nodes);
     for (const field of reads.fields) entryOf(this.unknownReads, name, () => new Set<string>()).add(field);
     return answer;
+  }
+
+  /** Nodes that share a name get their ids after it, as in `index (start0)`. The shared name then means none of them. */
+  #byName(states: readonly NamedState[]): { readonly nodes: Readonly<Record<string, NodeState>>; readonly shared: ReadonlySet<string> } {
+    const nodes = new Map<string, NodeState>();
+    const shared = new Set<string>();
+    for (const [name, all] of Map.groupBy(states, (state) => this.#nameOfState(state))) {
+      if (all.length > 1) shared.add(name);
+      for (const { owner, fields } of all) {
+        let key = name;
+        while (shared.has(key) || nodes.has(key)) key += ` (${owner.id})`;
+        nodes.set(key, fields);
+        this.stateNames.add(key);
+      }
+    }
+    return { nodes: Object.fromEntries(nodes), shared };
+  }
+
+  #nameOfState({ owner, name }: NamedState): string {
+    const node = name === '' ? owner : owner.inner.get(name);
+    return node === undefined ? name : this.#nameOf(node);
   }
 }
 
@@ -173,27 +211,6 @@ function withExpectedNames(states: readonly NamedState[], { values = [] }: Check
     const named = values.filter(([field, value]) => state.names?.[field] === value);
     return named.length === 0 ? state : { ...state, fields: { ...state.fields, ...Object.fromEntries(named) } };
   });
-}
-
-/** Nodes that share a name get their ids after it, as in `index (start0)`. Reading the shared name throws, because it means none of them. */
-function statesByName(states: readonly NamedState[]): Readonly<Record<string, NodeState>> {
-  const nodes = {};
-  for (const [shared, all] of Map.groupBy(states, ({ owner, name }) => name || owner.declaredName || owner.givenName)) {
-    for (const { owner, fields } of all) {
-      let key = shared;
-      while ((key === shared && all.length > 1) || Object.hasOwn(nodes, key)) key += ` (${owner.id})`;
-      Object.defineProperty(nodes, key, { value: fields, enumerable: true });
-    }
-    const refuse = (): never => {
-      throw new Error(`several nodes have the name ${shared}`);
-    };
-    if (!Object.hasOwn(nodes, shared)) Object.defineProperty(nodes, shared, { get: refuse });
-  }
-  for (const key of ['alias', 'shownName'] as const)
-    for (const { owner, name, fields } of states)
-      if (name === '' && owner[key] !== '' && !Object.hasOwn(nodes, owner[key]))
-        Object.defineProperty(nodes, owner[key], { value: fields });
-  return Object.freeze(nodes);
 }
 
 function holds({ name, holds: predicate }: Invariant, nodes: Readonly<Record<string, NodeState>>): boolean {

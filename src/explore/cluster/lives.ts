@@ -46,14 +46,11 @@ export class Lives {
     let atMs = 0;
     for (const [position, name] of machine.names.starts.entries()) {
       const node = this.#add(`start${position}`, name, null, { kind: 'start', position });
-      node.alias = machine.names.aliases[position]!;
-      node.shownName = machine.names.shown[position]!;
       atMs += this.#bootMs(node);
       this.#boot(node, atMs);
     }
     if (machine.names.main === null) return;
     const main = this.#add('main', machine.names.main, null, { kind: 'main' });
-    main.shownName = machine.names.shownMain ?? '';
     this.#waitingMain = main;
     this.#prepare(main, machine.bootsEarly);
     agenda.at(machine.names.starts.length === 0 ? 0 : maxClientWaitMs, () => this.startMainIfReady(true));

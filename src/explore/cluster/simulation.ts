@@ -33,6 +33,8 @@ export interface ClusterRun {
   readonly timersMs: readonly number[];
   readonly values: Judge['values'];
   readonly fieldsRead: Judge['fieldsRead'];
+  readonly missedNames: Judge['missedNames'];
+  readonly stateNames: Judge['stateNames'];
   readonly violatedWithEnded: Judge['violatedWithEnded'];
   readonly unknownReads: Judge['unknownReads'];
   readonly isEndJudged: boolean;
@@ -154,6 +156,8 @@ export class Simulation {
       timersMs,
       values: judge.values,
       fieldsRead: judge.fieldsRead,
+      missedNames: judge.missedNames,
+      stateNames: judge.stateNames,
       violatedWithEnded: judge.violatedWithEnded,
       unknownReads: judge.unknownReads,
       isEndJudged: judge.isEndJudged,

@@ -19,10 +19,6 @@ export class SimulatedNode {
   readonly inner: Map<string, SimulatedNode> = new Map();
   /** From its command, or from its name in its thread. */
   givenName: string;
-  /** A second name under which an invariant finds it; empty if it has none. */
-  alias = '';
-  /** For a command: its name after the file that it runs, also through an npm script. */
-  shownName = '';
   /** From an annotation; empty if there is none. */
   declaredName = '';
   /** The fields that its state has had in any life. */

@@ -138,8 +138,8 @@ export class StepByStep {
 
   #actOnNode({ kind, node: name }: Extract<StepAction, { node: unknown }>): string | null {
     const { stage, injector } = this.#simulation.coordinator;
-    const find = (nameOf: NameOf) => stage.nodes.find((each) => nameOf(each) === name);
-    const node = find(({ id }) => id) ?? find(distinctNames(stage.nodes, this.#nameOf)) ?? find(distinctNames(stage.nodes));
+    const nameOf = distinctNames(stage.nodes, this.#nameOf);
+    const node = stage.nodes.find(({ id }) => id === name) ?? stage.nodes.find((each) => nameOf(each) === name);
     if (node === undefined) return `there is no node ${name}`;
     if (kind === 'heal') {
       const open = injector.applied.filter(({ nodes, end }) => nodes.includes(node) && end?.dueMs === Number.POSITIVE_INFINITY);

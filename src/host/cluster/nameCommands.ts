@@ -1,23 +1,24 @@
 // Names the commands of a cluster for their output, by the rules that name their processes in the trace.
 
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
-import { isRound, labelCopies, labelNodes, ordinalOf, portIn, subjectOf, type Traits, wordsOf } from '../../model/texts/copyNames.ts';
-import { maskText } from '../../model/texts/secrets.ts';
+import { isRound, labelNodes, ordinalOf, portIn, subjectOf, type Traits } from '../../model/texts/copyNames.ts';
 import { type ResolvedCommand, resolveScript } from './resolveScript.ts';
 
 /** The value of an option or a variable with such a name is not the port of its own command. */
 const ofOthers = /peer|join|seed|next|leader|primary|master|connect|remote|target|timeout|delay|interval/i;
 
-/** `server 1`, `server 2`. Copies that nothing short tells apart get their positions. With `cwd`, an npm script has the name of its file. */
-export function nameCommands(lines: readonly string[], cwd?: string): readonly string[] {
-  return nameCopies(
-    lines.map((line) => (cwd === undefined ? asWritten(line) : resolveScript(line, cwd))),
-    (copies) => {
-      const labels = labelNodes(copies.map(traitsOf), copies.map(presumePort));
-      // A schedule has the names without `cwd`, so those stay as they are.
-      return labels && cwd !== undefined ? withoutFile(labels) : labels;
-    },
-  );
+/** `server 1`, `server 2`. Copies that nothing short tells apart get their positions. An npm script has the name of its file. */
+export function nameCommands(lines: readonly string[], cwd: string): readonly string[] {
+  const commands = lines.map((line) => resolveScript(line, cwd));
+  const names = commands.map(({ words }) => subjectOf(words).replace(/\.[cm]?[jt]sx?$/, ''));
+  for (const [name, positions] of Map.groupBy(names.keys(), (at) => names[at]!)) {
+    if (positions.length === 1) continue;
+    const copies = positions.map((at) => commands[at]!);
+    const found = labelNodes(copies.map(traitsOf), copies.map(presumePort));
+    const labels = found && withoutFile(found);
+    for (const [position, at] of positions.entries()) names[at] = `${name} ${labels?.[position] ?? ordinalOf(position + 1)}`.trimEnd();
+  }
+  return names;
 }
 
 /** `n1` for `n1/index.ts`. */
@@ -36,28 +37,6 @@ export function recordedNamesOf(lines: readonly string[], cwd: string): readonly
     const isPublic = /^(?:\d{1,3}|[A-Za-z])$/.test(label) || outlineCommand(['--start', lines[at]!])[1]!.includes(label);
     return isPublic && !isRound(label) ? { commandName: name } : {};
   });
-}
-
-/** The names after the shortest value that differs, whatever it means. Invariants can also use these. */
-export function aliasCommands(lines: readonly string[]): readonly string[] {
-  return nameCopies(lines.map(asWritten), (copies) => labelCopies(copies.map(traitsOf)));
-}
-
-function asWritten(line: string): ResolvedCommand {
-  return { words: wordsOf(maskText(line)), script: '' };
-}
-
-function nameCopies(
-  commands: readonly ResolvedCommand[],
-  label: (copies: readonly ResolvedCommand[]) => readonly string[] | null,
-): readonly string[] {
-  const names = commands.map(({ words }) => subjectOf(words).replace(/\.[cm]?[jt]sx?$/, ''));
-  for (const [name, copies] of Map.groupBy(names.keys(), (at) => names[at]!)) {
-    if (copies.length === 1) continue;
-    const labels = label(copies.map((at) => commands[at]!));
-    for (const [position, at] of copies.entries()) names[at] = `${name} ${labels?.[position] ?? ordinalOf(position + 1)}`.trimEnd();
-  }
-  return names;
 }
 
 /** The value of an option such as `--port`, or else the first value that can be a port. */

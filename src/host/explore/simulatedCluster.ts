@@ -9,7 +9,7 @@ import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { type Launch, type Life, type Machine, NotSimulatedError } from '../../model/schedule/machine.ts';
 import { subjectOf } from '../../model/texts/copyNames.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
-import { aliasCommands, nameCommands } from '../cluster/nameCommands.ts';
+import { nameCommands } from '../cluster/nameCommands.ts';
 import { createFolders } from '../files/createFolders.ts';
 import { programEnvironment } from '../launch/prepareRun.ts';
 import { type CommandLine, clientOf, commandLine } from '../launch/startProgram.ts';
@@ -174,13 +174,8 @@ export class SimulatedCluster {
 function namesOf({ command, cwd }: CommandRequest): Machine['names'] {
   const cluster = clusterOf(command);
   const words = cluster?.client.filter((word) => word !== '--') ?? command;
-  return {
-    starts: nameCommands(cluster?.starts ?? []),
-    aliases: aliasCommands(cluster?.starts ?? []),
-    shown: nameCommands(cluster?.starts ?? [], cwd),
-    shownMain: cluster ? '' : subjectOf(words),
-    main: words.length === 0 ? null : subjectOf(words).replace(/\.[cm]?[jt]sx?$/, ''),
-  };
+  if (cluster === null) return { starts: [], main: subjectOf(words) };
+  return { starts: nameCommands(cluster.starts, cwd), main: words.length === 0 ? null : subjectOf(words).replace(/\.[cm]?[jt]sx?$/, '') };
 }
 
 function commandLineOf(

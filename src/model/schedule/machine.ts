@@ -25,14 +25,7 @@ export interface Machine {
   /** The folder in which its commands run. */
   readonly root: string;
   /** The names of the commands of `--start`, and that of the main program; null if there is none. */
-  readonly names: {
-    readonly starts: readonly string[];
-    readonly aliases: readonly string[];
-    readonly shown: readonly string[];
-    readonly main: string | null;
-    /** Its name in the picture, if it runs without a cluster. */
-    readonly shownMain?: string;
-  };
+  readonly names: { readonly starts: readonly string[]; readonly main: string | null };
   /** The addresses of its network interfaces, and those for broadcasts. */
   readonly addresses: { readonly own: readonly string[]; readonly broadcast: readonly string[] };
   /** Whether a process may boot before its time. In a trace, it would seem to be blocked. */

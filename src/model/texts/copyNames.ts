@@ -19,7 +19,7 @@ export const maxTraitLength = 24;
  * The label of each copy, from one trait that has another value in each; null if there is none. One copy may lack it, such as the one that
  * has started the others, and its label is then empty. Of several such traits, the one with the shortest values wins: an id, not a port.
  */
-export function labelCopies(copies: readonly Traits[]): readonly string[] | null {
+function labelCopies(copies: readonly Traits[]): readonly string[] | null {
   const keys = new Set(copies.flatMap((traits) => Object.keys(traits)));
   const candidates = Array.from(keys, (key) => copies.map((traits) => labelOf(traits[key] ?? ''))).filter(
     (labels) => new Set(labels).size === labels.length && labels.length > 1,

@@ -6,6 +6,7 @@ import { observationTypes } from '../../../src/model/facts/observations.ts';
 import type { Invariant, ThreadNode } from '../../../src/model/trace/nodes.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { annotate } from '../../support/nodeRuns.ts';
 import { segmentOf, testManifest } from '../../support/recordStream.ts';
 
@@ -31,16 +32,25 @@ const resultOf = (trace: Trace, holds: Invariant['holds']) =>
   checkInvariants({ ...trace, invariants: [{ name: 'rule', holds }] })[0].result;
 const atMostOne: Invariant['holds'] = (nodes) => Object.keys(nodes).length < 2;
 
-it.each<[readonly string[], Record<string, string>]>([
-  [['0', '1', '2'], { 'worker 1': '0' }],
-  [['0', '1', '2'], { 'worker 1': '0', 'worker 2': '1', 'worker 3': '2' }],
-  [['0', '1', '2'], { 'worker 1': '1', 'worker 0': '0' }],
-  [['2', '1'], { 'worker 1': '2' }],
-  [['b', 'a'], { 'worker 1': 'b', 'worker a': 'a' }],
-])('among workers with the arguments %j, an invariant finds %j', (ids, expected) => {
-  const findsAll: Invariant['holds'] = (nodes) =>
-    Object.values(nodes).length < ids.length || Object.entries(expected).filter(([name, id]) => nodes[name]?.id !== id).length === 0;
-  expect(resultOf(traceOfWorkers(ids), findsAll)).toBe('holds');
+it('a name means the node that has it in the diagram, also if it looks like a position', () => {
+  const trace = traceOfWorkers(['0', '1', '2']);
+  expect(resultOf(trace, (nodes) => nodes['worker 1']?.id !== '1')).toBe('violated');
+  // It is missing from the first cuts, which is no error.
+  expect(resultOf(trace, (nodes) => nodes['worker 1']?.id !== '0')).toBe('holds');
+});
+
+it.each<Invariant['holds']>([
+  (nodes) => nodes['worker 3']?.id !== '2',
+  (nodes) => 'worker 3' in nodes,
+  (nodes) => nodes['worker 3'].id === '2',
+])('a name that no node has is an error that lists the names: %$', (holds) => {
+  const trace = traceOfWorkers(['0', '1', '2']);
+  const [{ result, message }] = checkInvariants({ ...trace, invariants: [{ name: 'rule', holds }] });
+  expect([result, translateText(message)]).toEqual([
+    'broken',
+    'rule reads the node "worker 3", but no node has that name. Use one of these names: "main.js", "worker 0", "worker 1", "worker 2".',
+  ]);
+  expect(resultOf({ ...trace, header: { ...trace.header, isRunning: true } }, holds)).toBe('unknown');
 });
 
 it('an invariant that only lists the nodes gets the names of the diagram', () => {

@@ -16,8 +16,8 @@ const makeFolder = (): string => mkdtempSync(join(tmpdir(), 'ctrace-tmp-'));
 
 it('the output of a command is named after its file, and after what tells it from its copies', () => {
   const lines = ['TOKEN=x ID=2 node src/a.js', 'ID=0 node src/a.js', 'npm run b', 'node -e "f()"', 'redis-server', 'redis-server'];
-  expect(nameCommands(lines)).toEqual(['a 2', 'a 0', 'b', 'node', 'redis-server (1st)', 'redis-server (2nd)']);
-  expect(nameCommands(['node p.js --id 1', 'sleep 1; node p.js --id 2', 'sleep 1; node p.js --id 3'])).toEqual(['p 1', 'p 2', 'p 3']);
+  expect(nameCommands(lines, '.')).toEqual(['a 2', 'a 0', 'b', 'node', 'redis-server (1st)', 'redis-server (2nd)']);
+  expect(nameCommands(['node p.js --id 1', 'sleep 1; node p.js --id 2', 'sleep 1; node p.js --id 3'], '.')).toEqual(['p 1', 'p 2', 'p 3']);
 });
 
 it('a cluster and a merged run have the names of their programs as a title', () => {
@@ -130,7 +130,12 @@ it.each([
     ['s 5001', 's 5002'],
   ],
 ])('does not name a command after the port of another: %j', (lines, names) => {
-  expect(nameCommands(lines.map((line) => `node s.js ${line}`))).toEqual(names);
+  expect(
+    nameCommands(
+      lines.map((line) => `node s.js ${line}`),
+      '.',
+    ),
+  ).toEqual(names);
 });
 
 it.each([

@@ -39,7 +39,7 @@ it('what a wrapper tells its own parent is hidden', async () => {
   expect((await runFiles(files, '--start', 'node node_modules/wrapper/watch')).shown).toEqual([]);
 });
 
-it('an invariant finds unnamed copies under their numbers too, and counts each once', async () => {
+it('an invariant finds unnamed copies under their positions, and counts each once', async () => {
   const { trace } = await runFiles(
     {
       'app.js': "for (const copy of 'ab') new (require('node:worker_threads').Worker)('./copy.js');",
@@ -48,7 +48,7 @@ it('an invariant finds unnamed copies under their numbers too, and counts each o
     'app.js',
   );
   const rules = `module.exports = {
-        second: (nodes) => nodes['copy 2'] === undefined,
+        second: (nodes) => nodes['copy (2nd)'] === undefined,
         listed: (nodes) => Object.keys(nodes).every((name) => /^copy \\((1st|2nd)\\)$/.test(name)) };`;
   const { stdout } = await launchHere(makeFolder({ 'rules.cjs': rules }), ['check', trace, '--json', '--invariants=rules.cjs']);
   const results = JSON.parse(stdout).invariants.map(({ name, result }: Record<string, string>) => [name, result]);
@@ -65,11 +65,11 @@ it('what a loader tells its parent on a socket is hidden', async () => {
   expect((await runFiles(files, '--start', 'node node_modules/wrapper/cli')).shown).toEqual([]);
 });
 
-it('a node has the name of its command, and an invariant also finds it by its recorded name', async () => {
+it('a node has the name of its command, and an invariant that reads another name ends check with code 2', async () => {
   const files = { 'x.js': "let role = 'a';" };
   const rules = "exports.absent = (nodes) => !nodes['x (2nd)'];";
   const { trace } = await runFiles(files, '--node-state=role', '--start', 'PORT=7600 node x.js', '--start', 'PORT=7601 node x.js');
   expect(graphOf(loadTrace(trace).trace).nodes.map(({ name }) => name)).toEqual(['x 7600', 'x 7601']);
-  const { stdout } = await launchHere(makeFolder({ 'rules.cjs': rules }), ['check', trace, '--json', '--invariants=rules.cjs']);
-  expect(JSON.parse(stdout).invariants).toMatchObject([{ result: 'violated' }]);
+  const { code, stderr } = await launchHere(makeFolder({ 'rules.cjs': rules }), ['check', trace, '--invariants=rules.cjs']);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('Use one of these names: "x 7600", "x 7601".')]);
 });

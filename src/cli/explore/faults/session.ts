@@ -1,6 +1,7 @@
 // A cluster that is being simulated: runs its plans, records one with its story, and saves it.
 
-import { relative, resolve } from 'node:path';
+import { tmpdir } from 'node:os';
+import { join, relative, resolve } from 'node:path';
 import { graphOf } from '../../../analysis/nodes/graphOf.ts';
 import { checksumsOf, signatureOf } from '../../../explore/cluster/compareRuns.ts';
 import type { RunSetup } from '../../../explore/cluster/coordinator.ts';
@@ -13,8 +14,11 @@ import { type ClusterRequest, type MachineOptions, SimulatedCluster } from '../.
 import { loadTrace } from '../../../host/traces/loadTrace.ts';
 import { valueOrNull } from '../../../host/valueOrNull.ts';
 import type { Fault, FaultPlan, RunRules } from '../../../model/schedule/faults.ts';
+import { NotSimulatedError } from '../../../model/schedule/machine.ts';
 import type { StorySentence } from '../../../model/schedule/report.ts';
 import type { ClusterScheduleFile } from '../../../model/schedule/scheduleFile.ts';
+import { describeUnknownName } from '../../../model/trace/missedNames.ts';
+import { makeTemporaryFolder, removeOwn } from '../../../ownFiles/ownFiles.ts';
 import { translateText } from '../../../text/translate.ts';
 import { unlessCanceled } from '../cancelation.ts';
 import { type Checks, followingExpected, loadChecks } from './options.ts';
@@ -36,10 +40,10 @@ export class Session {
   readonly invariants: readonly CheckedInvariant[];
   /** The name that a node has in the picture, once a trace or a schedule has told it. */
   readonly nameOf: NameOf = ({ id, name, host }) =>
-    this.#names.get(id) ??
-    (name === host.name ? this.#names.get(host.id) : undefined) ??
-    ((name === host.givenName && host.shownName) || name);
+    this.#names.get(id) ?? (name === host.name ? this.#names.get(host.id) : undefined) ?? name;
   readonly #names: Map<string, string>;
+  /** Those of all nodes of a whole run, also of the nodes that only annotations declare. Empty until {@link #learnNames}. */
+  #allNames: readonly string[] = [];
 
   /** @throws UsageError, HostError, NotSimulatedError */
   constructor(request: SessionRequest) {
@@ -49,8 +53,19 @@ export class Session {
     this.cluster = new SimulatedCluster({ ...request, fields: request.checks.fields, included: request.checks.included });
   }
 
-  /** Follows the variables of `--expect`. A short run shows which of them the program publishes itself. */
+  /** For a search or for stepping: it knows the variables and the names that the invariants need. */
   static async following(request: SessionRequest, rules: RunRules): Promise<Session> {
+    const session = await Session.#followingExpected(request, rules);
+    if (request.checks.invariants === null) return session;
+    await unlessCanceled(session.#learnNames(rules), request.signal).catch(async (error: unknown) => {
+      await session.cluster.dispose();
+      throw error;
+    });
+    return session;
+  }
+
+  /** Follows the variables of `--expect`. A short run shows which of them the program publishes itself. */
+  static async #followingExpected(request: SessionRequest, rules: RunRules): Promise<Session> {
     const { checks, signal } = request;
     if (checks.expectations.length === 0) return new Session(request);
     const first = new Session({ ...request, checks: { invariants: null, expectations: [], fields: {} } });
@@ -63,14 +78,47 @@ export class Session {
     return session;
   }
 
-  run(plan: FaultPlan, rules: RunRules, options: MachineOptions & Pick<RunSetup, 'onOutput'> = {}): Promise<ClusterRun> {
-    const setup = { plan, rules, invariants: this.invariants, onOutput: options.onOutput };
-    return this.cluster.run(options, (machine) => new Simulation(machine, setup).run());
+  /** Only a trace has all that names a node, so this records a run without faults. */
+  async #learnNames(rules: RunRules): Promise<void> {
+    const folder = makeTemporaryFolder(tmpdir());
+    try {
+      const trace = join(folder, 'names.ctrace');
+      const setup = { plan: { seed: 0, faults: [] }, rules, invariants: [] };
+      await this.cluster.run({ trace }, (machine) => new Simulation(machine, setup).run());
+      const nodes = nodesIn(trace);
+      this.#addNames(nodes);
+      this.#allNames = nodes.map(({ name }) => name);
+    } finally {
+      removeOwn(folder);
+    }
+  }
+
+  /** @throws NotSimulatedError, also if an invariant reads a name that no node has */
+  async run(plan: FaultPlan, rules: RunRules, options: MachineOptions & Pick<RunSetup, 'onOutput'> = {}): Promise<ClusterRun> {
+    const setup = { plan, rules, invariants: this.invariants, nameOf: this.nameOf, onOutput: options.onOutput };
+    const run = await this.cluster.run(options, (machine) => new Simulation(machine, setup).run());
+    // A replay that ends early may not have reached the start of the node.
+    const isWhole = run.failure === null && rules.untilMs === undefined;
+    if (isWhole || this.#allNames.length > 0) this.requireKnownNames(run);
+    return run;
+  }
+
+  /** @throws NotSimulatedError if an invariant has read a name that no node has */
+  requireKnownNames({ nodes, stateNames, missedNames }: ClusterRun): void {
+    const names = new Set([...this.#allNames, ...this.#names.values(), ...nodes.map(this.nameOf), ...stateNames]);
+    for (const [name, invariant] of missedNames)
+      if (!names.has(name)) throw new NotSimulatedError(`--invariants: ${translateText(describeUnknownName(invariant, name, [...names]))}`);
   }
 
   /** `trace`: a file, or the folder of a run in progress. */
   readNames(trace: string): void {
-    for (const [id, name] of namesIn(trace)) this.#names.set(id, name);
+    this.#addNames(nodesIn(trace));
+  }
+
+  /** A name that invariants may have used stays, because the trace of a shorter run can have less to tell the nodes apart. */
+  #addNames(nodes: readonly NamedNode[]): void {
+    const keepsNames = this.request.checks.invariants !== null;
+    for (const { id, name } of nodes) if (id !== '' && !(keepsNames && this.#names.has(id))) this.#names.set(id, name);
   }
 
   /** With absolute paths, and with the names that the nodes have in the trace, if there is one. */
@@ -109,8 +157,14 @@ export class Session {
   }
 }
 
-/** The names of the rows of a trace, by the ids of their nodes. */
-function namesIn(file: string): readonly (readonly [id: string, name: string])[] {
+interface NamedNode {
+  /** Empty if it is not a node of the simulation. */
+  readonly id: string;
+  readonly name: string;
+}
+
+/** The rows of a trace's diagram. */
+function nodesIn(file: string): readonly NamedNode[] {
   const graph = valueOrNull(() => graphOf(loadTrace(file).trace));
-  return graph?.simulation?.nodes.flatMap(({ id }, node) => (id === '' ? [] : [[id, graph.nodes[node]!.name] as const])) ?? [];
+  return graph?.nodes.map(({ name }, node) => ({ id: graph.simulation?.nodes[node]?.id ?? '', name })) ?? [];
 }

@@ -44,6 +44,7 @@ export async function stepCluster(
     plan,
     rules: request.rules,
     invariants: session.invariants,
+    nameOf: session.nameOf,
     isInteractive: true,
     onOutput: isJson ? undefined : onOutput,
   };
@@ -72,6 +73,7 @@ export async function stepCluster(
       ({ state } = steps);
       return steps.finish();
     });
+    session.requireKnownNames(run);
     // A failure can be the last thing that happened at its time.
     session.save(path, run, { ...request.rules, untilMs: run.endMs + (state!.isOver ? 1 : 0) }, session.tell(run, trace));
     const failure = run.failure && translateText(tellFailure(run, distinctNames(run.nodes, session.nameOf)).text);
