@@ -5,7 +5,6 @@ import { describeSystemError } from '../host/errors.ts';
 import { canBeTraced } from '../host/nodes/nodeVersion.ts';
 import { parseOptions } from '../host/options/parseOptions.ts';
 import { UsageError } from '../host/options/usageError.ts';
-import { currentName, deprecatedNames } from '../model/deprecatedNames.ts';
 import { suggest } from '../model/texts/suggest.ts';
 import { exitCodes, failureOf } from './exitCodes.ts';
 import { overview } from './help.ts';
@@ -49,7 +48,7 @@ const subcommands = new Map<string, () => Promise<Subcommand>>([
 export async function main([first, ...rest]: readonly string[], folder: string, saveCode: () => void): Promise<void> {
   // The reader of stderr may close it early. The program's exit code matters more than a complete summary.
   process.stderr.on('error', () => {});
-  const name = currentName(deprecatedNames.subcommands, first ?? '');
+  const name = first ?? '';
   const load = subcommands.get(name);
   try {
     if (load === undefined) return runWithoutSubcommand(first, installationIn(folder));

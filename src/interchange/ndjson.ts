@@ -6,11 +6,9 @@ import { ownerOf } from '../analysis/attribution/owners.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
 import { threadHas } from '../analysis/coverage.ts';
 import { transactionNumbersOf } from '../analysis/services/tables.ts';
-import { deprecatedNameOf, deprecatedNames, levelInJson, withDeprecatedFields } from '../model/deprecatedNames.ts';
 import { observationTypes } from '../model/facts/observations.ts';
 import { messageBases } from '../model/kinds/linkKinds.ts';
 import { nameOrigins } from '../model/kinds/nameOrigins.ts';
-import { deprecatedRowsOf } from '../model/olderLayouts/deprecatedRows.ts';
 import type { Command } from '../model/trace/commands.ts';
 import type { EventIndex, MessageIndex } from '../model/trace/indexes.ts';
 import { labelOfMessage, valuesOfMessage } from '../model/trace/messageLabels.ts';
@@ -66,7 +64,7 @@ function traceLine({ header, values }: Trace): string {
   const run = {
     command,
     cwd,
-    level: levelInJson(header),
+    level: header.level,
     machine,
     processes,
     ended,
@@ -79,7 +77,7 @@ function traceLine({ header, values }: Trace): string {
     gaps,
   };
   const fields = { type: 'trace', version: ndjsonVersion, startedAt, ...times, ...losses, dropped, ...run };
-  return `${JSON.stringify(withDeprecatedFields(fields, deprecatedNames.traceLineFields))}\n`;
+  return `${JSON.stringify(fields)}\n`;
 }
 
 function describeMerged({ machines, runs }: MergedHeader): object {
@@ -201,13 +199,9 @@ function* spanLines(trace: Trace, text: NdjsonText): Generator<string, void> {
     const kind = nameOf(spanKinds, spans.kind[span]);
     const command = commands.get(span);
     const task = (command && callsOf(trace).byCommand.get(command)?.task) ?? spans.task[span];
-    const rest =
-      `"thread":${text.threadLane(spans.thread[span])},"task":${text.task(task)},"name":${text.string(spans.name[span])}` +
+    yield `{"type":"span","id":"s${span}","kind":"${kind}","thread":${text.threadLane(spans.thread[span])}` +
+      `,"task":${text.task(task)},"name":${text.string(spans.name[span])}` +
       `,"startNs":${text.time(spans.startNs.at(span))},"endNs":${text.time(spans.endNs.at(span))}${activityFields(trace, span, command, text)}}\n`;
-    yield `{"type":"span","id":"s${span}","kind":"${kind}",${rest}`;
-    // A line has only one kind, so a deprecated kind needs its own.
-    const deprecated = deprecatedNameOf(deprecatedNames.spanKinds, kind);
-    if (deprecated !== undefined) yield `{"type":"span","id":"s${span}-${deprecated}","kind":"${deprecated}",${rest}`;
   }
 }
 
@@ -242,15 +236,8 @@ function* observationLines({ observations }: Trace, text: NdjsonText): Generator
       const value = Reflect.get(observation, name);
       return `,"${name}":${types[at] === 'site' ? text.source(value) : types[at] === 'time' ? text.time(value || Number.NaN) : JSON.stringify(value)}`;
     });
-    for (const { kind, source, object, value, name } of deprecatedRowsOf(observation)) {
-      const isOwn = kind === observation.kind;
-      // A field of the observation replaces the deprecated field of the same name.
-      const deprecated = Object.entries({ object, value, name })
-        .filter(([key]) => !(isOwn && names.includes(key)))
-        .map(([key, each]) => `,"${key}":${JSON.stringify(each)}`);
-      yield `{"type":"observation","kind":"${kind}","timeNs":${text.time(observation.timeNs)},"task":"t${observation.task}"` +
-        `,"source":${text.source(source)}${deprecated.join('')}${isOwn ? fields.join('') : ''}}\n`;
-    }
+    yield `{"type":"observation","kind":"${observation.kind}","timeNs":${text.time(observation.timeNs)},"task":"t${observation.task}"` +
+      `,"source":${text.source(observation.source)}${fields.join('')}}\n`;
   }
 }
 

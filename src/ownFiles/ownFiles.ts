@@ -17,7 +17,7 @@ import {
   unlinkSync,
 } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { firstPauseFileName, manifestFileName, pauseFileName } from '../model/contract/launch.ts';
+import { manifestFileName, pauseFileName } from '../model/contract/launch.ts';
 import { isOwnFileName, isOwnFolderName, isTemporaryName, temporaryPrefix, timePrefix } from './ownNames.ts';
 
 // Captured at startup, because a traced program may replace them.
@@ -50,8 +50,8 @@ export function isOwn(path: string): boolean {
   if (isOwnFolder(entry) || isInOwnFolder(entry)) return true;
   if (claimed.has(entry)) return statusOf(entry) === undefined || claimed.get(entry) === realpathSync(parent);
   if (statusOf(entry)?.isDirectory() === true) return false;
-  // A run of an earlier release can be resumed under any name of its folder.
-  if ([pauseFileName, firstPauseFileName].includes(basename(entry))) return hasManifest(parent);
+  // A run can be resumed under any name of its folder.
+  if (basename(entry) === pauseFileName) return hasManifest(parent);
   return isOwnFileName(basename(entry), basename(parent));
 }
 

@@ -7,7 +7,6 @@ import { aimCommands, planOfAim } from '../../src/explore/commands/aimCommands.t
 import { findDecidingCommands } from '../../src/explore/commands/decidingCommands.ts';
 import { orderedCommands } from '../../src/explore/commands/orderedCommands.ts';
 import { classifyRun } from '../../src/explore/run.ts';
-import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { nodes } from '../support/nodes.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
@@ -67,7 +66,7 @@ it('a conflicting command overtakes a held one, is named as the cause, and does 
     const { story, failing } = await findDecidingCommands(aim, found, run);
     expect(translateText(story.sentence)).toBe('It fails when GET reaches the server before SET.');
     await command.replay(failing.schedule);
-    expect([received.join(' '), versionFor(failing.schedule)]).toEqual(['SET GET GET SET GET SET SET GET GET SET', 9]);
+    expect(received.join(' ')).toBe('SET GET GET SET GET SET SET GET GET SET');
 
     const failingControl = async () => ({ ...usual, failure: found.failure });
     expect(await findDecidingCommands(aim, found, failingControl)).toBeNull();

@@ -1,7 +1,7 @@
-// Uses the command line as a program does that was written for an earlier release, and on what that release has stored.
+// Uses the command line on what earlier releases have stored, and compares its JSON fields with theirs.
 
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -21,8 +21,8 @@ import {
   secondRelease,
   storeRelease,
   valuesRelease,
+  withCurrentNames,
 } from '../support/releases.ts';
-import { record } from './support/record.ts';
 import { runCliHere } from './support/runCliHere.ts';
 import { exportLinesOf, makeFolder, programs, run } from './support/runs.ts';
 
@@ -47,38 +47,13 @@ function makeProject(): string {
   return folder;
 }
 
-describe('a program for an earlier release', () => {
+describe('the JSON of the releases', () => {
   it('finds the fields of the releases in run --json', async () => {
     const { stderr } = await runCliHere(makeProject(), 'run', '--json', '--level', 'full', 'app.mjs');
     // Stalls and findings depend on the load of the machine.
     const fields = { stalls: [], findings: [] };
     for (const release of [firstRelease, secondRelease, storeRelease, clusterRelease, valuesRelease])
-      expect(missingFields({ ...readJson<Fields>(release, 'full.run.json'), ...fields }, JSON.parse(stderr))).toEqual([]);
-  });
-
-  it('records with --level light and --recording', async () => {
-    const cwd = makeProject();
-    // The command line can't turn closer looks off, so its program has no callback that could stall and start one.
-    writeFileSync(join(cwd, 'empty.cjs'), '');
-    const { code, stderr } = await runCliHere(
-      cwd,
-      'run',
-      '--json',
-      '--level',
-      'light',
-      '--recording',
-      'buffered',
-      '-o',
-      'a.ctrace',
-      'empty.cjs',
-    );
-    expect([code, JSON.parse(stderr).level]).toEqual([0, 'light']);
-    const args = ['--level', 'light', '--recording', 'buffered', 'steps.mjs', '50'];
-    const { trace } = await record(args, { node: process.execPath, cwd });
-    for (const path of ['a.ctrace', trace]) {
-      const info: unknown = JSON.parse((await runCliHere(cwd, 'info', path, '--json')).stdout);
-      expect(info).toMatchObject({ level: 'watch', recordings: [{ recording: 'buffered' }] });
-    }
+      expect(missingFields({ ...withCurrentNames(readJson(release, 'full.run.json')), ...fields }, JSON.parse(stderr))).toEqual([]);
   });
 
   it.each(['6ffe40f/full.ctrace', '6ffe40f/light.ctrace', '65a7b36e/full.ctrace', '98e7869a/full.ctrace'])(
@@ -88,19 +63,18 @@ describe('a program for an earlier release', () => {
       const { stdout, stderr } = await runCliHere(releasesFolder, 'info', name, '--json');
       // The stalls of the first release were times in which the machine was busy, not the program.
       expect([missingFields({ ...released, stalls: [] }, JSON.parse(stdout)), stderr]).toEqual([[], '']);
-      const { format, level, counts, lanes, transports, machine, neverSettled, recordings, run: id, leftOut } = released;
-      const values = { format, level, counts, lanes, transports, neverSettled, recordings, run: id, leftOut };
-      const { processors, processes } = machine as Fields;
+      const { format, level, counts, lanes, transports, machine, neverSettled, writeModes, runId, dropped } = released;
+      const values = { format, level, counts, lanes, transports, neverSettled, writeModes, runId, dropped };
+      const { cpus, processes } = machine as Fields;
       // This release has counted the tracer's heap snapshot, after the end of the run, as the program's work.
       if (name === '98e7869a/full.ctrace')
         Object.assign((processes as Fields[])[0]!, {
           maxMemoryBytes: 91_803_648,
-          mostMemoryBytes: 91_803_648,
           runnableNs: 1213163339.6680002,
           runningNs: 422825443.28499997,
         });
       const defined = (fields: Fields): Fields => JSON.parse(JSON.stringify(fields)) as Fields;
-      expect(JSON.parse(stdout)).toMatchObject(defined({ ...values, machine: { processors, processes } }));
+      expect(JSON.parse(stdout)).toMatchObject(defined({ ...values, machine: { cpus, processes } }));
     },
   );
 
@@ -108,15 +82,6 @@ describe('a program for an earlier release', () => {
     const release = join(releasesFolder, commit);
     const { stdout } = await runCliHere(release, 'check', 'full.ctrace', '--json');
     expect(missingFields(readJson(release, 'full.check.json'), JSON.parse(stdout))).toEqual([]);
-  });
-
-  it('pauses and resumes a run of the first release with stop and start', async () => {
-    const cwd = makeProject();
-    cpSync(join(firstRelease, 'folder'), join(cwd, 'run'), { recursive: true });
-    await runCliHere(cwd, 'stop', 'run');
-    expect(existsSync(join(cwd, 'run/stopped'))).toBe(true);
-    await runCliHere(cwd, 'start', 'run');
-    expect(existsSync(join(cwd, 'run/stopped'))).toBe(false);
   });
 });
 
@@ -188,7 +153,7 @@ describe('what a release has stored', () => {
     const replay = (...args: string[]) => runCliHere(cwd, 'replay', ...args, '--start', 'node counter.mjs server', 'keys.mjs');
     writeFileSync(join(cwd, 'old.schedule.json'), JSON.stringify({ ...readJson(stored), failure: null }));
     expect((await replay(stored, '--out', 'new.schedule.json')).stderr).toContain('The same failure, in the same order');
-    expect(readJson(cwd, 'new.schedule.json')).toMatchObject({ version: 5, rules: { namesByShape: true } });
+    expect(readJson(cwd, 'new.schedule.json')).toMatchObject({ version: 7, rules: { namesByShape: true } });
     expect((await replay('old.schedule.json')).stderr).toContain('All recorded events happened in their order');
   });
 

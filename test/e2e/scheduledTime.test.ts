@@ -7,7 +7,6 @@ import { explainTick } from '../../src/explore/explainTick.ts';
 import { Exploration } from '../../src/explore/exploration.ts';
 import { byOutcome, classifyRun } from '../../src/explore/run.ts';
 import { planOf, Shrinker } from '../../src/explore/shrink.ts';
-import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
 import { tickId } from '../../src/model/schedule/ticks.ts';
 import { translateText } from '../../src/text/translate.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
@@ -38,7 +37,6 @@ it('a schedule moves the clock between two readings, replays that, and names bot
     for (let seed = 1; seed < 10 && ticked.ended === 0; seed++)
       ticked = await command.run({ seed, delays: {}, random: { share: 0, minMs: 1, maxMs: 1 } }, false);
     expect([usual, ticked, await command.replay(ticked.schedule)].map(({ ended }) => ended)).toEqual([0, 1, 1]);
-    expect([usual.schedule, ticked.schedule].map(versionFor)).toEqual([1, 8]);
     const stories = [explainTick(ticked.schedule, usual.schedule), explainTick(usual.schedule, ticked.schedule)];
     expect(stories.map((story) => translateText(story!.sentence))).toEqual([
       'It fails when Date (app.cjs:1) is read, and the clock ticks before Date (app.cjs:2) is read.',

@@ -9,6 +9,6 @@ it.each(['full', 'watch'])('at level %s, conflicts are recorded without their ke
   const [plain, traced] = await Promise.all([run(node, ['sharedState.cjs']), record(['--level', level, 'sharedState.cjs'], { node })]);
   expect(traced.stdout).toBe(plain.stdout);
   const lines = exportLines(traced.trace);
-  expect(lines.filter(({ kind }) => kind === 'otherWrite')).toHaveLength(3);
+  expect(lines.filter(({ kind, otherNs }) => kind === 'secondAccess' && otherNs !== null)).toHaveLength(3);
   expect(JSON.stringify(lines)).not.toContain('SECRET');
 });

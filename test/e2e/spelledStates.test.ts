@@ -1,6 +1,5 @@
 // What a diagram shows without an option: the states, cases and answers that the source spells, and nothing else of the program's data.
 
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checkInvariants } from '../../src/analysis/nodes/checkInvariants.ts';
@@ -14,7 +13,6 @@ import { optionsFor } from '../../src/model/trace/likelyValues.ts';
 import { labelOfMessage } from '../../src/model/trace/messageLabels.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { stateNotesOf } from '../../src/viewmodel/diagram/stateNotes.ts';
-import { freePort } from '../support/freePort.ts';
 import { recordedBytesOf } from '../support/recordedBytes.ts';
 import { record, recordSource } from './support/record.ts';
 import { commandLine, makeFolder, programs, run } from './support/runs.ts';

@@ -1,7 +1,6 @@
 // Sockets with the option `onread` under the scheduler.
 
 import { expect, it } from 'vitest';
-import { versionFor } from '../../src/model/schedule/scheduleFile.ts';
 import { nodes } from '../support/nodes.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
@@ -24,7 +23,7 @@ const reads = 'ab\nresumed\ncde\nresumed\nfghi\nresumed\n';
 it.each(nodes)('a read into the buffer of a program can be delayed and replayed, in Node.js $version', ({ path }) =>
   withScheduledCommand({ command: [path, 'app.js'], cwd: makeFolder({ 'app.js': program }) }, async (command) => {
     const usual = await command.run({ seed: 0, delays: {} }, false);
-    expect([usual.output, versionFor(usual.schedule)]).toEqual([`${reads}timer\n`, 9]);
+    expect(usual.output).toBe(`${reads}timer\n`);
     const [thread] = usual.schedule.threads;
     const firstRead = thread.steps.find(({ data }) => data?.[0] === 2);
     const late = await command.run({ seed: 0, delays: { [thread.name]: { [firstRead.id]: 70_000 } } }, false);

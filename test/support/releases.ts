@@ -30,18 +30,48 @@ export function readJson<Value = Fields>(...path: readonly string[]): Value {
   return JSON.parse(readFileSync(join(...path), 'utf8')) as Value;
 }
 
-/** What `info --json` of the release printed for one of its runs. */
-export function releasedInfo(run: string): Fields {
-  return readJson(releasesFolder, `${run.replace('.ctrace', '')}.info.json`);
+/** The fields of `info --json`, `run --json` and NDJSON that have another name today. */
+const renamedFields: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    run: 'runId',
+    recordings: 'writeModes',
+    recording: 'writeMode',
+    leftOut: 'dropped',
+    aliveNs: 'lifetimeNs',
+    place: 'source',
+    oneEnded: 'unmatched',
+    processors: 'cpus',
+    remarks: 'warnings',
+    mostMemoryBytes: 'maxMemoryBytes',
+    mostQueued: 'maxQueued',
+    mostBusy: 'maxBusy',
+  }),
+);
+
+/** Gives what a release printed today's names. Findings still have a `place`, so they stay as they are. */
+export function withCurrentNames<Value>(value: Value): Value {
+  if (Array.isArray(value)) return value.map(withCurrentNames) as Value;
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).map(([name, field]) => [
+    renamedFields.get(name) ?? name,
+    name === 'findings' || name === 'left' ? field : withCurrentNames(field),
+  ]);
+  return { ...Object.fromEntries(fields), ...('level' in value && value.level === 'light' && { level: 'watch' }) };
 }
 
-/** The NDJSON export of the release. */
+/** What `info --json` of the release printed for one of its runs, with today's names. */
+export function releasedInfo(run: string): Fields {
+  return withCurrentNames(readJson(releasesFolder, `${run.replace('.ctrace', '')}.info.json`));
+}
+
+/** The NDJSON export of the release, with today's names. */
 export function releasedLines(run: string): readonly Fields[] {
   const text = gunzipSync(readFileSync(join(releasesFolder, `${run.replace('.ctrace', '')}.ndjson.gz`))).toString();
   return text
     .trimEnd()
     .split('\n')
-    .map((line) => JSON.parse(line) as Fields);
+    .map((line) => withCurrentNames(JSON.parse(line) as Fields))
+    .filter(({ id }) => !String(id).endsWith('-leftOut'));
 }
 
 /** The paths of the fields that `released` has and `current` lacks. */

@@ -6,7 +6,6 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { findRunOfProcess } from '../../host/runFolder/findRun.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
 import { readManifest } from '../../host/traces/readRecordedRun.ts';
-import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
 import { TraceFormatError } from '../../model/errors.ts';
 
@@ -37,7 +36,7 @@ function folderAt(path: string): string {
       'INPUT_MISSING',
       `${path}: expected a run in progress, found one that has ended; its records are in ${unpacked.folder}`,
     );
-  return unpacked?.folder ?? completeRunPath(path);
+  return unpacked?.folder ?? path;
 }
 
 export function isProcessId(argument: string): boolean {

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { UsageError } from '../../host/options/usageError.ts';
 import { findUnpackedRun } from '../../host/runFolder/unpackedRun.ts';
-import { completeRunPath } from '../../host/traces/traceOnDisk.ts';
 import { findLatestTrace } from '../../host/traces/tracesFolder.ts';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { printNotice } from '../terminal/warnings.ts';
@@ -27,7 +26,7 @@ export function traceAndTarget(positionals: readonly string[]): readonly [trace:
 /** Returns `path`, or the folder of the last run that was to write this file and has not. It then says so on stderr. */
 export function locateTrace(path: string): string {
   const run = findUnpackedRun(path);
-  if (run === null || (run.isRunning && existsSync(path))) return completeRunPath(path);
+  if (run === null || (run.isRunning && existsSync(path))) return path;
   printNotice(
     `${path}: its last run ${run.isRunning ? 'has not ended' : 'ended without writing it'}; reading the records in ${run.folder}`,
   );

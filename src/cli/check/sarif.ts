@@ -1,19 +1,15 @@
 // Findings in the Static Analysis Results Interchange Format (SARIF) 2.1.0, with the properties that GitHub code scanning requires.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Severity } from '../../analysis/findings/finding.ts';
 import { rules } from '../../analysis/rules/allRules.ts';
-import { attempt } from '../../model/attempt.ts';
-import { entryOf } from '../../model/entryOf.ts';
 import { crc32 } from '../../model/stored/crc32.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { CheckReport, ReportedFinding } from './checkReport.ts';
-import { lineHashes } from './lineHashes.ts';
 
 const levels: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', information: 'note' };
-const maxSourceBytes = 20e6;
 
 export interface SarifContext {
   /** Version of Trace Concurrency. */
@@ -22,15 +18,13 @@ export interface SarifContext {
   readonly root: string;
   /** Returns the URI of a file, relative to the root if it is inside. */
   readonly uriOf: (file: string) => string;
-  /** Returns the text of a file in the root; undefined for any other. */
-  readonly textOf: (uri: string) => string | undefined;
   /** For findings without a source location, because code scanning rejects results without one. */
   readonly program: SourceLocation;
 }
 
 export function sarifLog(report: CheckReport, context: SarifContext): object {
   const { findings, missing } = report;
-  const fingerprintsOf = createFingerprints(context);
+  const counts = new Map<string, number>();
   return {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
@@ -42,7 +36,7 @@ export function sarifLog(report: CheckReport, context: SarifContext): object {
           { executionSuccessful: report.verdict !== 'nothing checked', toolExecutionNotifications: missing.map(notificationOf) },
         ],
         columnKind: 'utf16CodeUnits',
-        results: findings.map((finding) => resultOf(finding, context, fingerprintsOf)),
+        results: findings.map((finding) => resultOf(finding, context, counts)),
       },
     ],
   };
@@ -63,7 +57,8 @@ function describeRule({ name, question, help, severity }: (typeof rules)[number]
   };
 }
 
-function resultOf(finding: ReportedFinding, context: SarifContext, fingerprintsOf: Fingerprints): object {
+/** `counts`: see {@link fingerprint}. */
+function resultOf(finding: ReportedFinding, context: SarifContext, counts: Map<string, number>): object {
   const { rule, severity, message, suggestion, related } = finding;
   const place = finding.place ?? context.program;
   // Code scanning shows only the related locations that the message links to.
@@ -79,24 +74,7 @@ function resultOf(finding: ReportedFinding, context: SarifContext, fingerprintsO
       message: { text: plainText(each.message) },
       physicalLocation: physicalLocation(each.place, context),
     })),
-    partialFingerprints: fingerprintsOf(finding, place),
-  };
-}
-
-type Fingerprints = (finding: ReportedFinding, place: SourceLocation) => object;
-
-function createFingerprints({ uriOf, textOf }: SarifContext): Fingerprints {
-  const counts = new Map<string, number>();
-  const hashes = new Map<string, readonly string[]>();
-  return ({ rule, message }, { file, line }) => {
-    const uri = uriOf(file);
-    const ofFinding = fingerprint(`${rule} ${uri} ${message}`, counts);
-    const ofLines = entryOf(hashes, uri, () => {
-      const text = textOf(uri);
-      return text === undefined ? [] : lineHashes(text);
-    });
-    // The upload to code scanning warns about any value but its own. It computes none for a line that is not in the repository.
-    return { 'finding/v1': ofFinding, primaryLocationLineHash: ofLines[Math.max(1, line) - 1] ?? ofFinding };
+    partialFingerprints: { 'finding/v1': fingerprint(`${rule} ${context.uriOf(place.file)} ${message}`, counts) },
   };
 }
 
@@ -146,15 +124,4 @@ export function uriOf(file: string, root: string): string {
   const near = relative(root, path);
   if (near === '' || isAbsolute(near) || near.split(sep)[0] === '..') return pathToFileURL(path).href;
   return near.split(sep).map(encodeURIComponent).join('/');
-}
-
-/** Undefined unless `uri` is relative, and names a regular file. A trace can name any path, also that of a pipe. */
-export function readSource(uri: string, root: string): string | undefined {
-  if (URL.canParse(uri)) return undefined;
-  return attempt(() => {
-    const path = join(root, decodeURIComponent(uri));
-    const stats = statSync(path);
-    const isSource = stats.isFile() && stats.size <= maxSourceBytes && relative(root, path).split(sep)[0] !== '..';
-    return isSource ? readFileSync(path, 'utf8') : undefined;
-  });
 }

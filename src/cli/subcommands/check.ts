@@ -24,7 +24,7 @@ import { type CheckReport, withFindings } from '../check/checkReport.ts';
 import { checkRun } from '../check/checkRun.ts';
 import { checkLines } from '../check/checkText.ts';
 import { checkMarkdown } from '../check/markdown.ts';
-import { readSource, sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
+import { sarifLog, sourceRoot, uriOf } from '../check/sarif.ts';
 import type { FailingSeverity, Verdict } from '../check/verdict.ts';
 import { exitCodes } from '../exitCodes.ts';
 import { checkHelp } from '../help.ts';
@@ -130,7 +130,6 @@ function sarifOf(report: CheckReport, { header, sources, strings }: Trace, versi
     version,
     root: rootUrl,
     uriOf: (each) => uriOf(each, root),
-    textOf: (uri) => readSource(uri, root),
     program: { file, line: 1, column: 1 },
   });
 }

@@ -6,7 +6,6 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { lookCloser } from '../../host/runFolder/lookCloser.ts';
 import { pauseRecording, resumeRecording } from '../../host/runFolder/pauseAndResume.ts';
 import { defaultLookNs } from '../../model/contract/levels.ts';
-import { pauseFileOf } from '../../model/olderLayouts/convert.ts';
 import { parseDuration } from '../../model/texts/quantities.ts';
 import { formatDuration } from '../../text/format.ts';
 import { changeRun, runArgument } from '../arguments/runArgument.ts';
@@ -17,12 +16,12 @@ import { showPath } from '../terminal/style.ts';
 export const pauseSubcommand: Subcommand = {
   help: pauseHelp,
   options: {},
-  run: ({ positionals }) => changeRun(positionals, (folder, manifest) => pauseRecording(folder, pauseFileOf(manifest))),
+  run: ({ positionals }) => changeRun(positionals, pauseRecording),
 };
 export const resumeSubcommand: Subcommand = {
   help: resumeHelp,
   options: {},
-  run: ({ positionals }) => changeRun(positionals, (folder, manifest) => resumeRecording(folder, pauseFileOf(manifest))),
+  run: ({ positionals }) => changeRun(positionals, resumeRecording),
 };
 
 /** Records a running program in full detail for a while. */

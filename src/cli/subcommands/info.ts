@@ -4,7 +4,6 @@ import { type Summary, summarize, summarizeTrace } from '../../analysis/summary/
 import { totalsOfTrace } from '../../analysis/summary/totalsOfTrace.ts';
 import type { ParsedOptions } from '../../host/options/parseOptions.ts';
 import { loadTotals } from '../../host/traces/loadTrace.ts';
-import { levelInJson } from '../../model/deprecatedNames.ts';
 import type { RunTotals } from '../../model/trace/runTotals.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import { laneKinds } from '../../model/vocabulary.ts';
@@ -16,9 +15,8 @@ import { infoHelp } from '../help.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { machineText, processTexts } from '../summary/machineText.ts';
 import { machineLines } from '../summary/mergeText.ts';
-import { summaryJson } from '../summary/summaryJson.ts';
 import { missingSection, summaryLines } from '../summary/summaryText.ts';
-import { printable } from '../terminal/printable.ts';
+import { printable, printableJson } from '../terminal/printable.ts';
 import { styleFor } from '../terminal/style.ts';
 import { warnOfDamage } from '../terminal/warnings.ts';
 
@@ -30,7 +28,7 @@ function info(parsed: ParsedOptions): void {
   warnOfDamage(path, damage);
   const summary = trace === undefined ? summarize(totals) : summarizeTrace(trace, totals);
   const text = parsed.flags.has('json')
-    ? summaryJson({ format, ...infoFields(path, totals, summary) })
+    ? printableJson({ format, ...infoFields(path, totals, summary) })
     : infoLines(format, totals, summary, trace === undefined ? [] : describeAddons(trace)).join('\n');
   process.stdout.write(`${text}\n`);
 }
@@ -78,7 +76,7 @@ function infoFields(path: string, totals: RunTotals, summary: Summary): object {
     lanes,
     writeModes: totals.threads.map(({ pid, threadId, writeMode }) => ({ pid, threadId, writeMode })),
     ...summary,
-    level: levelInJson(totals.header),
+    level: totals.header.level,
   };
 }
 

@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { classifyRun } from '../../explore/run.ts';
 import { savedDeadlock } from '../../explore/savedErrors.ts';
-import { findExploredCommand, orPassingRun, readSchedule } from '../../host/explore/savedFailure.ts';
+import { findExploredCommand, readSchedule } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import type { OptionKinds, ParsedOptions } from '../../host/options/parseOptions.ts';
@@ -62,7 +62,7 @@ async function replay(parsed: ParsedOptions, { preload, scheduler }: Installatio
     throw new UsageError("--variables can't be used with --debug; the debugger shows the values");
   if (variables.variablesIn !== undefined && trace === undefined)
     throw new UsageError('--variables needs --trace FILE, which gets the values');
-  const file = readSchedule(orPassingRun(positionals[0]));
+  const file = readSchedule(positionals[0]);
   const isDebugged = flags.has('debug');
   const consent = readConsent(parsed, { isFirstRunUnguarded: times === null });
   const launch = { environment: process.env, node: values.get('node'), preload, scheduler, consent };

@@ -9,7 +9,6 @@ import { readVariables } from '../../host/options/readRecording.ts';
 import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { attempt } from '../../model/attempt.ts';
 import { isStop } from '../../model/contract/launch.ts';
-import { levelInJson } from '../../model/deprecatedNames.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
 import { endOfRun, endWithAtLeast, maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -25,11 +24,10 @@ import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
 import type { FoundNodes } from '../findNodes.ts';
-import { printable } from '../terminal/printable.ts';
+import { printable, printableJson } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
-import { summaryJson } from './summaryJson.ts';
 
 /** Takes about two seconds. Of longer runs, only the end is searched and summarized, so that the shell comes back soon. */
 const maxWholeRecords = 2_000_000;
@@ -73,7 +71,7 @@ export function reportRun(
       trace: result.trace,
       html: page,
       ...summarizeTrace(trace),
-      level: levelInJson(header, options?.values.get('level')),
+      level: header.level,
       gaps,
       hasVariables: header.hasVariables,
       verdict: report.verdict,
@@ -84,7 +82,7 @@ export function reportRun(
       valuesNote: report.valuesNote,
       suggestedNodes,
     };
-    stream.write(`${summaryJson(fields)}\n`);
+    stream.write(`${printableJson(fields)}\n`);
     return;
   }
   const style = styleFor(stream);

@@ -6,11 +6,12 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import {
   type ClusterScheduleFile,
+  clusterScheduleVersion,
   isOfCluster,
   parseScheduleFile,
   type ScheduleFile,
   scheduleExtension,
-  versionFor,
+  scheduleFileVersion,
 } from '../../model/schedule/scheduleFile.ts';
 import { outlineCommand } from '../../model/texts/commandOutline.ts';
 import { maskCommand } from '../../model/texts/secrets.ts';
@@ -55,7 +56,8 @@ export function restoreFolderOf(path: string): void {
 export function saveFailure(path: string, failure: Unsaved<ScheduleFile> | Unsaved<ClusterScheduleFile>): void {
   const masked = maskCommand(failure.command);
   const command = failure.isProgram ? masked : outlineCommand(masked);
-  const file = { version: versionFor(failure), runId: makeRunId(), ...failure, command };
+  const version = 'threads' in failure ? scheduleFileVersion : clusterScheduleVersion;
+  const file = { version, runId: makeRunId(), ...failure, command };
   restoreFolderOf(path);
   reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(`${JSON.stringify(file)}\n`)]));
   const history = openCacheFolder(process.env);
@@ -72,17 +74,8 @@ export function rememberFile(path: string): () => void {
 
 /** A passing run is saved beside the file of `--out`, which only a failure writes. Null if that would replace anything but a passing run. */
 export function passingPathOf(out: string): string | null {
-  const path = besideAsPassing(out);
+  const path = `${stemOf(out)}-passing${scheduleExtension}`;
   return !existsSync(path) || valueOrNull(() => !readSchedule(path).failure?.signature) === true ? path : null;
-}
-
-/** For a program that replays the file of `--out` after a search without a failure, as it could with versions 0.8.0 to 0.11.0. */
-export function orPassingRun(path: string): string {
-  return !existsSync(path) && existsSync(besideAsPassing(path)) ? besideAsPassing(path) : path;
-}
-
-function besideAsPassing(path: string): string {
-  return `${stemOf(path)}-passing${scheduleExtension}`;
 }
 
 /** The folder beside the file of a search that has the schedule of each outcome. */

@@ -1,7 +1,6 @@
 // Parses command-line arguments into options and positional arguments.
 
 import type { OptionTable } from '../../model/contract/runOptions.ts';
-import { currentName, deprecatedNames } from '../../model/deprecatedNames.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { UsageError } from './usageError.ts';
 
@@ -51,16 +50,15 @@ export function parseOptions(args: readonly string[], kinds: OptionKinds, stopAt
       positionals.push(argument);
       continue;
     }
-    const [given, attached] = splitOption(argument);
-    const name = currentName(deprecatedNames.options, given);
+    const [name, attached] = splitOption(argument);
     const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
     if (kind === undefined) throw new UsageError(unknownOption(argument, kinds));
     if (kind === 'flag') {
-      if (attached !== undefined) throw new UsageError(`--${given} takes no value, found ${JSON.stringify(attached)}`);
+      if (attached !== undefined) throw new UsageError(`--${name} takes no value, found ${JSON.stringify(attached)}`);
       flags.add(name);
     } else {
       const value = attached ?? args[++at];
-      if (value === undefined || value === '') throw new UsageError(`--${given} needs a value`);
+      if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
       if (values.has(name) && kind === 'value') throw new UsageError(`--${name} is given twice`);
       if (kind === 'list') lists.set(name, [...(lists.get(name) ?? []), value]);
       else values.set(name, values.has(name) ? `${values.get(name)},${value}` : value);

@@ -4,10 +4,9 @@ import { realpathSync } from 'node:fs';
 import { attempt } from '../../model/attempt.ts';
 import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
 import { defaultLimits, type RecordingLimits, type WriteMode } from '../../model/contract/launch.ts';
-import { defaultLevel, levelOptions } from '../../model/contract/levels.ts';
+import { defaultLevel, isLevelOption, levelOptions } from '../../model/contract/levels.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { type SaveTriggers, type TriggerKind, triggerKinds, triggerTraits } from '../../model/contract/triggers.ts';
-import { parseLevel } from '../../model/deprecatedNames.ts';
 import { parseCount, parseDuration, parseSize } from '../../model/texts/quantities.ts';
 import { maxValueFields } from '../../model/trace/nodes.ts';
 import { maxIncludedPaths } from '../../model/userCode.ts';
@@ -31,8 +30,8 @@ export type RecordingRequest = Readonly<Record<Switch, boolean>> & {
 
 /** @throws UsageError for an invalid value */
 export function readRecordingOptions({ values, flags, lists }: ParsedOptions): RecordingRequest {
-  const level = parseLevel(values.get('level') ?? defaultLevel);
-  if (level === undefined) throw new UsageError(`unknown level "${values.get('level')}", expected one of ${levelOptions.join(', ')}`);
+  const level = values.get('level') ?? defaultLevel;
+  if (!isLevelOption(level)) throw new UsageError(`unknown level "${level}", expected one of ${levelOptions.join(', ')}`);
   if (level === 'watch' && values.has('instances'))
     throw new UsageError("--instances can't be used with --level watch, because it needs every call");
   const quantity = readQuantity.bind(null, { values });
@@ -70,8 +69,7 @@ export function readVariables({
   const option = flags.has('deep') ? 'deep' : 'variables';
   if (globs === undefined && !flags.has(option)) return {};
   requireNames(option, flags);
-  if (parseLevel(values.get('level') ?? defaultLevel) === 'watch')
-    throw new UsageError(`--${option} can't be used with --level watch, because it needs every call`);
+  if (values.get('level') === 'watch') throw new UsageError(`--${option} can't be used with --level watch, because it needs every call`);
   return { variablesIn: globs ?? [] };
 }
 

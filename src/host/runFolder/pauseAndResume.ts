@@ -6,16 +6,16 @@ import { pauseFileName } from '../../model/contract/launch.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 
 /** Takes effect within a tenth of a second. @throws the Node.js system error if the folder is not writable */
-export function pauseRecording(folder: string, fileName: string = pauseFileName): void {
+export function pauseRecording(folder: string): void {
   try {
     // `wx` does not follow a link: the folder may have come from another machine.
-    writeFileSync(join(folder, fileName), '', { flag: 'wx' });
+    writeFileSync(join(folder, pauseFileName), '', { flag: 'wx' });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }
 }
 
 /** Has no effect unless recording is paused. @throws the Node.js system error if the folder is not writable */
-export function resumeRecording(folder: string, fileName: string = pauseFileName): void {
-  removeOwn(join(folder, fileName));
+export function resumeRecording(folder: string): void {
+  removeOwn(join(folder, pauseFileName));
 }

@@ -1,6 +1,6 @@
 // Paths of a trace on disk: the `.ctrace` file of a complete run, and the `.ctrace-run` folder that a live run writes to.
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { manifestFileName } from '../../model/contract/launch.ts';
 import { runFolderExtension } from '../../ownFiles/ownNames.ts';
@@ -20,12 +20,6 @@ export function stemOfRunFolder(folder: string): string {
 export function runFolderOf(file: string): string {
   const stem = stemOfTrace(file);
   return isRunFolder(stem) && !isRunFolder(stem + runFolderExtension) ? stem : stem + runFolderExtension;
-}
-
-/** A command takes the folder of a run also without its extension, as in `pause build`. Returns any other path as it is. */
-export function completeRunPath(path: string): string {
-  const folder = path.replace(/[/\\]$/, '') + runFolderExtension;
-  return isRunFolder(folder) && !isRunFolder(path) && statSync(path, { throwIfNoEntry: false })?.isFile() !== true ? folder : path;
 }
 
 function isRunFolder(path: string): boolean {

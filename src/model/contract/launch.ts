@@ -147,8 +147,6 @@ export const tracesFolderName = '.trace-concurrency';
 
 /** Recording is paused while a file with this name exists in the run's folder. */
 export const pauseFileName = 'paused';
-/** The same file in a run of the first release. */
-export const firstPauseFileName = 'stopped';
 
 /** An empty file in the folder of the run, which exists once that process has added a listener for the signal. */
 export function listenerFileName(pid: number, signal: 'SIGINT' | 'SIGTERM'): string {

@@ -1,7 +1,7 @@
 // Leads traces and run folders of older layouts through their converters, so that all other code knows only the current layout.
 // Format 2 has only replaced records of the second layout, which `retiredRecords.ts` converts while they are read.
 
-import { type OlderLayout, pauseFileName, type RunManifest } from '../contract/launch.ts';
+import type { OlderLayout, RunManifest } from '../contract/launch.ts';
 import type { ByteSource } from '../stored/byteSource.ts';
 import type { Checksum } from '../stored/crc32.ts';
 import { type DecodedContainer, decodeContainer, readVersion } from '../stored/decodeContainer.ts';
@@ -42,9 +42,4 @@ export function convertFrames({ convertedFrom }: RunManifest, frames: readonly F
       return chain.reduce((payload, converter) => converter.convertRecords(payload), frame.payload);
     },
   }));
-}
-
-/** The file that the threads of this run check. An earlier release may have started it. */
-export function pauseFileOf({ convertedFrom }: RunManifest): string {
-  return convertedFrom === undefined ? pauseFileName : converters[convertedFrom].pauseFileName;
 }

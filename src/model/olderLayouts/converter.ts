@@ -17,6 +17,4 @@ export interface Converter {
   convertManifest(fields: Fields): Fields;
   /** Converts whole records, keeps their number, and leaves damaged ones for the reader to report. Does not change `payload`. */
   convertRecords(payload: Uint8Array): Uint8Array;
-  /** Recording is paused while a file with this name exists in the run's folder. */
-  readonly pauseFileName: string;
 }

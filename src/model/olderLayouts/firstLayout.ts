@@ -4,7 +4,6 @@
 // The checksum is the CRC-32 of the chunk without these four bytes.
 
 import { assertUnreachable } from '../assertUnreachable.ts';
-import { firstPauseFileName } from '../contract/launch.ts';
 import { TraceFormatError } from '../errors.ts';
 import type { ByteSource } from '../stored/byteSource.ts';
 import { type Chunk, chunkKinds, containerHeaderBytes } from '../stored/container.ts';
@@ -37,7 +36,6 @@ export const firstLayout: Converter = {
   chunkFinder,
   convertManifest: ({ run, level, ...rest }) => ({ ...rest, runId: run, level: level === 'light' ? 'watch' : level }),
   convertRecords: (payload) => convertGapReasons(convertHeader(payload)),
-  pauseFileName: firstPauseFileName,
 };
 
 /** Reads each payload at once, because only the checksum of the whole chunk shows whether its header is intact. */

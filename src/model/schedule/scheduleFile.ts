@@ -24,7 +24,6 @@ import { describeInvalidJson, withoutByteOrderMark } from '../texts/jsonFile.ts'
 import { type FaultPlan, type RunRules, roles } from './faults.ts';
 import type { Schedule } from './schedule.ts';
 import { stepTraits } from './stepKinds.ts';
-import { readingsOfTick } from './ticks.ts';
 
 /** Versions 1, 8, 9 and 10 have the steps of threads. The others have the faults of a simulated cluster instead; see docs/format.md. */
 export const scheduleFileVersion = 10;
@@ -159,20 +158,6 @@ const file = shape({
 /** What was expected and where; null if it is a valid fault. */
 export function problemOfFault(value: unknown): string | null {
   return problemOf(fault, value, 'the fault');
-}
-
-/** The lowest version that has these rules or steps, so that earlier releases can replay what they understand. */
-export function versionFor(schedule: Schedule | Pick<ClusterScheduleFile, 'rules' | 'fields'>): number {
-  if ('threads' in schedule) return versionForThreads(schedule);
-  const { rules, fields } = schedule;
-  return fields.instances !== undefined ? clusterScheduleVersion : rules.namesByShape ? 5 : 4;
-}
-
-function versionForThreads({ threads }: Schedule): number {
-  if (threads.some(({ sleepsAnyTime }) => sleepsAnyTime)) return scheduleFileVersion;
-  if (threads.some(({ holdsUserBuffers, turns }) => holdsUserBuffers || turns !== undefined)) return 9;
-  const hasTicks = threads.some(({ delays }) => Object.keys(delays).some(readingsOfTick));
-  return hasTicks ? 8 : 1;
 }
 
 export function isOfCluster(schedule: ScheduleFile | ClusterScheduleFile): schedule is ClusterScheduleFile {

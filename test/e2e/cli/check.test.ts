@@ -131,7 +131,6 @@ describe('check', () => {
         ],
         partialFingerprints: {
           'finding/v1': expect.stringMatching(/^[\da-f]+:\d+$/),
-          primaryLocationLineHash: expect.stringMatching(/^[\da-f]{12,16}:1$/),
         },
       });
     }

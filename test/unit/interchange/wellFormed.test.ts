@@ -10,7 +10,7 @@ import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
 import { secondRelease } from '../../support/releases.ts';
 import { imported } from './otherTools.ts';
 
-it('no line of NDJSON has a key twice, and a field of an observation wins over the deprecated one', () => {
+it('no line of NDJSON has a key twice', () => {
   const { trace } = loadTrace(join(secondRelease, 'full.ctrace'));
   const observations = Object.entries(observationTypes).map(([kind, { fields }]) => {
     const values = fields.names.map((name, at) => [name, fields.types[at] === 'text' ? 'own' : 0]);
@@ -19,7 +19,6 @@ it('no line of NDJSON has a key twice, and a field of an observation wins over t
   const lines = [...exportNdjson({ ...trace, observations })];
   const countKeys = (json: string): number => json.split('":').length;
   expect(lines.filter((line) => countKeys(line) !== countKeys(JSON.stringify(JSON.parse(line))))).toEqual([]);
-  expect(lines.map((line) => JSON.parse(line)).find(({ kind }) => kind === 'thing')).toMatchObject({ name: 'own', object: 0, value: 0 });
 });
 
 it('the values of a message have no control characters in SVG', () => {

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { removeRunFolder } from '../../../src/host/runFolder/runFolder.ts';
 import { findUnpackedRun } from '../../../src/host/runFolder/unpackedRun.ts';
-import { completeRunPath, runFolderOf } from '../../../src/host/traces/traceOnDisk.ts';
+import { runFolderOf } from '../../../src/host/traces/traceOnDisk.ts';
 import { claimUnused, removeOwn, truncateOwn } from '../../../src/ownFiles/ownFiles.ts';
 
 /** Creates the files in a new folder, and returns a function that makes a path in it. */
@@ -68,8 +68,8 @@ it('deletes under an ordinary name only what was claimed while it was unused', (
   expect(() => removeOwn(at('app/moved'))).toThrow('was not made');
 });
 
-it.each(['build', 'build.ctrace-run'])('finds the run in %s by its trace, and by the name without an extension', (folder) => {
+it.each(['build', 'build.ctrace-run'])('finds the run in %s by its trace', (folder) => {
   const at = withFiles(`${folder}/run.json`, 'build/index.html');
-  const found = [runFolderOf(at('build.ctrace')), findUnpackedRun(at('build.ctrace'))?.folder, completeRunPath(at('build'))];
-  expect(found).toEqual([at(folder), at(folder), at(folder)]);
+  const found = [runFolderOf(at('build.ctrace')), findUnpackedRun(at('build.ctrace'))?.folder];
+  expect(found).toEqual([at(folder), at(folder)]);
 });

@@ -70,22 +70,24 @@ describe.each(releasedRuns)('%s', (name) => {
     const corrected = released.some(isInventedWait) ? ['task', 'wait', 'event'] : [];
     const types = Object.keys(comparedFields).filter((type) => !corrected.includes(type));
     expect(contentOf(lines, types)).toEqual(contentOf(released, types));
-    expect([spansOf(lines, 'gap'), spansOf(lines, 'leftOut')]).toEqual([gaps, gaps]);
+    expect(spansOf(lines, 'gap')).toEqual(gaps);
     expect(run.damage).toBeNull();
   });
 
   it('is exported with every field that its release wrote', () => {
     const byType = (lines: readonly Fields[]): object => Object.groupBy(lines, ({ type }) => String(type));
     const released = releasedLines(name).filter((line) => !isInventedWait(line));
-    expect(missingFields(byType(released), byType(linesOf(traceOf(read()))))).toEqual([]);
+    const missing = missingFields(byType(released), byType(linesOf(traceOf(read()))));
+    // Named fields have replaced these three.
+    expect(missing.filter((path) => !/^\.observation\[\]\.(?:object|value|name)$/.test(path))).toEqual([]);
   });
 
   it('has the totals that its release printed', () => {
     const info = releasedInfo(name);
     const { totals, format } = loadTotals(join(releasesFolder, name), totalsOfTrace);
     const { waits: _, events: __, ...counts } = summarize(totals).counts;
-    expect(info).toMatchObject({ format, counts, [isFirst ? 'run' : 'runId']: totals.header.runId });
-    expect(totals.header.dropped).toBe(info.leftOut ?? info.dropped);
+    expect(info).toMatchObject({ format, counts, runId: totals.header.runId });
+    expect(totals.header.dropped).toBe(info.dropped);
     expect(totals.threads.map(({ writeMode }) => writeMode)).toEqual(totals.threads.map(() => 'mapped'));
   });
 
