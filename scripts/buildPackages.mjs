@@ -14,6 +14,7 @@ const buildPackages = [
   'minimatch',
   'chart.js',
   'cross-spawn',
+  'get-east-asian-width',
   '@vscode/debugadapter',
   '@modelcontextprotocol/server',
   '@aws-sdk/client-s3',

@@ -8,7 +8,6 @@ import { minStepNs } from '../../src/analysis/causes/stepCollector.ts';
 import { criticalPath } from '../../src/analysis/path/criticalPath.ts';
 import { summarizeTrace } from '../../src/analysis/summary/summary.ts';
 import { summaryLines } from '../../src/cli/summary/summaryText.ts';
-import { colorsFor } from '../../src/cli/terminal/colors.ts';
 import { exportNdjson } from '../../src/interchange/ndjson.ts';
 import { defaultRowOptions, layoutRows } from '../../src/layout/rows.ts';
 import { TraceIndex } from '../../src/layout/traceIndex.ts';
@@ -16,6 +15,7 @@ import { threadLife } from '../../src/model/trace/threadLife.ts';
 import type { Trace } from '../../src/model/trace/trace.ts';
 import { wholeScope } from '../../src/viewmodel/statistics/scope.ts';
 import { statisticsOf } from '../../src/viewmodel/statistics/statisticsOf.ts';
+import { noColors } from './noColors.ts';
 
 const pieces = 7;
 const toleranceNs = 1000;
@@ -93,7 +93,7 @@ export function readerProblems(trace: Trace): readonly string[] {
   };
   const problems = Object.entries(pairs).filter(([, [ns, expectedNs]]) => !(Math.abs(ns - expectedNs) <= toleranceNs));
   const drawn = /"([\d.]+%)/.exec(JSON.stringify(layoutRows(index, defaultRowOptions).rows.find(({ kind }) => kind === 'thread')))?.[1];
-  const lines = summaryLines(summary, { colors: colorsFor({ isTTY: false }, {}), width: 200, showPath: String });
+  const lines = summaryLines(summary, { colors: noColors, width: 200, showPath: String });
   const isPrinted = drawn === undefined || trace.threads.length > 1 || lines.some((line) => line.endsWith(` ${drawn}`));
   return [...problems.map(([reader, times]) => `${reader}: ${times.join(' instead of ')}`), ...(isPrinted ? [] : [`info lacks ${drawn}`])];
 }

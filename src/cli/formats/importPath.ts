@@ -5,6 +5,7 @@ import { basename } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { constants, gunzipSync } from 'node:zlib';
 import { describeSystemError } from '../../host/errors.ts';
+import { decodeText } from '../../host/files/decodeText.ts';
 import { ImportError, importLimits } from '../../interchange/import/importError.ts';
 import { type ImportOptions, type ImportResult, importContent } from '../../interchange/import/importFile.ts';
 
@@ -67,10 +68,9 @@ function gunzip(bytes: Buffer): Buffer {
 /** Returns the bytes themselves if they are protobuf. */
 function decode(bytes: Buffer): string | Uint8Array {
   if (bytes.toString('latin1', 0, 6) === 'CTRACE') throw new ImportError('', 'the file of another tool', 'a trace, which needs no import');
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
   // A request starts with the byte of a line break, or with its length. Each span has the tag of its id, which no text has.
-  if (encoding === 'utf-8' && bytes[0]! <= 0x0a && bytes.subarray(0, 1 << 16).includes(0x12)) return bytes;
-  const text = new TextDecoder(encoding).decode(bytes);
+  if (bytes[0]! <= 0x0a && bytes.subarray(0, 1 << 16).includes(0x12)) return bytes;
+  const text = decodeText(bytes);
   // Joined files have several byte order marks.
   return text.includes('\r') || text.includes('\ufeff') ? text.replaceAll(/\r+\n?/g, '\n').replaceAll('\ufeff', '') : text;
 }

@@ -21,7 +21,7 @@ const maxWidth = 120;
 /** `stream.columns` is 0 on terminals of unknown width. Nothing is shortened or wrapped in a file or pipe. */
 export function styleFor(stream: NodeJS.WriteStream): TextStyle {
   const width = stream.isTTY ? Math.max(40, Math.min(maxWidth, stream.columns || maxWidth)) : Number.POSITIVE_INFINITY;
-  return { colors: colorsFor(stream, process.env), width, showPath };
+  return { colors: colorsFor(stream), width, showPath };
 }
 
 /** Returns a relative path for files in the current folder, and `file` otherwise. Both are printable. */

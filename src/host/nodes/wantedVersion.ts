@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeText } from '../files/decodeText.ts';
 import { valueOrNull } from '../valueOrNull.ts';
 
 const alone = /^\s*v?(\d[\d.]*|lts\/[a-z]+)\s*(?:#.*)?$/im;
@@ -18,13 +19,8 @@ const releaseNames: Readonly<Record<string, string>> = { 'lts/jod': '22', 'lts/k
 /** A version or its first numbers, such as `22` or `22.18.0`. Null if the folder names none, or a moving one such as `lts/*`. */
 export function readWantedVersion(folder: string): string | null {
   for (const [name, parse] of Object.entries(versionFiles)) {
-    const version = valueOrNull(() => parse(decode(readFileSync(join(folder, name)))));
+    const version = valueOrNull(() => parse(decodeText(readFileSync(join(folder, name)))));
     if (typeof version === 'string') return releaseNames[version.toLowerCase()] ?? version;
   }
   return null;
-}
-
-/** `node -v > .nvmrc` writes UTF-16 in Windows PowerShell. */
-function decode(bytes: Uint8Array): string {
-  return new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes);
 }

@@ -1,5 +1,6 @@
 // Parses command-line arguments into options and positional arguments.
 
+import { parseArgs } from 'node:util';
 import type { OptionTable } from '../../model/contract/runOptions.ts';
 import { suggest } from '../../model/texts/suggest.ts';
 import { UsageError } from './usageError.ts';
@@ -24,7 +25,7 @@ export interface ParsedOptions {
   readonly hasSeparator: boolean;
 }
 
-const shortNames: Readonly<Record<string, string>> = { '-o': '--out', '-h': '--help' };
+const shortNames: Readonly<Record<string, { readonly short: string }>> = { out: { short: 'o' }, help: { short: 'h' } };
 
 /**
  * `kinds`: options by name, without dashes. With `stopAtPositional`, everything from the first positional argument on is returned unparsed.
@@ -42,39 +43,53 @@ export function parseOptions(args: readonly string[], kinds: OptionKinds, stopAt
     positionals: [...positionals, ...rest],
     hasSeparator,
   });
-  for (let at = 0; at < args.length; at++) {
-    const argument = args[at]!;
-    if (argument === '--') return result(args.slice(at + 1), true);
-    if (!argument.startsWith('-') || argument === '-') {
-      if (stopAtPositional) return result(args.slice(at), false);
-      positionals.push(argument);
+  for (const token of tokensOf(args, kinds)) {
+    if (token.kind === 'option-terminator') return result(args.slice(token.index + 1), true);
+    if (token.kind === 'positional') {
+      if (stopAtPositional) return result(args.slice(token.index), false);
+      positionals.push(token.value);
       continue;
     }
-    const [name, attached] = splitOption(argument);
+    const { name } = token;
     const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
-    if (kind === undefined) throw new UsageError(unknownOption(argument, kinds));
+    if (kind === undefined) throw new UsageError(unknownOption(args[token.index]!, kinds));
     if (kind === 'flag') {
-      if (attached !== undefined) throw new UsageError(`--${name} takes no value, found ${JSON.stringify(attached)}`);
+      if (token.value !== undefined) throw new UsageError(`--${name} takes no value, found ${JSON.stringify(token.value)}`);
       flags.add(name);
-    } else {
-      const value = attached ?? args[++at];
-      if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
-      if (values.has(name) && kind === 'value') throw new UsageError(`--${name} is given twice`);
-      if (kind === 'list') lists.set(name, [...(lists.get(name) ?? []), value]);
-      else values.set(name, values.has(name) ? `${values.get(name)},${value}` : value);
+      continue;
     }
+    const value = requireValue(token, args[token.index]!);
+    if (values.has(name) && kind === 'value') throw new UsageError(`--${name} is given twice`);
+    if (kind === 'list') lists.set(name, [...(lists.get(name) ?? []), value]);
+    else values.set(name, values.has(name) ? `${values.get(name)},${value}` : value);
   }
   return result([], false);
 }
 
-/** `--out=F` → `out` and `F`; `-o` → `out`. */
-function splitOption(argument: string): [name: string, attached: string | undefined] {
-  const equals = argument.indexOf('=');
-  const name = equals < 0 ? argument : argument.slice(0, equals);
-  return [(shortNames[name] ?? name).replace(/^--/, ''), equals < 0 ? undefined : argument.slice(equals + 1)];
+type Token = NonNullable<ReturnType<typeof parseArgs>['tokens']>[number];
+
+/** Not strict, because the arguments of the traced program may follow. */
+function tokensOf(args: readonly string[], kinds: OptionKinds): readonly Token[] {
+  const options = Object.entries(kinds).map(([name, kind]) => [
+    name,
+    { type: kind === 'flag' ? 'boolean' : 'string', ...shortNames[name] },
+  ]);
+  return parseArgs({ args: [...args], options: Object.fromEntries(options), strict: false, tokens: true }).tokens;
+}
+
+/** A negative number and a single `-` are values. Anything else that starts with a dash needs `=`. */
+function requireValue({ name, rawName, value, inlineValue }: Extract<Token, { kind: 'option' }>, argument: string): string {
+  if (value === undefined || value === '') throw new UsageError(`--${name} needs a value`);
+  if (!inlineValue && /^-[^\d.]/.test(value))
+    throw new UsageError(`--${name} needs a value, but the option ${value} follows it. If that is the value, write --${name}=${value}`);
+  // Otherwise, `-out` would name the file `ut`.
+  if (inlineValue && !rawName.startsWith('--'))
+    throw new UsageError(`unknown option ${argument}; write ${rawName} VALUE or --${name}=VALUE`);
+  return value;
 }
 
 function unknownOption(argument: string, kinds: OptionKinds): string {
-  const near = suggest(splitOption(argument)[0], Object.keys(kinds));
-  return `unknown option ${argument.split('=', 1)[0]}${near === null ? '' : `; did you mean --${near}?`}`;
+  const given = argument.split('=', 1)[0]!;
+  const near = suggest(given.replace(/^--/, ''), Object.keys(kinds));
+  return `unknown option ${given}${near === null ? '' : `; did you mean --${near}?`}`;
 }

@@ -2,7 +2,8 @@
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { PassThrough } from 'node:stream';
+import { describe, expect, it } from 'vitest';
 import { reportRun } from '../../../src/cli/summary/runReport.ts';
 import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
@@ -20,12 +21,11 @@ setTimeout(() => { throw new TypeError('late'); }, 5);
 async function reportInTerminal(source: string): Promise<readonly string[]> {
   const folder = makeFolder({ 'app.mjs': source });
   const { code } = await runCliHere(folder, 'run', '--quiet', '--no-heap-snapshot', '--out', 'a.ctrace', 'app.mjs');
-  vi.stubEnv('NO_COLOR', '1');
   const parts: string[] = [];
-  const terminal = { isTTY: true, columns: 80, rows: 24, write: (part: string) => parts.push(part) } as unknown as NodeJS.WriteStream;
+  const screen = { isTTY: true, columns: 80, rows: 24, getColorDepth: () => 1, write: (part: string) => parts.push(part) };
+  const terminal = Object.assign(new PassThrough(), screen) as unknown as NodeJS.WriteStream;
   const result = { ended: { code, signal: null }, trace: join(folder, 'a.ctrace'), failure: null, stillRunning: [] };
   reportRun(result, null, false, terminal);
-  vi.unstubAllEnvs();
   return parts.join('').split('\n');
 }
 

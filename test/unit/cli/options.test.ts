@@ -37,6 +37,8 @@ describe('parseOptions', () => {
     [['--outt', 'x'], 'unknown option --outt; did you mean --out?'],
     [['--constructor'], 'unknown option --constructor'],
     [['--out'], '--out needs a value'],
+    [['--out', '--json', 'app.mjs'], '--out needs a value, but the option --json follows it. If that is the value, write --out=--json'],
+    [['-out', 'a'], 'unknown option -out; write -o VALUE or --out=VALUE'],
     [['--out='], '--out needs a value'],
     [['--json=yes'], '--json takes no value, found "yes"'],
     [['--out', 'a', '--out', 'b'], '--out is given twice'],

@@ -4,15 +4,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createGrowingText, explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
-import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { resultPage } from '../../../src/extension/explore/resultPage.ts';
 import { faultPage } from '../../../src/extension/faults/faultPage.ts';
 import type { ExplorationReport, TriedFaults } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
+import { noColors } from '../../support/noColors.ts';
 
 const stored = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../../fixtures/editor', name, 'report.json'), 'utf8'));
 const [race, fixedRace, takeover] = ['race', 'fixedRace', 'takeover'].map(stored);
-const style = { colors: colorsFor({ isTTY: false } as never, {}), width: Number.POSITIVE_INFINITY, showPath: String };
+const style = { colors: noColors, width: Number.POSITIVE_INFINITY, showPath: String };
 const doubts = [translatableText('The leader was always null.')];
 const unconfirmed = { kind: 'noFailure', unconfirmed: 2, error: 'EADDRINUSE' };
 const limited: TriedFaults = {

@@ -1,13 +1,17 @@
 // The text of the summary: its layout, its width and its control characters.
 
-import { describe, expect, it } from 'vitest';
+import { PassThrough } from 'node:stream';
+import { WriteStream } from 'node:tty';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Summary } from '../../../src/analysis/summary/summary.ts';
 import { missingSection, summaryLines } from '../../../src/cli/summary/summaryText.ts';
 import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { widthOf } from '../../../src/cli/terminal/printable.ts';
 import type { TextStyle } from '../../../src/cli/terminal/style.ts';
+import { tableLines } from '../../../src/cli/terminal/table.ts';
+import { noColors } from '../../support/noColors.ts';
 
-const style: TextStyle = { colors: colorsFor({ isTTY: false }, {}), width: 80, showPath: (file) => file.replace('/app/', '') };
+const style: TextStyle = { colors: noColors, width: 80, showPath: (file) => file.replace('/app/', '') };
 const source = { file: '/app/src/server.ts', line: 31, column: 3 };
 
 const summary: Summary = {
@@ -149,11 +153,27 @@ describe('summaryLines', () => {
   });
 });
 
-describe('colorsFor', () => {
-  it('uses colors only for a terminal, and not with NO_COLOR or TERM=dumb', () => {
-    expect(colorsFor({ isTTY: true }, {}).bad('x')).toBe('\u001b[31mx\u001b[39m');
-    for (const colors of [colorsFor({ isTTY: true }, { NO_COLOR: '1' }), colorsFor({ isTTY: true }, { TERM: 'dumb' }), colorsFor({}, {})]) {
-      expect(colors.bad('x')).toBe('x');
-    }
+describe('text for a terminal', () => {
+  it.each([
+    [true, {}, '\u001b[31mx\u001b[39m'],
+    [true, { NO_COLOR: '1' }, 'x'],
+    [true, { TERM: 'dumb' }, 'x'],
+    [false, {}, 'x'],
+    [false, { FORCE_COLOR: '1' }, '\u001b[31mx\u001b[39m'],
+  ])('if isTTY is %s and the variables are %j, an error is %j', (isTTY, variables, expected) => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const environment = { TERM: 'xterm', CI: undefined, NO_COLOR: undefined, FORCE_COLOR: undefined, ...variables };
+    for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+    const stream = Object.assign(new PassThrough(), { isTTY, getColorDepth: WriteStream.prototype.getColorDepth });
+    expect(colorsFor(stream).bad('x')).toBe(expected);
+  });
+
+  it('aligns and cuts wide characters and combining accents by their columns', () => {
+    const columns = [
+      { title: 'name', align: 'left', cut: 'end' },
+      { title: 'n', align: 'right' },
+    ] as const;
+    const rows = ['注文', 'cafe\u0301', '注文を保存する'].map((name) => [name, '1']);
+    expect(tableLines(columns, rows, 11)).toEqual(['name      n', '注文      1', 'cafe\u0301      1', '注文を…   1']);
   });
 });

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { summarize } from '../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../src/analysis/summary/totalsOfTrace.ts';
 import { summaryLines } from '../../../src/cli/summary/summaryText.ts';
-import { colorsFor } from '../../../src/cli/terminal/colors.ts';
 import { defaultRowOptions, layoutRows } from '../../../src/layout/rows.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { LaneIndex } from '../../../src/model/trace/indexes.ts';
 import { describeLane } from '../../../src/viewmodel/detail/describeLane.ts';
+import { noColors } from '../../support/noColors.ts';
 import { imported } from './otherTools.ts';
 
 const args = { token: 'x', file: 'a.ts', source: 'x'.repeat(500), list: [1], data: { isCached: false, jwt: 'x' } };
@@ -38,7 +38,7 @@ describe('imported slices', () => {
   });
 
   it('have no running time in the summary', () => {
-    const lines = summaryLines(summarize(totalsOfTrace(trace)), { colors: colorsFor({}, {}), width: 80, showPath: String });
+    const lines = summaryLines(summarize(totalsOfTrace(trace)), { colors: noColors, width: 80, showPath: String });
     expect(lines.join('\n')).toContain('lifetime');
     expect(lines.join('\n')).not.toMatch(/running|%/);
   });

@@ -6,7 +6,6 @@ import { collectFindings } from '../../../../src/analysis/rules/collectFindings.
 import { summarize } from '../../../../src/analysis/summary/summary.ts';
 import { totalsOfTrace } from '../../../../src/analysis/summary/totalsOfTrace.ts';
 import { summaryLines } from '../../../../src/cli/summary/summaryText.ts';
-import { colorsFor } from '../../../../src/cli/terminal/colors.ts';
 import { TraceIndex } from '../../../../src/layout/traceIndex.ts';
 import type { RunManifest } from '../../../../src/model/contract/launch.ts';
 import type { Trace } from '../../../../src/model/trace/trace.ts';
@@ -16,6 +15,7 @@ import { replay } from '../../../../src/replay/replay.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
 import { translateText } from '../../../../src/text/translate.ts';
 import { describeLane } from '../../../../src/viewmodel/detail/describeLane.ts';
+import { noColors } from '../../../support/noColors.ts';
 import { segmentOf, site, testManifest } from '../../../support/recordStream.ts';
 
 const second = 1e9;
@@ -101,7 +101,7 @@ describe('a thread that ran for half of its recorded time', () => {
   });
 
   it('has that share in the summary', () => {
-    const lines = summaryLines(summarize(totalsOfTrace(trace)), { colors: colorsFor({ isTTY: false }, {}), width: 80, showPath: String });
+    const lines = summaryLines(summarize(totalsOfTrace(trace)), { colors: noColors, width: 80, showPath: String });
     expect(lines.join('\n')).toMatch(/lifetime +recorded +in callbacks\n.* 10\.0 s +2\.00 s +1\.00 s +50%/);
   });
 
