@@ -1,7 +1,7 @@
 // How complete a trace is for a thread and a time. The only place that reads levels, gaps and losses to decide what can be concluded.
 
 import { countBefore } from '../model/columns/binarySearch.ts';
-import { sampledName, throttledName } from '../model/contract/levels.ts';
+import { throttledName } from '../model/contract/levels.ts';
 import type { SpanIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { partOfRun, runOf } from '../model/trace/runs.ts';
 import type { ThreadGap, Trace } from '../model/trace/trace.ts';
@@ -47,23 +47,14 @@ export function traceHas({ header, threads }: Pick<Trace, 'header' | 'threads'>,
   return (coverage === 'no gaps' || header.level === 'full') && (coverage === 'level full' || hasNoGaps);
 }
 
-/** Level `watch` is `sampled`. The last two are its forms in older traces. */
-export type Detail = 'full' | 'sampled' | 'watch' | 'throttled';
-
 const watchSpansOf = spansByThread('watch');
 
-/** That of the last part of the interval that lacks full detail. O(spans) once per trace, then O(log spans). */
-export function detailOf(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds = fromNs): Detail {
+/** `watch` if any part of the interval lacks full detail. O(spans) once per trace, then O(log spans). */
+export function detailOf(trace: Trace, thread: ThreadIndex, fromNs: Nanoseconds, toNs: Nanoseconds = fromNs): 'full' | 'watch' {
   const { startNs, endNs } = trace.spans;
   const own = watchSpansOf(trace)[thread];
   const last = own[countBefore(own.length, (at) => !(startNs.at(own[at]) >= toNs)) - 1];
-  return last === undefined || endNs.at(last) <= fromNs ? 'full' : detailOfLevel(trace, last);
-}
-
-/** `level`: a span of the kind `watch`. */
-export function detailOfLevel({ spans, strings }: Trace, level: SpanIndex): Detail {
-  const name = strings[spans.name[level]];
-  return name === sampledName || name === throttledName ? name : 'watch';
+  return last === undefined || endNs.at(last) <= fromNs ? 'full' : 'watch';
 }
 
 /** Whether any part of a span lacks full detail. */
@@ -75,5 +66,5 @@ export function isWatched(trace: Trace, span: SpanIndex): boolean {
 /** Whether most of the work of a server is missing, because of its load. */
 export function hasOnlySamples(trace: Trace): boolean {
   if (!traceHas(trace, 'level full') && observationsOf(trace, 'omittedRequests').length > 0) return true;
-  return watchSpansOf(trace).some((own) => own.some((span) => detailOfLevel(trace, span) === 'throttled'));
+  return watchSpansOf(trace).some((own) => own.some((span) => trace.strings[trace.spans.name[span]] === throttledName));
 }

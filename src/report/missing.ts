@@ -5,7 +5,6 @@ import { describeCutSearches } from '../analysis/cutSearches.ts';
 import { hasUnknownSender } from '../analysis/nodes/checkInvariants.ts';
 import { familyName, threadName } from '../analysis/threadNames.ts';
 import { addonsWithSockets, hasUnseenSockets } from '../analysis/unseenSockets.ts';
-import type { OlderLayout } from '../model/contract/launch.ts';
 import type { TraceLevel } from '../model/contract/levels.ts';
 import type { RunTotals } from '../model/trace/runTotals.ts';
 import type { Trace } from '../model/trace/trace.ts';
@@ -21,10 +20,6 @@ const levelTexts: Readonly<Record<TraceLevel, readonly string[]>> = {
   full: [],
   watch: ['Level watch omits short calls and waits, so some problems are found only with --level full.'],
   mixed: ['Only part of the run has full detail, so some problems are found only with --level full.'],
-};
-
-const olderLayoutTexts: Readonly<Record<OlderLayout, string>> = {
-  first: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
 };
 
 /** Every report starts with this, because its lack of findings says nothing. */
@@ -52,7 +47,6 @@ export function missingTexts(run: Run): readonly string[] {
  * @param skipped - texts for the parts of a long run that were not loaded
  */
 export function missingFromAnalysis(trace: Trace, damage: string | null, skipped: readonly string[]): readonly string[] {
-  const { convertedFrom } = trace.header;
   return [
     ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
     ...skipped,
@@ -60,7 +54,7 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
     ...describeCutSearches(trace),
     ...describeLostSamples(trace),
     ...describeUnseenMessages(trace),
-    ...(convertedFrom === undefined ? [] : [olderLayoutTexts[convertedFrom]]),
+    ...(trace.header.unrecorded ?? []),
   ];
 }
 

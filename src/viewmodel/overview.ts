@@ -43,7 +43,6 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     ...(header.followedFields && { followed: header.followedFields }),
     // The first one that the user selects becomes the band.
     ...(header.changedFields && { changed: header.changedFields.toSorted((a, b) => Number(isRoleName(b)) - Number(isRoleName(a))) }),
-    ...(header.sourceHints && { presumed: header.sourceHints.changed.filter((name) => !header.changedFields?.includes(name)) }),
   };
   const activities = countActivities(trace.spans);
   const tally = tallyOf(trace);

@@ -16,7 +16,7 @@ export function describeHeldFields(fields: TraceFields | undefined): readonly st
 }
 
 export function fieldSection(fields: TraceFields | undefined, editor: ViewHost['editor'], unmatchedOptions: number = 0): Child {
-  const { values = [], states = [], seen = [], changed = [], presumed = [] } = fields ?? {};
+  const { values = [], states = [], seen = [], changed = [] } = fields ?? {};
   const held = describeHeldFields(fields).map((text) => element('p', {}, text));
   const hint = (text: string): HTMLElement => element('p', { class: 'dim' }, text);
   const offers =
@@ -27,9 +27,6 @@ export function fieldSection(fields: TraceFields | undefined, editor: ViewHost['
             : null,
           states.length === 0 && changed.length > 0
             ? hint(t('With --node-state, the rows can show these fields: {0}.', changed.join(', ')))
-            : null,
-          states.length === 0 && presumed.length > 0
-            ? hint(t('These fields for --node-state are presumed from the source: {0}.', presumed.join(', ')))
             : null,
         ]
       : [

@@ -12,6 +12,7 @@ import { exportDiagram, TooManyNodes } from '../../interchange/exportDiagram.ts'
 import type { ExportFormatName } from '../../interchange/exportFormats.ts';
 import { exportFormats } from '../../interchange/exportFormats.ts';
 import { exportNdjson } from '../../interchange/ndjson.ts';
+import { lacksOf } from '../../model/olderLayouts/convert.ts';
 import { countRecords } from '../../model/stored/recordedRun.ts';
 import type { PrivateData } from '../../model/stored/withoutValues.ts';
 import { suggest } from '../../model/texts/suggest.ts';
@@ -168,8 +169,7 @@ function loadPart(path: string, range: TimeRange, parsed: ParsedOptions, prefers
     if (prefersWhole && countRecords(run) <= maxLoadedRecords) return run;
     const part = choosePart(run, range);
     const records = countRecords(part);
-    // The first layout has sections only with `--keep`, so a time range may not help, and its release exported runs of any size.
-    if (records <= maxLoadedRecords || run.manifest.convertedFrom === 'first') return part;
+    if (records <= maxLoadedRecords || lacksOf(run.manifest).some(({ isIndivisible }) => isIndivisible)) return part;
     const { fromNs } = divideRun(part, maxLoadedRecords).at(-1)!;
     const limit = `found ${formatCount(records)} records, but at most ${formatCount(maxLoadedRecords)} can be exported at a time`;
     throw new UsageError(`${path}: ${limit}; choose a time range, such as --from ${(fromNs / 1e9).toFixed(3)}s`);

@@ -15,7 +15,7 @@ export type TraceLevel = Exclude<LevelOption, 'auto'> | 'mixed';
 
 /** At level `watch`, a call is recorded if it outlives this time, and the times of calls can be this much too early. */
 export const tickNs = 10e6;
-/** The name of a span of level `watch`. In formats up to 3, it has none, or the next one. */
+/** The name of a span of level `watch` that has samples. One without a name has only the waits that outlast a turn of the event loop. */
 export const sampledName = 'sampled';
 /** Under heavy load, such a thread has also omitted most calls that were shorter than a tick. Its times are exact. */
 export const throttledName = 'throttled';

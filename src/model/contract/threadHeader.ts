@@ -28,6 +28,6 @@ export interface ThreadHeader {
   readonly writeMode: WriteMode;
   /** Size of the write buffer in bytes: the maximum that is lost if the process is killed. 0 in `mapped` mode. */
   readonly bufferBytes: number;
-  /** Set only by the converter of the first layout, which has no records for calls of `process.exit` and for closing a server. */
+  /** Set by a converter if the thread has no records for calls of `process.exit` and for closing a server. */
   readonly omitsEnds?: true;
 }

@@ -376,7 +376,7 @@ const rows = {
   simulatedDelivery: { nth: 'number', isHeld: 'flag', isAwaited: 'flag' },
   /** The thread loads this file of the user. Only its first file has a record. */
   userFile: { path: 'text' },
-  /** See `SourceHints`. Only releases up to 0.12.0 write it. Commas separate the names. */
+  /** No longer written, and skipped when it is read. The row keeps the codes of the later ones. */
   sourceHints: { instances: 'text', role: 'text', changed: 'text', include: 'text', guess: 'text' },
   /** In the stall from `stallNs`, user code ran for `ns` outside of the innermost named function of its frames. */
   stallShared: { stallNs: 'time', ns: 'number' },

@@ -6,7 +6,7 @@ import type { ByteSource } from '../stored/byteSource.ts';
 import type { Checksum } from '../stored/crc32.ts';
 import { type DecodedContainer, decodeContainer, readVersion } from '../stored/decodeContainer.ts';
 import type { Frame } from '../stored/segment.ts';
-import type { Converter, Fields } from './converter.ts';
+import type { Converter, Fields, Lacks } from './converter.ts';
 import { firstLayout } from './firstLayout.ts';
 
 /** Oldest first. Each converts into the next one, and the last into the current layout. */
@@ -24,10 +24,32 @@ export function decodeAnyContainer(file: ByteSource, checksum: Checksum): Decode
   return decodeContainer(file, checksum, older?.chunkFinder(file, checksum));
 }
 
-/** Returns the fields of a manifest in the current layout, and the layout that they had, unless that is the current one. */
-export function convertManifest(stored: Fields): { readonly fields: Fields; readonly layout: OlderLayout | undefined } {
+type Age = Pick<RunManifest, 'convertedFrom'>;
+
+/** Returns the fields of a manifest in the current layout, and `age`, which the parsed manifest must keep for the functions below. */
+export function convertManifest(stored: Fields): { readonly fields: Fields; readonly age: Age } {
   const layout = layouts.find((name) => converters[name].hasManifest(stored));
-  return { fields: convertersFrom(layout).reduce((fields, converter) => converter.convertManifest(fields), stored), layout };
+  const fields = convertersFrom(layout).reduce((converted, converter) => converter.convertManifest(converted), stored);
+  return { fields, age: ageOf(layout) };
+}
+
+/** The records of a run in a merged trace were converted when they were merged, but they still lack what was not recorded. */
+export function ageOfMergedRun(stored: Fields): Age {
+  return ageOf(layouts.find((name) => name === stored.convertedFrom));
+}
+
+function ageOf(layout: OlderLayout | undefined): Age {
+  return layout === undefined ? {} : { convertedFrom: layout };
+}
+
+/** The manifest of a run whose records are written in the current layout. */
+export function withoutAge({ convertedFrom: _, ...manifest }: RunManifest): RunManifest {
+  return manifest;
+}
+
+/** Empty for a run in the current layout. */
+export function lacksOf({ convertedFrom }: RunManifest): readonly Lacks[] {
+  return convertersFrom(convertedFrom).map(({ lacks }) => lacks);
 }
 
 /** Returns stored frames of the manifest's run in the current layout. A payload is converted when it is read. */

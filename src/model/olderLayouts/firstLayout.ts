@@ -36,6 +36,11 @@ export const firstLayout: Converter = {
   chunkFinder,
   convertManifest: ({ run, level, ...rest }) => ({ ...rest, runId: run, level: level === 'light' ? 'watch' : level }),
   convertRecords: (payload) => convertGapReasons(convertHeader(payload)),
+  lacks: {
+    unrecorded: 'An earlier release recorded this trace, without tests, requests, locks, open handles, shared state and missing awaits.',
+    // It has sections only with `--keep`.
+    isIndivisible: true,
+  },
 };
 
 /** Reads each payload at once, because only the checksum of the whole chunk shows whether its header is intact. */

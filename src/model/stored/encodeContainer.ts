@@ -1,6 +1,7 @@
 // Encodes a `.ctrace` file from its chunks.
 
 import type { RunManifest } from '../contract/launch.ts';
+import { withoutAge } from '../olderLayouts/convert.ts';
 import { encodeUtf8 } from '../wire/utf8.ts';
 import {
   type Chunk,
@@ -35,8 +36,8 @@ export function encodeChunkHeader({ kind, thread, records, payload, startNs = -1
   return header;
 }
 
-export function manifestChunk({ convertedFrom: _, ...manifest }: RunManifest): Chunk {
-  return { kind: chunkKinds.manifest, thread: 0, records: 0, payload: encodeUtf8(JSON.stringify(manifest)) };
+export function manifestChunk(manifest: RunManifest): Chunk {
+  return { kind: chunkKinds.manifest, thread: 0, records: 0, payload: encodeUtf8(JSON.stringify(withoutAge(manifest))) };
 }
 
 export function endChunk(end: FileEnd): Chunk {

@@ -27,7 +27,7 @@ export function parseManifest(json: string): RunManifest {
 }
 
 function asManifest(stored: Fields): RunManifest {
-  const { fields, layout } = convertManifest(stored);
+  const { fields, age } = convertManifest(stored);
   const version = asNumber(fields, 'version');
   if (version > formatVersion) {
     throw new TraceFormatError('TRACE_VERSION_NEWER', `format ${version}; this build reads up to ${formatVersion}`);
@@ -53,7 +53,7 @@ function asManifest(stored: Fields): RunManifest {
     ...(fields.savedNs === undefined ? {} : { savedNs: asTime(fields, 'savedNs') }),
     ...(fields.imported === undefined ? {} : { imported: parseOrigin(asFields(fields.imported, 'imported')) }),
     ...(fields.pullProblems === undefined ? {} : { pullProblems: asTexts(fields, 'pullProblems') }),
-    ...(layout === undefined ? {} : { convertedFrom: layout }),
+    ...age,
   };
 }
 

@@ -1,6 +1,7 @@
 // Parses the field `merged` of a manifest. Traces are untrusted input, so every field is validated.
 
 import type { MergedRuns, RunManifest } from '../contract/launch.ts';
+import { ageOfMergedRun } from '../olderLayouts/convert.ts';
 import type { Fields } from '../olderLayouts/converter.ts';
 import { asFields, asList, asNumber, asText, asTime, fail } from './manifestFields.ts';
 import { type ClockPoint, type MergedMachine, maxMergedRuns } from './merged.ts';
@@ -15,10 +16,8 @@ export function parseMerged(fields: Fields, asManifest: (stored: Fields) => RunM
     const machine = asIndex(run, 'machine', machines.length);
     if (machine !== last && machine !== last + 1) fail('machine', 'the machines in their order', machine);
     last = machine;
-    // The records of an older layout were converted when they were merged, but they still lack what it did not record.
     const stored = asFields(run.manifest, 'manifest');
-    const layout = stored.convertedFrom === 'first' ? { convertedFrom: 'first' as const } : {};
-    return { manifest: { ...asManifest(stored), ...layout }, machine, offsetNs: asTime(run, 'offsetNs') };
+    return { manifest: { ...asManifest(stored), ...ageOfMergedRun(stored) }, machine, offsetNs: asTime(run, 'offsetNs') };
   });
   if (last !== machines.length - 1) fail('machines', 'a run for each', machines.length);
   return { machines, runs };

@@ -156,7 +156,7 @@ export interface Invariant {
   readonly holds: (nodes: Readonly<Record<string, NodeState>>) => unknown;
 }
 
-/** The names of fields. `values`: of messages, by `--message-fields`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `presumed`: the others of `SourceHints.changed`. `instances`, `followed`: the names of `--instances` and `--node-state`. */
+/** The names of fields. `values`: of messages, by `--message-fields`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `instances`, `followed`: the names of `--instances` and `--node-state`. */
 export type TraceFields = Readonly<
   Record<'values' | 'states' | 'seen', readonly string[]> &
     Partial<Record<'changed' | 'presumed' | 'instances' | 'included' | 'followed', readonly string[]>>

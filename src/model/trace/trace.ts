@@ -5,7 +5,7 @@
 // and events of one thread are therefore in order of time. Other tables have no order.
 // An index of −1 means "none"; a time of NaN is unknown or still in the future.
 
-import type { OlderLayout, RunExcerpt, WriteMode } from '../contract/launch.ts';
+import type { RunExcerpt, WriteMode } from '../contract/launch.ts';
 import type { TraceLevel } from '../contract/levels.ts';
 import type { EndlessStall } from '../contract/stackSamples.ts';
 import type { Trigger } from '../contract/triggers.ts';
@@ -36,7 +36,6 @@ import type {
 import type { Invariant, ThreadNode } from './nodes.ts';
 import type { PendingPromiseTable } from './pendingPromise.ts';
 import type { PromiseFacts } from './promiseFacts.ts';
-import type { SourceHints } from './sourceHints.ts';
 import type { Standstill } from './standstills.ts';
 import type { Times } from './times.ts';
 import type { RecordedValues } from './values.ts';
@@ -127,8 +126,6 @@ export interface TraceHeader {
   readonly messageFields?: readonly string[];
   /** The own data fields that were seen to change in the instances of `--instances`. Absent if there are none. */
   readonly changedFields?: readonly string[];
-  /** Absent until the run has ended, and if its source has given none. */
-  readonly sourceHints?: SourceHints;
   /** Number of decoded records. */
   readonly records: number;
   /** Total size of the records in bytes. */
@@ -159,8 +156,8 @@ export interface TraceHeader {
   readonly unmatchedOptions?: number;
   /** In order of time; absent if there are none. No time or duration of the trace includes them. */
   readonly standstills?: readonly Standstill[];
-  /** Set if the run is stored in an older layout. */
-  readonly convertedFrom?: OlderLayout;
+  /** What the format of the stored run could not record, one sentence each. Absent if there is nothing. */
+  readonly unrecorded?: readonly string[];
   /** Set if the trace was converted from the file of another tool. */
   readonly imported?: ImportOrigin;
   /** Set if the trace joins several runs. `runOf` returns the header that applies to a thread. */

@@ -3,7 +3,6 @@
 import { clusterOf } from '../../model/contract/cluster.ts';
 import { isDetached, type RunManifest } from '../../model/contract/launch.ts';
 import { endsEarly } from '../../model/trace/excerpt.ts';
-import { completeAdvice } from '../../model/trace/sourceHints.ts';
 import type { Thread, TraceHeader } from '../../model/trace/trace.ts';
 import { SampledThreads } from '../counters/sampledThreads.ts';
 import { joinThreads, type ThreadJoins } from '../processes/joinThreads.ts';
@@ -86,10 +85,11 @@ export function assembleMetadata(
   const headed = inputs
     .filter((input) => input.replay.header !== null)
     .map(({ replay, cutBytes, damage }): KnownThread => ({ replay, cutBytes, damage, header: replay.header! }));
-  const ofLauncher = inputs.map(({ replay }) => replay).filter(({ sampling, node }) => sampling !== null && !node.hints);
-  const sourceHints = inputs.find(({ replay }) => replay.node.hints)?.replay.node.hints;
+  const ofLauncher = inputs.map(({ replay }) => replay).filter(({ sampling }) => sampling !== null);
   // Where nothing is sampled, the launcher only writes until when it saw each process.
-  const [samplers, lifetimes] = manifest.machine.unsampled === undefined ? [ofLauncher, []] : [[], ofLauncher];
+  const isSampled = manifest.machine.unsampled === undefined;
+  const samplers = isSampled ? ofLauncher.filter(({ sampling }) => sampling!.everyMs > 0) : [];
+  const lifetimes = isSampled ? [] : ofLauncher;
   const headless = inputs.filter(
     ({ replay, damage }) => replay.header === null && replay.sampling === null && (damage !== null || replay.records > 0),
   );
@@ -131,7 +131,7 @@ export function assembleMetadata(
     samplers,
     { live, silentEnds, isCut: inputs.some(({ damage }) => damage === tooManyRows) },
   );
-  const unmatched = describeUnmatchedFields(manifest, known, sourceHints?.changed);
+  const unmatched = describeUnmatchedFields(manifest, known);
   return {
     live,
     processes,
@@ -144,13 +144,12 @@ export function assembleMetadata(
     header: {
       ...describeRun(withSilentStall(manifest, known[0], silentEnds[0]), known, durationNs),
       ...describeFields(known),
-      ...(sourceHints && { sourceHints }),
       ...describeUserCode(manifest, known, state === 'growing'),
       ...countLosses(manifest, known, live),
       hasUnreadRecords: inputs.some(({ damage }) => damage !== null),
       ...(hasLostDetail(manifest, known, untraced) && { hasLostDetail: true as const }),
       ...((untraced.length > 0 || (manifest.ended?.signal === null && known.some(mayGoOn))) && { hasUnseenProcesses: true as const }),
-      gaps: [...unmatched, ...gaps.map((gap) => completeAdvice(gap, sourceHints)), ...describeMalformed(known)],
+      gaps: [...unmatched, ...gaps, ...describeMalformed(known)],
       ...(unmatched.length > 0 && { unmatchedOptions: unmatched.length }),
       processes: describeProcesses(processes),
       sampler: samplers[0]?.sampling ?? null,

@@ -1,6 +1,7 @@
 // The part of a trace's header that follows from the manifest and the threads of its run.
 
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { lacksOf } from '../../model/olderLayouts/convert.ts';
 import type { TraceHeader } from '../../model/trace/trace.ts';
 import type { KnownThread } from '../processes/processes.ts';
 import { combineLevels } from '../thread/levels.ts';
@@ -14,6 +15,7 @@ export function describeRun(
   threads: readonly KnownThread[],
   durationNs: number,
 ): Omit<TraceHeader, 'lost' | 'lostAtMost' | 'dropped' | 'gaps' | 'hasUnreadRecords' | 'processes' | 'sampler'> {
+  const unrecorded = lacksOf(manifest).map((lacks) => lacks.unrecorded);
   return {
     runId: manifest.runId,
     startedAt: manifest.startedAt,
@@ -32,6 +34,6 @@ export function describeRun(
     ...(manifest.trigger === undefined ? {} : { trigger: manifest.trigger }),
     excerpt: manifest.excerpt ?? null,
     ...(manifest.imported && { imported: manifest.imported }),
-    ...(manifest.convertedFrom === undefined ? {} : { convertedFrom: manifest.convertedFrom }),
+    ...(unrecorded.length > 0 && { unrecorded }),
   };
 }

@@ -11,7 +11,6 @@ import type { KnownThread } from '../processes/processes.ts';
 export function describeUnmatchedFields(
   { ended, excerpt, expired, adopted }: RunManifest,
   threads: readonly KnownThread[],
-  offered: readonly string[] = [],
 ): readonly string[] {
   if (ended === undefined || excerpt !== undefined || expired !== undefined) return [];
   const replays = threads.map(({ replay }) => replay);
@@ -24,11 +23,6 @@ export function describeUnmatchedFields(
       name,
       seen.filter((each) => each !== name),
     );
-    return similar === null ? '' : ` Did you mean ${similar}?`;
-  };
-  const stateHint = (name: string): string => {
-    const others = offered.filter((each) => each !== name);
-    const similar = others.find((each) => each.split('.').includes(name)) ?? suggest(name, others);
     return similar === null ? '' : ` Did you mean ${similar}?`;
   };
   const hosts = replays.filter(({ node }) => node.inner.instances.size > 0);
@@ -62,9 +56,7 @@ export function describeUnmatchedFields(
       : []),
     ...stateFields
       .filter((name) => !followed.has(name.slice(name.indexOf('.') + 1)))
-      .map(
-        (name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was followed.${stateHint(name)}`,
-      ),
+      .map((name) => `--node-state ${name} matched nothing: no assignment to a variable or field of this name was followed.`),
   ];
 }
 

@@ -17,7 +17,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
   const isKnown = recorded.length > 0 && recorded.every(({ ended, isRunning }) => ended !== null || isRunning);
   const ended = isKnown && recorded.every((header) => header.ended !== null) ? worstEnding(recorded) : null;
   const union = (
-    field: 'recordedValues' | 'valueFields' | 'stateFields' | 'messageFields' | 'changedFields' | 'includedPaths',
+    field: 'unrecorded' | 'recordedValues' | 'valueFields' | 'stateFields' | 'messageFields' | 'changedFields' | 'includedPaths',
   ): Partial<TraceHeader> =>
     headers.some((header) => header[field]) ? { [field]: [...new Set(headers.flatMap((header) => header[field] ?? []))] } : {};
   return {
@@ -39,7 +39,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
     hasUnreadRecords: headers.some(({ hasUnreadRecords }) => hasUnreadRecords),
     ...(headers.some(({ hasLostDetail }) => hasLostDetail) && { hasLostDetail: true }),
     ...(headers.some(({ hasUnseenProcesses }) => hasUnseenProcesses) && { hasUnseenProcesses: true }),
-    ...(headers.some(({ convertedFrom }) => convertedFrom === 'first') && { convertedFrom: 'first' }),
+    ...union('unrecorded'),
     ...(headers.some(({ isDeep }) => isDeep) && { isDeep: true }),
     ...(headers.some(({ hasVariables }) => hasVariables) && { hasVariables: true }),
     ...union('recordedValues'),

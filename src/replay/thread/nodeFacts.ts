@@ -2,14 +2,13 @@
 
 import { attempt } from '../../model/attempt.ts';
 import { eventCode, markCode } from '../../model/codes.ts';
-import { type ChosenFields, canChoose } from '../../model/contract/chosenFields.ts';
+import type { ChosenFields } from '../../model/contract/chosenFields.ts';
 import type { StoredValue } from '../../model/facts/fields.ts';
 import { type FieldsOf, type Observation, observationTypes } from '../../model/facts/observations.ts';
 import type { TracerLimit } from '../../model/kinds/tracerLimits.ts';
 import { parseValues } from '../../model/trace/messageLabels.ts';
 import { type Annotation, annotationSteps, maxNameLength, maxSeenFields, maxValueFields, type Opening } from '../../model/trace/nodes.ts';
 import { partitionGroups } from '../../model/trace/partitionGroups.ts';
-import type { SourceHints } from '../../model/trace/sourceHints.ts';
 import { maxIncludedPaths } from '../../model/userCode.ts';
 import { InstanceFacts } from './instanceFacts.ts';
 import type { ThreadTasks } from './threadTasks.ts';
@@ -60,9 +59,6 @@ export class NodeFacts {
   readonly followed: Set<string> = new Set();
   /** The fields of its states, followed or published. */
   readonly stateFields: Set<string> = new Set();
-
-  /** Only in the segment that the launcher writes for them. */
-  hints: SourceHints | undefined;
 
   /** The paths of `--include`. */
   readonly includedPaths: Set<string> = new Set();
@@ -189,12 +185,6 @@ export class NodeFacts {
     if (moment !== '' && moment === this.#lastFollowed) this.annotations.pop();
     this.#lastFollowed = moment;
     if (this.#keepsAnnotations) this.annotations.push({ step, event, node, id, to, text, ownNs });
-  }
-
-  /** Takes the observation `sourceHints`. Its names get into commands and settings, so only identifiers are accepted. */
-  readHints(values: readonly StoredValue[]): void {
-    const names = textIn(values[2]).split(',', maxValueFields);
-    this.hints = { changed: names.filter((name) => canChoose('stateFields', [name])) };
   }
 
   #addNames(to: Set<string>, names: readonly string[], max: number): void {

@@ -80,7 +80,6 @@ export interface ChildExit {
 
 const nameCode = observationTypes.messageName.code;
 const aheadCode = observationTypes.messageAhead.code;
-const hintsCode = observationTypes.sourceHints.code;
 const sendSiteCode = observationTypes.sendSite.code;
 const stopCode = observationTypes.processStopped.code;
 const leftOutCode = observationTypes.valueLeftOut.code;
@@ -744,9 +743,9 @@ export class ThreadReplay implements Records {
     }
     if (kind === sendSiteCode) return this.#sendSources.set(this.state.events, this.#observedIds.site(site), values[0] === 1);
     if (kind === annotationCode) return this.node.annotate(values, this.#observedIds.site(site), this.messages.length);
-    // The segment of the launcher has no task, which the others need.
-    if (kind === hintsCode) return this.node.readHints(values);
     if (kind === stopCode) return void this.stops.push(readStop(time, values));
+    // The segment of the launcher has no task, which the other observations need.
+    if (this.sampling !== null) return;
     if (kind === observationTypes.userCodeInReaction.code) {
       this.#reactions.runsUserCode(site !== 0);
       if (site === 0) return;

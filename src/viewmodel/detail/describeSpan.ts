@@ -5,14 +5,13 @@ import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { describeParts, partsOfCall } from '../../analysis/calls/callParts.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
-import { detailOfLevel } from '../../analysis/coverage.ts';
 import { packageOfStall } from '../../analysis/stalls/stallFrames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { isLevel, spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { ownerCodes } from '../../model/codes.ts';
-import { tickNs } from '../../model/contract/levels.ts';
+import { sampledName, throttledName, tickNs } from '../../model/contract/levels.ts';
 import { hasOutcome } from '../../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
@@ -117,10 +116,10 @@ function levelFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {
 
 function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
   if (spanKinds[trace.spans.kind[level]] === 'look') return t('all tasks and waits');
-  const detail = detailOfLevel(trace, level);
-  if (detail === 'sampled')
+  const name = trace.strings[trace.spans.name[level]];
+  if (name === sampledName)
     return t('requests, calls of over {0}, and samples of the rest; times of calls can be {0} too early', formatDuration(tickNs));
-  if (detail === 'watch') return t('only requests, and waits that outlast a turn of the event loop');
+  if (name !== throttledName) return t('only requests, and waits that outlast a turn of the event loop');
   return t('because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest', formatDuration(tickNs));
 }
 

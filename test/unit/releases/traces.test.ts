@@ -96,7 +96,7 @@ describe.each(releasedRuns)('%s', (name) => {
     const [before, after] = [traceOf(read()), traceOf(packed)];
     expect(packed.manifest.convertedFrom).toBeUndefined();
     expect(linesOf(after).slice(1)).toEqual(linesOf(before).slice(1));
-    expect({ ...after.header, convertedFrom: undefined }).toEqual({ ...before.header, convertedFrom: undefined });
+    expect({ ...after.header, unrecorded: undefined }).toEqual({ ...before.header, unrecorded: undefined });
   });
 });
 

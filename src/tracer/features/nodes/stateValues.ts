@@ -52,7 +52,7 @@ export class StateValues {
     return (isObject(value) && !isProxy(value) && scalarOf(this.#objectNames.get(value) || this.#kindOf(value))) || '?';
   }
 
-  /** What to follow instead of a plain object; empty for any other value. Its keys may be data, so `completeAdvice` takes one from the source. */
+  /** What to follow instead of a plain object; empty for any other value. It names no key, because keys may be data. */
   adviseField(value: unknown): string {
     if (!isObject(value) || isProxy(value) || classNameOf(value) !== 'Object') return '';
     return `--node-state ${this.option} is unknown, because it is an object. Choose one of its fields with --node-state ${this.field}.FIELD.`;
