@@ -180,7 +180,7 @@ it('a search lists the outcomes of its runs, each with a schedule that prints it
   const { cli } = projectWithTwoDatagrams('(text) => console.log(String(text))');
   const { outcomes } = JSON.parse((await cli(['explore', '--faults=lose', '--json', '--runs=4', 'two.cjs'])).stdout);
   const withLoss = outcomes.find(({ output }) => output.length === 1);
-  expect(withLoss).toMatchObject({ output: [expect.stringMatching(/^two \| (ONE|TWO)$/)], ending: 'passed' });
+  expect(withLoss).toMatchObject({ output: [expect.stringMatching(/^two\.cjs \| (ONE|TWO)$/)], ending: 'passed' });
   const { stdout, stderr } = await cli(['replay', withLoss.schedule]);
   expect([stdout.match(/ONE|TWO/g), stderr]).toEqual([[withLoss.output[0].slice(-3)], expect.stringContaining('The same run')]);
 });
@@ -261,15 +261,7 @@ it('a ready-made invariant reads the states that a program publishes, and not it
 
 it('what the user has done step by step is a schedule that replays @variant', async () => {
   const { cli } = project();
-  const actions = [
-    'deliver all',
-    'deliver all',
-    'crash commit coordinator',
-    'deliver 5',
-    'repeat 6',
-    'heal commit coordinator',
-    'wait 200ms',
-  ];
+  const actions = ['deliver all', 'deliver all', 'crash commit :7200', 'deliver 5', 'repeat 6', 'heal commit :7200', 'wait 200ms'];
   const stepped = await cli(['explore', '--step', '--json', ...commit('log')], actions.join('\n'));
   const reports = stepped.stdout
     .trim()

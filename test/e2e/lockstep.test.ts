@@ -45,8 +45,8 @@ async function exploreFiles(files: Readonly<Record<string, string>>, ...args: re
 
 it.each([
   ["require('node:child_process').exec('sleep 1');", 'a node starts sleep, but only Node.js is simulated'],
-  ["require('node:child_process').execSync('sleep 1');", 'app waits synchronously for sleep (app.js:1)'],
-  ["require('node:cluster').fork();", 'app uses node:cluster (app.js:1)'],
+  ["require('node:child_process').execSync('sleep 1');", 'app.js waits synchronously for sleep (app.js:1)'],
+  ["require('node:cluster').fork();", 'app.js uses node:cluster (app.js:1)'],
   ["require('node:fs').watch('.');", 'app.js watches a file (app.js:1)'],
   ['setTimeout(() => {}, 1);', 'none of these faults can hit the program'],
 ])('%s is refused in one line @variant %#', async (code, message) => {
@@ -104,7 +104,7 @@ it('a program that does not repeat itself is refused, with the first event that 
   const { stderr, code } = await exploreFiles({ 'app.js': app }, 'app.js');
   expect([code, stderr]).toEqual([
     2,
-    expect.stringMatching(/differ: in one, app sends PING to nobody at 1\d\d.* such as \S+count, which all runs share/),
+    expect.stringMatching(/differ: in one, app\.js sends PING to nobody at 1\d\d.* such as \S+count, which all runs share/),
   ]);
 });
 

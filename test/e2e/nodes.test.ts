@@ -78,7 +78,7 @@ it('check --invariants reports each result, and refuses a predicate that throws'
   const source = 'module.exports = { near: ({ b }) => b?.distance !== Infinity, alone: (nodes) => Object.keys(nodes).length < 2 };';
   writeFileSync(file, `setInterval(() => {}, 1000); ${source}`);
   writeFileSync(quiet, source);
-  writeFileSync(broken, 'export const careless = ({ nobody }) => nobody.count > 0;');
+  writeFileSync(broken, 'export const careless = ({ b }) => b.nothing.count > 0;');
   const valid = await record(['failover.mjs'], { node: process.execPath, cwd });
   const [checked, malformed, refused] = [
     // It must exit although the file leaves a timer.

@@ -31,6 +31,18 @@ it.each([
   expect(story.map(({ text }) => translateText(text)).join()).toContain('peer (start0): role = leader; peer (main): role = leader');
 });
 
+it('a search gives invariants the names of the diagram, and refuses a name that no node has', async () => {
+  const cwd = makeFolder({
+    'app.cjs': `const id = process.argv[2];
+      if (id === undefined) for (const each of ['0', '1']) require('node:child_process').fork(__filename, [each]);
+      else ${publish}({ state: { id } });`,
+    'checks.mjs': "export const named = (nodes) => nodes['app 1']?.id !== '1' || nodes['app 2'] === undefined;",
+  });
+  const { code, stderr } = await explore(cwd, '--runs=1', '--faults=pause', '--invariants', 'checks.mjs', 'app.cjs');
+  const message = 'named reads the node "app 2", but no node has that name. Use one of these names: "app.cjs", "app 0", "app 1".';
+  expect([code, stderr]).toEqual([2, expect.stringContaining(message)]);
+});
+
 it('an invariant that reads an unknown value is not checked, and no failure', async () => {
   const cwd = makeFolder({
     'app.cjs': `${publish}({ state: { role: {}, term: 1 } }); setTimeout(() => {}, 100);`,
@@ -51,7 +63,7 @@ it.each([
     stdout: expect.stringContaining(doubt),
   });
   expect(existsSync(join(cwd, schedule))).toBe(false);
-  expect(await launchHere(cwd, ['replay', schedule])).toMatchObject({
+  expect(await launchHere(cwd, ['replay', passing])).toMatchObject({
     code: 0,
     stderr: expect.stringContaining('The same run, in the same order'),
   });

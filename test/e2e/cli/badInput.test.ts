@@ -171,7 +171,7 @@ describe('export', () => {
   it('reads the folder of a run that could not be packed', async () => {
     const folder = makeFolder({ 'app.mjs': `(await import("node:fs")).mkdirSync("b.ctrace")` });
     await runCliHere(folder, 'run', '--quiet', '--out', 'b.ctrace', 'app.mjs');
-    const ofFolder = await runCliHere(folder, 'export', 'b', '--format', 'ndjson', '-o', 'out');
+    const ofFolder = await runCliHere(folder, 'export', 'b.ctrace-run', '--format', 'ndjson', '-o', 'out');
     expect(ofFolder).toMatchObject({ code: 0, stderr: '' });
     expect(readFileSync(join(folder, 'out'), 'utf8').split('\n', 1)[0]).toContain('"ended":{"code":0,"signal":null}');
   });

@@ -222,7 +222,7 @@ describe('run, when recording fails', () => {
     expect(stderr).toMatch(
       /^trace-concurrency: .*[\\/]a\.ctrace: cannot be written: .* \(E\w+\); the recorded data is in .*[\\/]a\.ctrace-run\n$/,
     );
-    expect((await runCliHere(folder, 'info', 'a')).stdout).toContain('Exit code 6');
+    expect((await runCliHere(folder, 'info', 'a.ctrace-run')).stdout).toContain('Exit code 6');
     expect(readdirSync(folder).sort()).toEqual(['a.ctrace', 'a.ctrace-run', 'app.mjs']);
   });
 

@@ -15,8 +15,8 @@ describe.skipIf(!canRunWithoutNetwork())('in a namespace without a network', () 
   }
 
   it.each([
-    ["require('node:net').connect(80, 'db.invalid');", 'app looks up the host db.invalid (app.js:1), which is not simulated'],
-    ["require('node:dgram').createSocket('udp4').send('x', 9, '192.0.2.1');", 'app sends a datagram to 192.0.2.1:9'],
+    ["require('node:net').connect(80, 'db.invalid');", 'app.js looks up the host db.invalid (app.js:1), which is not simulated'],
+    ["require('node:dgram').createSocket('udp4').send('x', 9, '192.0.2.1');", 'app.js sends a datagram to 192.0.2.1:9'],
   ])('%s is refused in one line', async (code, message) => {
     const { stdout, stderr, code: exitCode } = await runConfined(code, explore);
     expect([exitCode, stdout, stderr.trim().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
