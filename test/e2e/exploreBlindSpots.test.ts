@@ -34,7 +34,9 @@ it('explore and replay name the writes of tools and of children with their own e
   expect(report.realFiles).toEqual(files);
   expect(report.doubts).toContainEqual(expect.objectContaining({ values: ['rm'] }));
   for (const file of files) rmdirSync(file);
-  expect((await launchHere(cwd, ['replay', '--trace=run.ctrace', 'run.json'])).stderr).toContain(`all runs: ${files.join(', ')}. `);
+  expect((await launchHere(cwd, ['replay', '--trace=run.ctrace', 'run-passing.schedule.json'])).stderr).toContain(
+    `all runs: ${files.join(', ')}. `,
+  );
 });
 
 it('a simulated run names them too @variant', async () => {

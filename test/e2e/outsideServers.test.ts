@@ -110,9 +110,9 @@ it('a search exits after its question although its input stays open, as in the e
 it('--reset runs in the copy before each schedule and replay, and is not saved', async () => {
   const { cwd, address, statuses, explore, reset } = await createProject();
   await explore(['--runs=2', '--allow', address, '--out=a.schedule.json', '--reset', `${reset} && echo > marker`]);
-  const replayed = await launchHere(cwd, ['replay', 'a.schedule.json', '--reset', reset]);
+  const replayed = await launchHere(cwd, ['replay', 'a-passing.schedule.json', '--reset', reset]);
   expect(replayed.stderr).toContain(`the replay did not control the data and the order of commands in ${address}.`);
-  await launchHere(cwd, ['replay', 'a.schedule.json']);
+  await launchHere(cwd, ['replay', 'a-passing.schedule.json']);
   expect([statuses, existsSync(join(cwd, 'marker'))]).toEqual([[201, 201, 201, 409], false]);
   expect(readFileSync(join(cwd, 'a-passing.schedule.json'), 'utf8')).not.toContain('nobody');
 });

@@ -13,8 +13,8 @@ it('matching the globs of skipFiles and --variables-in takes none of the random 
   mkdirSync(join(cwd, '.vscode'));
   writeFileSync(join(cwd, '.vscode/launch.json'), JSON.stringify({ configurations: [{ skipFiles: ['lib/**'] }] }));
   await launchHere(cwd, ['explore', '--runs=1', '--out=a.schedule.json', 'app.js']);
-  const alone = await launchHere(cwd, ['replay', 'a.schedule.json']);
-  const recorded = await launchHere(cwd, ['replay', '--trace=a.ctrace', '--variables-in=*.js', 'a.schedule.json']);
+  const alone = await launchHere(cwd, ['replay', 'a-passing.schedule.json']);
+  const recorded = await launchHere(cwd, ['replay', '--trace=a.ctrace', '--variables-in=*.js', 'a-passing.schedule.json']);
   expect(alone.stdout).toMatch(/^0\.\d+/);
   expect(recorded.stdout).toBe(alone.stdout);
 });
