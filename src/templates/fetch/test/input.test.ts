@@ -42,15 +42,12 @@ const readable: Record<string, [content: string | Buffer, urls?: string[], exten
   'commas in some URLs': [`${a}\n${b},3\n`, [a, `${b},3`]],
   'commas in the URLs of one column': [`url\n${b},3\n"${b},4"\n`, [`${b},3`, `${b},4`], '.csv'],
   'a mistyped first URL': [`x.test/a\n${b}\n`, ['x.test/a', b]],
-  'a quoted # and a rule': [`name,url\n---,---\n"# of users",${a}\nb,${b}\n\x1a`],
+  'a quoted # and a rule': [`name,url\n---,---\n"# of users",${a}\nb,${b}\n`],
   'a JSON array': [JSON.stringify([a, b], null, 2)],
   'JSON objects': [JSON.stringify([{ id: 1, href: a }, { href: b }])],
   'JSON Lines': [`{"url":"${a}"}\n\n{"n":[1],"url":"${b}"}`],
   gzip: [gzipSync(`${a}\n${b}\n`)],
   'UTF-8 with a byte order mark': [`\ufeff${accented}\n`, [accented]],
-  'UTF-16LE': [Buffer.from(`\ufeff${accented}\r\n`, 'utf16le'), [accented]],
-  'UTF-16BE without a byte order mark': [Buffer.from(`${accented}\n`, 'utf16le').swap16(), [accented]],
-  'Windows-1252': [Buffer.from('https://x.test/\xe9\x80\n', 'latin1'), [accented]],
 };
 
 for (const [what, [content, urls = [a, b], extension = '.txt']] of Object.entries(readable)) {
@@ -82,8 +79,10 @@ const refused: Record<string, [content: string | Buffer, message: RegExp]> = {
   'a broken line of JSON': [`{"url":"${a}"}\n{"url":\n`, /line 2: this is not valid JSON/],
   'methods that were not asked for': [`{"url":"${a}","method":"DELETE"}\n`, /line 1: the method is DELETE. Use --requests/],
   'gzip that is cut off': [gzipSync(many).subarray(0, 50), /gzip data is cut off/],
-  'two encodings': [Buffer.concat([Buffer.from(`${a}é\n${many}`), Buffer.from(`${a}é\n`, 'latin1')]), /line 9002: .*--encoding/],
-  'the content of a workbook': ['PK\x03\x04', /Save the list as CSV/],
+  'two encodings': [Buffer.concat([Buffer.from(`${a}é\n${many}`), Buffer.from(`${a}é\n`, 'latin1')]), /not UTF-8 text.*--encoding/],
+  'UTF-16': [Buffer.from(`${a}\n`, 'utf16le'), /not UTF-8 text.*--encoding/],
+  'a character that is cut off': [Buffer.from(`${a}é`).subarray(0, -1), /not UTF-8 text/],
+  'the content of a workbook': ['PK\x03\x04\x14\x00', /Save the list as CSV/],
   'a comment that can be a row': [`name,url\nb,${b}\n# of users,${a}\n`, /line 3: this can be a comment or a row/],
   'a stray quote': [`n\turl\n"big\t${a}\nb\t${b}\n5"\t${a}\n`, /line 2: a quote joins lines/],
   'a URL in its title': [`Source:,${a}\n\nname,url\nb,${b}\n`, /line 3: this looks like the header/],
@@ -103,6 +102,9 @@ test('options decide what the content leaves open', async () => {
   assert.deepEqual(await urlsOf(await openText(`${b},3\n`, { separator: 'none' })), [`${b},3`]);
   assert.deepEqual(await urlsOf(await openText(`${b} 3\n`, { separator: 'space' })), [b]);
   assert.deepEqual(await urlsOf(await openText(Buffer.from(`${a}\xe4`, 'latin1'), { encoding: 'windows-1251' })), [`${a}д`]);
+  assert.deepEqual(await urlsOf(await openText(Buffer.from(`\ufeff${accented}\r\n`, 'utf16le'), { encoding: 'utf-16le' })), [accented]);
+  const fromExcel = Buffer.from('https://x.test/\xe9\x80\n', 'latin1');
+  assert.deepEqual(await urlsOf(await openText(fromExcel, { encoding: 'windows-1252' })), [accented]);
 });
 
 test('entries keep their lines and their other columns', async () => {

@@ -25,7 +25,7 @@ SOURCE is one of:
 Lists:
   --column NAME            the column with the URLs, by name or number, if there are several
   --separator CHARACTER    or tab, space or none, if the content does not show it
-  --encoding NAME          if it is not UTF-8, UTF-16 or Windows-1252
+  --encoding NAME          if it is not UTF-8, such as windows-1252 or utf-16le
   --as-is                  accept rows and values that look like mistakes, such as null or 1.2E+17
   --unique                 drop duplicates
   --keep-columns           store the other columns with the results

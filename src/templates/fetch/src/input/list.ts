@@ -45,7 +45,7 @@ export async function readList(name: string, bytes: Bytes, pattern: Pattern | un
       }
     }
     const notes = () => Array.from(rows.notes ?? [], ([what, { count, line }]) => `${what}: ${count} (first in line ${line})`);
-    const describe = () => [rows.format, source, ...notes(), text.encoding ?? 'UTF-8', text.isPacked && 'gzip'].filter(Boolean).join(', ');
+    const describe = () => [rows.format, source, ...notes(), text.encoding, text.isPacked && 'gzip'].filter(Boolean).join(', ');
     return { ranges: readRanges(), describe, notes };
   } catch (error) {
     return explain(error as Error);
