@@ -15,7 +15,7 @@ export const clusterRelease: string = join(releasesFolder, '98e7869a');
 export const valuesRelease: string = join(releasesFolder, '8a0aa10a');
 
 /** The released commits. */
-export const releases: readonly string[] = readdirSync(releasesFolder).filter((name) => /^[\da-f]+$/.test(name));
+const releases: readonly string[] = readdirSync(releasesFolder).filter((name) => /^[\da-f]+$/.test(name));
 
 /** Such as `6ffe40f/full.ctrace` and `6ffe40f/folder`. */
 export const releasedRuns: readonly string[] = releases.flatMap((release) =>

@@ -42,7 +42,7 @@ const exceptions = {
   ],
   'only an exported page shows them, where the editor has a button': [
     ...['Use run --variables', '--include node_modules/', '--variables-in {}'],
-    ...['With --message-fields', 'With --node-state', 'for --node-state are presumed'],
+    ...['With --message-fields', 'With --node-state'],
   ],
   'they are options of Node.js or of a package manager': ['node --test', '{} --run', '--require ', '--max-old-space-size'],
   'the user or an agent writes that option': ['src/extension/debug/launchOptions.ts', 'src/protocol/agentTools.ts'],

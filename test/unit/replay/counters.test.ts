@@ -136,7 +136,7 @@ describe('replay, for counters', () => {
 
   it('reports that the first samples were deleted', () => {
     const sampler = new RecordWriter(1000);
-    sampler.sampler('{}');
+    sampler.sampler('{"everyMs":50}');
     sampler.checkpoint(5000 * ms, { records: 90, lost: 0, strings: 0, sites: 0, shared: 0, series: 0, ...sampler.state });
     const segment = { frames: [{ payload: sampler.output.payload.slice() }], cutBytes: 0 };
     expect(replay(testManifest, [segmentOf({}, endAt(1)), segment]).header.gaps).toEqual([

@@ -107,7 +107,7 @@ export class Session {
   requireKnownNames({ nodes, stateNames, missedNames }: ClusterRun): void {
     const names = new Set([...this.#allNames, ...this.#names.values(), ...nodes.map(this.nameOf), ...stateNames]);
     for (const [name, invariant] of missedNames)
-      if (!names.has(name)) throw new NotSimulatedError(`--invariants: ${translateText(describeUnknownName(invariant, name, [...names]))}`);
+      if (!names.has(name)) throw new NotSimulatedError(translateText(describeUnknownName(invariant, name, [...names])));
   }
 
   /** `trace`: a file, or the folder of a run in progress. */
