@@ -53,7 +53,7 @@ describe('the forms of accesses and of order', () => {
 
   it('follows a value to the write of another thread', async () => {
     expect((await runCliHere(process.cwd(), 'why', path, '--output', 'left')).stdout).toMatch(
-      /presumably comes from .*, which ran a\[5\] = 42/,
+      /probably comes from .*, which ran a\[5\] = 42/,
     );
   });
 

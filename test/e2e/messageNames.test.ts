@@ -87,7 +87,7 @@ it('the details of a message say where its name comes from, and show its values'
   const index = new TraceIndex(loadTrace(trace).trace);
   const detailsOf = (name: string) =>
     JSON.stringify(describeMessage(index, Number(lines.find((line) => line.type === 'message' && line.name === name).id.slice(1))));
-  expect(detailsOf('greet')).toMatch(/named after.*the code that sent it, presumably at unnamed\.mjs:\d+/);
+  expect(detailsOf('greet')).toMatch(/named after.*the code that sent it, probably at unnamed\.mjs:\d+/);
   expect(detailsOf('vote')).toMatch(/"title":"vote\(2, yes\)".*the content of the message.*"granted"/);
 });
 

@@ -59,6 +59,6 @@ it('a race says so if it has only the function of its write', async () => {
 it('why starts with the finding that proves harm, and says it once', async () => {
   const ask = await recordAdding('await redis.set', '--variables');
   const { origins } = JSON.parse(await ask('why', 'main.cjs:4', '--json'));
-  expect(origins[0].message).toMatch(/^An update of a value in Redis was lost.* An early read, presumably/);
+  expect(origins[0].message).toMatch(/^An update of a value in Redis was lost.* An early read, probably/);
   expect(await ask('why', 'main.cjs:4')).not.toMatch(/intended|Also a finding/);
 });

@@ -29,8 +29,8 @@ export const firstSteps = [
     step('presumed', 'indirect'),
     'probably comes from the identical value',
   ],
-  ['that the argument of a function that was handed out is only presumed', 'rate', step('presumed', 'unbound'), 'presumably'],
-  ['that an equal element of a list is only presumed', 'next', step('presumed', 'taken'), 'presumably'],
+  ['that the argument of a function that was handed out is only presumed', 'rate', step('presumed', 'unbound'), 'probably'],
+  ['that an equal element of a list is only presumed', 'next', step('presumed', 'taken'), 'probably'],
   ['a later call that got the object and an equal value', 'width', step('presumed', 'again'), 'may have been changed by Reflect.set('],
   ['that code outside has changed a field', 'mode', step('outside', 'mode'), 'changed outside your code'],
 ];

@@ -38,7 +38,7 @@ const originTexts: Readonly<Record<NameOrigin, string>> = {
   content: translatable('the content of the message'),
   protocol: translatable('the protocol'),
   handshake: translatable('the protocol'),
-  sender: translatable('the code that sent it, presumably at {0}'),
+  sender: translatable('the code that sent it, probably at {0}'),
 };
 
 export function describeMessage(index: TraceIndex, message: MessageIndex): Description {

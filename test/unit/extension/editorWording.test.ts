@@ -26,7 +26,7 @@ const exceptions = {
       'src/report/valueTexts.ts',
     ],
     ...['{} --finding 1'],
-    ...['with --node PATH', 'with --keep', 'name the class with --instances', '{} --help'],
+    ...['with --node PATH', 'with --keep', 'with --no-timeline', 'name the class with --instances', '{} --help'],
     ...['Level watch omits', 'Only part of the run has full detail', 'record it with --include PATH'],
   ],
   'the editor never passes that option, or no such value': ['--fail-on', '--duration:', '--with-clocks:', '--reset:', '--allow: expected'],

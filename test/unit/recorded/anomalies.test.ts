@@ -73,7 +73,7 @@ it('leads from the chunk of a response into the server', async () => {
 
 it.each([
   ['a lost update within one statement', 'pages', /^A lost update: pages was \{\}/],
-  ['a lost update in a package', 'stored', /^A lost update, presumably: .*computed from the old value\.$/],
+  ['a lost update in a package', 'stored', /^A lost update, probably: .*computed from the old value\.$/],
   [
     'a write that has come after a copy of its object',
     'costs',
@@ -105,7 +105,7 @@ it('blames no call of a package that had another key', async () => {
 
 it('leads from the content of a file to its writer', async () => {
   expect((await why('built')).origins[0].message).toMatch(
-    /^Overwritten by another call, presumably: .*then build\('about'\) ran writeFileSync/,
+    /^Overwritten by another call, probably: .*then build\('about'\) ran writeFileSync/,
   );
 });
 

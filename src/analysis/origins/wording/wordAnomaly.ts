@@ -31,7 +31,7 @@ const traits: Readonly<Record<AnomalyType, readonly [kind: OriginKind, title: Tr
 export function wordAnomaly(log: ValueLog, anomaly: Anomaly): Origin {
   const { type, read, other, own, isRecorded, isCertain } = anomaly;
   const [kind, name] = traits[type];
-  const title = isRecorded ? name : translatableText('{0}, presumably', name);
+  const title = isRecorded ? name : translatableText('{0}, probably', name);
   const calls = namesOf(log, rowOfOwnCall(log, anomaly), other.row);
   const lines = linesOf(log, anomaly);
   const message = translatableText('{0}: {1}', title, sentenceOf(log, anomaly, calls));

@@ -59,7 +59,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
     case 'import':
       return kind === 'outside'
         ? translatableText('{0} It is imported.', start)
-        : translatableText('{0} It is imported, and presumably the variable that {1} set at {2}.', start, call, place);
+        : translatableText('{0} It is imported, and probably the variable that {1} set at {2}.', start, call, place);
     case 'loop':
       return translatableText('{0} The loop at {1} gave it this value.', start, place);
     case 'argument':
@@ -127,7 +127,7 @@ function sentenceOf(log: ValueLog, step: SliceStep): TranslatableText {
       );
     case 'sharedWrite':
       return translatableText(
-        '{0} It is in shared memory, and presumably comes from {1}, which ran {2} at {3}.',
+        '{0} It is in shared memory, and probably comes from {1}, which ran {2} at {3}.',
         start,
         threadName(log.trace, log.threadOf(from)),
         changeText(log, step.change),
@@ -202,7 +202,7 @@ function messageSentence(log: ValueLog, { send, sender, isKnown, sent, to, node 
   if (sender < 0) return translatableText('{0} It came with a message from {1}, whose line is unknown.', ...start);
   const values = [...start, at(log, sender), listValues(log, sent, 80) || '…'];
   if (!isKnown)
-    return translatableText('{0} It came with a message that a package sent for {1}, presumably with the value at {2}: {3}.', ...values);
+    return translatableText('{0} It came with a message that a package sent for {1}, probably with the value at {2}: {3}.', ...values);
   return to === node.subject
     ? translatableText('{0} It came with a message that {1} sent at {2}: {3}.', ...values)
     : translatableText('{0} Its body came later, with a message that {1} sent at {2}: {3}.', ...values);
