@@ -6,7 +6,7 @@ import { testTimeoutMs, waitTimeoutMs } from './test/support/timeouts.ts';
 export default defineConfig({
   test: {
     include: ['**/*.test.ts'],
-    exclude: ['**/node_modules/**', 'build/**', 'test/programs/**', 'test/fixtures/**'],
+    exclude: ['**/node_modules/**', 'build/**', 'test/programs/**', 'test/fixtures/**', 'test/packages/**'],
     setupFiles: ['test/support/setup.ts'],
     testTimeout: testTimeoutMs,
     hookTimeout: testTimeoutMs,

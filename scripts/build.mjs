@@ -3,12 +3,12 @@
 
 import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
-import { installNative } from './buildNative.mjs';
-import { buildTimeline, buildTimelineForEditor } from './buildWebview.mjs';
-import { escapeToAscii } from './escapeToAscii.mjs';
-import { writeLicenses } from './licenses.mjs';
-import { ownBuiltIns } from './ownBuiltIns.mjs';
-import { packTemplates } from './packTemplates.mjs';
+import { installNative } from './building/buildNative.mjs';
+import { buildTimeline, buildTimelineForEditor } from './building/buildWebview.mjs';
+import { escapeToAscii } from './building/escapeToAscii.mjs';
+import { ownBuiltIns } from './building/ownBuiltIns.mjs';
+import { packTemplates } from './building/packTemplates.mjs';
+import { writeLicenses } from './releasing/licenses.mjs';
 
 const isDevelopment = process.argv.includes('--development');
 const { version } = JSON.parse(await readFile('package.json', 'utf8'));

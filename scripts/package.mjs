@@ -12,11 +12,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import { prepareDocuments } from './extensionDocuments.mjs';
+import { prepareDocuments } from './releasing/extensionDocuments.mjs';
 
 /** Guards against files that are packaged by accident. */
 const maxBytes = 12_000_000;
-const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
+const largeFolders = ['.git', 'build', 'node_modules', 'src', 'test'];
 
 const { target, 'base-url': baseUrl } = parseArgs({ options: { target: { type: 'string' }, 'base-url': { type: 'string' } } }).values;
 const here = `${process.platform}-${process.arch}`;

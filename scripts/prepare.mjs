@@ -28,11 +28,11 @@ const isCleanInstall = command === 'ci' && project === root;
 const isInstallForDevelopment =
   ['ci', 'install'].includes(command) && project === root && !isNpmClone && existsSync('src') && existsSync('node_modules/vitest');
 
-if (isInstallForDevelopment) (await import('./ensureNodes.mjs')).replaceOldNode();
+if (isInstallForDevelopment) (await import('./installing/ensureNodes.mjs')).replaceOldNode();
 
 // The package contains this script, but no sources.
 if (existsSync('src') && !isInstallInClone && !isCleanInstall) {
   if (isNpmClone && prefix !== undefined) undoLinkToClone();
-  (await import('./buildPackages.mjs')).ensureBuildPackages();
+  (await import('./building/buildPackages.mjs')).ensureBuildPackages();
   await import('./build.mjs');
 }

@@ -2,19 +2,20 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { ensureChromium } from './ensureChromium.mjs';
-import { ensureNode, ensureOtherNodes } from './ensureNodes.mjs';
-import { ensureVscode } from './ensureVscode.mjs';
-import { provideSnapshot } from './startupSnapshot.mjs';
-import { findOrInstall } from './systemPrograms.mjs';
+import { ensureChromium } from './installing/ensureChromium.mjs';
+import { ensureNode, ensureOtherNodes } from './installing/ensureNodes.mjs';
+import { ensureVscode } from './installing/ensureVscode.mjs';
+import { provideSnapshot } from './installing/startupSnapshot.mjs';
+import { findOrInstall } from './installing/systemPrograms.mjs';
 
-const tools = (name) => void execFileSync(process.execPath, ['scripts/ensureTools.mjs', name], { stdio: ['ignore', 'ignore', 'inherit'] });
+const tools = (name) =>
+  void execFileSync(process.execPath, ['scripts/installing/ensureTools.mjs', name], { stdio: ['ignore', 'ignore', 'inherit'] });
 
 /** Prisma downloads no engine if it is given a path. It needs none to generate a client. */
 function generatePrismaClient() {
-  if (existsSync('tools/mappers/node_modules/.prisma/client/index.js')) return;
+  if (existsSync('test/packages/mappers/node_modules/.prisma/client/index.js')) return;
   execFileSync(process.execPath, ['node_modules/prisma/build/index.js', 'generate', '--no-hints', '--schema', 'programs/schema.prisma'], {
-    cwd: 'tools/mappers',
+    cwd: 'test/packages/mappers',
     env: { ...process.env, CHECKPOINT_DISABLE: '1', PRISMA_SCHEMA_ENGINE_BINARY: process.execPath },
     stdio: ['ignore', 'ignore', 'inherit'],
   });

@@ -9,9 +9,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { gunzipSync } from 'node:zlib';
-import { addonName } from './addonSources.mjs';
-import { crossBuild, releasePlatforms, requireZig } from './crossBuild.mjs';
-import { runNpm } from './npmEnvironment.mjs';
+import { addonName } from './building/addonSources.mjs';
+import { runNpm } from './installing/npmEnvironment.mjs';
+import { crossBuild, releasePlatforms, requireZig } from './releasing/crossBuild.mjs';
 
 /** The soak tests that a release must pass, with the environment variables that set their length. */
 const soaks = {
@@ -26,7 +26,7 @@ const soaks = {
 const releaseList = 'docs/reference/compatibility.md';
 const out = resolve('build/release');
 /** No part of the npm package. Without `src`, the script `prepare` does not build dist/ again, which would delete the addons. */
-const notCopied = ['.git', 'build', 'node_modules', 'src', 'test', 'tools'];
+const notCopied = ['.git', 'build', 'node_modules', 'src', 'test'];
 /** An earlier `npm pack` may have left an archive. @type {(name: string) => boolean} */
 const isCopied = (name) => !notCopied.includes(name) && !name.endsWith('.tgz');
 

@@ -12,10 +12,10 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { ensureNode, folderWithOnly } from './ensureNodes.mjs';
-import { isPathLeftOut, leftOutPaths } from './skips.mjs';
-import { selectSuites } from './suites.mjs';
-import { logOf, readResults, reportOf } from './testReports.mjs';
+import { ensureNode, folderWithOnly } from './installing/ensureNodes.mjs';
+import { isPathLeftOut, leftOutPaths } from './testing/skips.mjs';
+import { selectSuites } from './testing/suites.mjs';
+import { logOf, readResults, reportOf } from './testing/testReports.mjs';
 
 /** Debian installs one package at a time. */
 const fromDebian = ['redis', 'postgres', 'chromium'];
@@ -73,7 +73,7 @@ function showProgress(label, child) {
 async function vitest(node, { name, label, paths, titles, workers }, env) {
   const reporters = [
     '--reporter=default',
-    '--reporter=./scripts/progressReporter.mjs',
+    '--reporter=./scripts/testing/progressReporter.mjs',
     '--reporter=json',
     `--outputFile.json=${reportOf(label)}`,
   ];

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { startServer } from '../test/support/vscode/server.ts';
-import { ensureVscode } from './ensureVscode.mjs';
+import { ensureVscode } from './installing/ensureVscode.mjs';
 
 const packed = resolve('build/trace-concurrency.vsix');
 const folder = resolve(process.argv[2] ?? 'media/sample');

@@ -8,7 +8,7 @@ import { toggleBreakpoint } from '../../test/support/vscode/debugging.ts';
 import { packExtension } from '../../test/support/vscode/packedExtension.ts';
 import { continueToWrongTotal, reverseToLastWrite } from '../../test/support/vscode/shopRace.ts';
 import { openWorkbench } from '../../test/support/vscode/workbench.ts';
-import { ensureVscode } from '../ensureVscode.mjs';
+import { ensureVscode } from '../installing/ensureVscode.mjs';
 import { runCommandLine } from './recordings.mjs';
 import { pressKeys, selectMatch, takeScreenshot } from './timelinePage.mjs';
 import { saveFiles } from './tutorialPictures.mjs';

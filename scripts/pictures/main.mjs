@@ -7,7 +7,7 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { chromium } from 'playwright-core';
-import { ensureChromium } from '../ensureChromium.mjs';
+import { ensureChromium } from '../installing/ensureChromium.mjs';
 import { editorPictures } from './editorPictures.mjs';
 import { guidePictures } from './guidePictures.mjs';
 import { deleteRecordings } from './recordings.mjs';

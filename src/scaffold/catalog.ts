@@ -1,4 +1,4 @@
-// The templates that can be scaffolded, read from the data files that `scripts/packTemplates.mjs` creates.
+// The templates that can be scaffolded, read from the data files that `scripts/building/packTemplates.mjs` creates.
 
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

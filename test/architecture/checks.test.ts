@@ -1,6 +1,6 @@
 // Checks of the whole repository: its dependencies, the headers of its files, and the documentation with its paths and links.
 
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
@@ -63,7 +63,7 @@ describe('documentation', () => {
   });
 
   it('every source path in backticks exists', () => {
-    const fromRoot = /`((?:src|webview|test|scripts|tools|docs)\/[\w./-]*)`/g;
+    const fromRoot = /`((?:src|webview|test|scripts|docs)\/[\w./-]*)`/g;
     const fromFolder = /`((?!dist\/)\w[\w./-]*(?:\.ts|\.mjs|\.c|\/))`/g;
     const missing = documents.flatMap((document) =>
       [...findIn(document, fromRoot), ...(codeDocuments.includes(document) ? findIn(document, fromFolder) : [])]
@@ -117,9 +117,10 @@ describe('documentation', () => {
   });
 
   it('every source file starts with a comment that contains a whole sentence', () => {
-    const files = filesIn('src', 'webview', 'scripts', 'test').filter(
-      (path) => /\.(ts|mjs)$/.test(path) && !/node_modules|^test\/(programs|fixtures)/.test(path),
-    );
+    const files = globSync('{src,webview,scripts,test}/**/*.{ts,mjs}', {
+      cwd: root,
+      exclude: ['**/node_modules', 'test/{programs,fixtures,packages}'],
+    });
     const withoutHeader = files.filter((path) => !/^(?:#!.*\n)?\/\/ [A-Z`].*(?:\n\/\/ .*)*[.:](?:\n|$)/.test(read(path)));
     expect(files.length).toBeGreaterThan(50);
     expect(withoutHeader).toEqual([]);

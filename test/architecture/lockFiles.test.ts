@@ -3,7 +3,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isSupported } from '../../scripts/ensureNodes.mjs';
+import { isSupported } from '../../scripts/installing/ensureNodes.mjs';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
 import { canBeTraced } from '../../src/host/nodes/nodeVersion.ts';
 
@@ -31,14 +31,14 @@ it.each(['darwin-arm64', 'darwin-x64', 'win32-x64', 'linux-arm64'])(
 );
 
 it('each copy of Node.js from npm has a checksum', () => {
-  const locks = globSync('tools/nodes/*/package-lock.json', { cwd: root });
+  const locks = globSync('test/packages/nodes/*/package-lock.json', { cwd: root });
   const copies = locks.flatMap((path) => Object.entries(readJson(path).packages).filter(([name]) => name !== ''));
   expect(copies.length).toBeGreaterThan(10);
   for (const [name, copy] of copies) expect(copy.integrity, name).toMatch(/^sha512-/);
 });
 
 it('the scripts fall back to the same copy of Node.js as the product', () => {
-  const locked = readJson('tools/nodes/24/package-lock.json').packages[`node_modules/on-${process.platform}-${process.arch}`];
+  const locked = readJson('test/packages/nodes/24/package-lock.json').packages[`node_modules/on-${process.platform}-${process.arch}`];
   expect(locked).toMatchObject(nodeBuild!);
 });
 

@@ -5,12 +5,12 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
-import { entries, isPath, isPathLeftOut, isTestLeftOut, maySkip } from '../../scripts/skips.mjs';
+import { entries, isPath, isPathLeftOut, isTestLeftOut, maySkip } from '../../scripts/testing/skips.mjs';
 import { valueOrNull } from '../../src/host/valueOrNull.ts';
 import { declaredTests } from './declaredTests.ts';
 
 const root = join(import.meta.dirname, '../..');
-const files = globSync('**/*.test.ts', { cwd: join(root, 'test'), exclude: ['programs', 'fixtures'] }).map((path) => ({
+const files = globSync('**/*.test.ts', { cwd: join(root, 'test'), exclude: ['programs', 'fixtures', 'packages'] }).map((path) => ({
   path: path.replaceAll('\\', '/'),
   source: readFileSync(join(root, 'test', path), 'utf8'),
 }));

@@ -3,12 +3,12 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { selectSuites } from '../../scripts/suites.mjs';
+import { selectSuites } from '../../scripts/testing/suites.mjs';
 
 const pathsOf = (...requested: string[]) => selectSuites(requested).flatMap((row) => row.flatMap(({ paths }) => paths));
 
 it('each test file runs in npm test or in npm run test:integration', () => {
-  const files = globSync('**/*.test.ts', { cwd: join(import.meta.dirname, '..'), exclude: ['programs', 'fixtures'] });
+  const files = globSync('**/*.test.ts', { cwd: join(import.meta.dirname, '..'), exclude: ['programs', 'fixtures', 'packages'] });
   const folders = [...pathsOf(), ...pathsOf('integration')].filter((path) => path.endsWith('/'));
   expect(files.length).toBeGreaterThan(100);
   expect(files.filter((file) => folders.filter((folder) => file.replaceAll('\\', '/').startsWith(folder)).length !== 1)).toEqual([]);

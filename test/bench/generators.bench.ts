@@ -1,4 +1,4 @@
-// What the probes of generators cost, against a build without them. Needs Linux, and the packages of tools/libraries.
+// What the probes of generators cost, against a build without them. Needs Linux, and the packages of test/packages/libraries.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -38,7 +38,7 @@ function variantsFor(count: number, folder: string, tools: NodeJS.ProcessEnv) {
 }
 
 export async function benchmark(): Promise<readonly BenchmarkResult[]> {
-  const PEERS = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
+  const PEERS = execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-peers-'));
   const agent = spawn(process.execPath, [join(peerFolder, 'agent.mjs')], { stdio: ['pipe', 'pipe', 'inherit'] });
   try {

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 
-const { findHeaders } = (await import(new URL('../../scripts/addonSources.mjs', import.meta.url).href)) as {
+const { findHeaders } = (await import(new URL('../../scripts/building/addonSources.mjs', import.meta.url).href)) as {
   findHeaders(): readonly string[] | undefined;
 };
 

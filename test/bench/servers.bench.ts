@@ -65,7 +65,7 @@ function launchOf(variant: Variant, folder: string, agentPort: string): Launch {
   };
   const preload = (file: string): readonly string[] => ['--require', join(import.meta.dirname, 'peers', file)];
   const peer = (file: string, environment: NodeJS.ProcessEnv = {}): Launch => {
-    const PEERS = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
+    const PEERS = execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), 'peers'], { encoding: 'utf8' });
     return [preload(file), { ...process.env, ...environment, PEERS }];
   };
   const datadog = { DD_TRACE_AGENT_URL: `http://127.0.0.1:${agentPort}`, DD_INSTRUMENTATION_TELEMETRY_ENABLED: 'false' };

@@ -36,14 +36,16 @@ interface Finder {
 }
 
 async function findChromium(): Promise<string> {
-  const { ensureChromium } = (await import(new URL('../../scripts/ensureChromium.mjs', import.meta.url).href)) as Finder;
+  const { ensureChromium } = (await import(new URL('../../scripts/installing/ensureChromium.mjs', import.meta.url).href)) as Finder;
   return ensureChromium();
 }
 
 /** Installs what `openWorkbench` needs, if it is missing. */
 export async function provideWorkbench(): Promise<void> {
   process.env.CHROMIUM_PATH = await findChromium();
-  const { ensureVscode } = (await import(new URL('../../scripts/ensureVscode.mjs', import.meta.url).href)) as { ensureVscode(): string };
+  const { ensureVscode } = (await import(new URL('../../scripts/installing/ensureVscode.mjs', import.meta.url).href)) as {
+    ensureVscode(): string;
+  };
   ensureVscode();
 }
 

@@ -1,4 +1,4 @@
-// Every form of async function, and every way to wait: test/e2e/names.test.ts lists their names and source locations.
+// Every form of async function, and every way to wait: test/e2e/lanes/names.test.ts lists their names and source locations.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 async function declared(): Promise<number> {

@@ -1,4 +1,4 @@
-// An example of every way to end an await; test/e2e/expectedWakers.ts lists their wakers.
+// An example of every way to end an await; test/e2e/waits/expectedWakers.ts lists their wakers.
 
 import { EventEmitter, once } from 'node:events';
 import fs from 'node:fs';

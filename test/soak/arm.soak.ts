@@ -21,19 +21,19 @@ const own = 'soak/arm/onArm.ts';
 
 const parts: Readonly<Record<string, Part>> = {
   addon: { files: [own], names: /^the addon/ },
-  transparency: { files: ['e2e/transparency.test.ts', 'integration/programs/realPrograms.test.ts'], names: /under Node '?24/ },
+  transparency: { files: ['e2e/transparency/transparency.test.ts', 'integration/programs/realPrograms.test.ts'], names: /under Node '?24/ },
   rules: { files: [own], names: /^the rule corpus/ },
   signals: { files: ['e2e/cli/run.test.ts', own], names: /^run, with signals(?!.*delivers Ctrl)|^Ctrl\+C/ },
   scripts: { files: [own], names: /^an npm script/ },
   runners: { files: [own], names: /^the test runner/, prepare: ensureArmRunners },
-  explore: { files: ['e2e/explore.test.ts'], names: /^makes a flaky test fail/ },
+  explore: { files: ['e2e/search/explore.test.ts'], names: /^makes a flaky test fail/ },
   // Only traces that are saved at the end, because an emulated program is too slow for the thresholds of other triggers.
   register: {
-    files: ['e2e/flightRecorder.test.ts'],
+    files: ['e2e/recording/flightRecorder.test.ts'],
     names: /if it fails, in Node '?24|leaves nothing behind|if it was killed/,
   },
   keep: { files: ['integration/programs/limits.test.ts'], names: /--keep/ },
-  killed: { files: ['e2e/killedThreads.test.ts', own], names: /^an excerpt has no processes|^a killed process/ },
+  killed: { files: ['e2e/recording/killedThreads.test.ts', own], names: /^an excerpt has no processes|^a killed process/ },
   templates: { files: [own], names: /^the example of/, prepare: ensureTemplates },
 };
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
-import { ensureNode } from '../../scripts/ensureNodes.mjs';
+import { ensureNode } from '../../scripts/installing/ensureNodes.mjs';
 import { nodeBuild } from '../../src/host/nodes/nodeBuilds.ts';
 import { checkLibraryExamples } from '../support/libraryExamples.ts';
 import { attempt, type Soak } from './soak.ts';

@@ -1,7 +1,7 @@
 // Looks up the newest release of Node.js 22, 24 and 26, and tests on them, so that a pinned version can't hide a break.
 
 import { delimiter, dirname } from 'node:path';
-import { installNewestNodes } from '../../scripts/newestNodes.mjs';
+import { installNewestNodes } from '../../scripts/installing/newestNodes.mjs';
 import { runSuites } from './runSuites.ts';
 import { type SoakResult, watchRun } from './soak.ts';
 

@@ -1,7 +1,7 @@
 // Runs the test files that depend on the version of Node.js on the supported versions that `npm test` leaves out.
 // Then judges fresh recordings of all rule programs on those versions, which needs a quiet machine.
 
-import { ensureOtherNodes } from '../../scripts/ensureNodes.mjs';
+import { ensureOtherNodes } from '../../scripts/installing/ensureNodes.mjs';
 import { checkAtAnySpeed } from '../support/recordRuleProgram.ts';
 import { corpus } from '../support/ruleCorpus.ts';
 import { findTestFiles, runSuites } from './runSuites.ts';

@@ -1,7 +1,7 @@
 // Runs tests of both tiers with other settings, and with a random seed.
 
 import { randomInt } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type SoakResult, watchRun } from './soak.ts';
 
@@ -9,9 +9,8 @@ const tests = join(import.meta.dirname, '..');
 
 /** Paths below `test/` of the test files whose source matches. */
 export function findTestFiles(source: RegExp): readonly string[] {
-  return readdirSync(tests, { recursive: true, encoding: 'utf8' })
+  return globSync('**/*.test.ts', { cwd: tests, exclude: ['programs', 'fixtures', 'packages'] })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => path.endsWith('.test.ts') && !/^(?:programs|fixtures)\//.test(path))
     .filter((path) => source.test(readFileSync(join(tests, path), 'utf8')));
 }
 

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { crossBuild } from '../../scripts/crossBuild.mjs';
+import { crossBuild } from '../../scripts/releasing/crossBuild.mjs';
 import { jest, mocha, nodeTest, playwright, vitest } from '../support/runners/setups.ts';
 import { templateChecks } from './platforms/templateChecks.ts';
 import { checkout, updateCheckout } from './platforms/windowsCheckout.ts';

@@ -1,4 +1,4 @@
-// Runs the cases of tools/libraries/programs/services/contents.mjs, and checks the contents of their commands.
+// Runs the cases of test/packages/libraries/programs/services/contents.mjs, and checks the contents of their commands.
 
 import assert from 'node:assert/strict';
 import { commandsOf } from '../../src/analysis/attribution/commandFacts.ts';

@@ -1,4 +1,4 @@
-// Runs the mappers of tools/mappers/programs/requests.mjs, and compares the commands of each request with the comments of that program.
+// Runs the mappers of test/packages/mappers/programs/requests.mjs, and compares the commands of each request with the comments of that program.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { loadTrace } from '../../src/host/traces/loadTrace.ts';
 import type { Command } from '../../src/model/trace/commands.ts';
 import { root, runTraced } from '../e2e/support/runs.ts';
 
-const program = join(root, 'tools/mappers/programs/requests.mjs');
+const program = join(root, 'test/packages/mappers/programs/requests.mjs');
 
 export async function checkMappers(names: readonly string[], services: object): Promise<void> {
   const env = { ...process.env, SERVICES: JSON.stringify(services) };

@@ -1,4 +1,4 @@
-// Runs the cases of tools/libraries/programs/services, and checks their findings and the calls that their commands belong to.
+// Runs the cases of test/packages/libraries/programs/services, and checks their findings and the calls that their commands belong to.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import { translateText } from '../../src/text/translate.ts';
 import { recordedBytesOf } from './recordedBytes.ts';
 
 const root = join(import.meta.dirname, '../..');
-export const serviceFolder: string = join(root, 'tools/libraries/programs/services');
+export const serviceFolder: string = join(root, 'test/packages/libraries/programs/services');
 
 export interface CaseOptions {
   /** By service: the options of its clients. */

@@ -1,4 +1,4 @@
-// Starts Postgres, Redis, MariaDB and MongoDB on free ports of loopback, for the programs in tools/libraries/programs/services.
+// Starts Postgres, Redis, MariaDB and MongoDB on free ports of loopback, for the programs in test/packages/libraries/programs/services.
 
 import { execFileSync, type SpawnOptions, spawn } from 'node:child_process';
 import { once } from 'node:events';

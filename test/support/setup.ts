@@ -3,7 +3,7 @@
 import { enableCompileCache, flushCompileCache } from 'node:module';
 import fc from 'fast-check';
 import { beforeAll, beforeEach } from 'vitest';
-import { isTestLeftOut } from '../../scripts/skips.mjs';
+import { isTestLeftOut } from '../../scripts/testing/skips.mjs';
 import { compileCacheFolder } from './compileCache.ts';
 import { seed } from './seed.ts';
 

@@ -12,7 +12,7 @@ export const hasOwn: typeof Object.hasOwn = Object.hasOwn;
 export const isProxy: (value: unknown) => boolean = util.types.isProxy;
 
 // These classes have their own copies of the methods. In the tracer's bundle, `new Map` creates a `SafeMap`, and so on: see
-// scripts/ownBuiltIns.mjs, which alone imports the public ones.
+// scripts/building/ownBuiltIns.mjs, which alone imports the public ones.
 
 /** @public */
 export class SafeMap<Key, Value> extends Map<Key, Value> {}

@@ -1,4 +1,4 @@
-// What the tracer calls after the program has replaced a method of a built-in. Only code that scripts/ownBuiltIns.mjs adds imports this.
+// What the tracer calls after the program has replaced a method of a built-in. Only code that scripts/building/ownBuiltIns.mjs adds imports this.
 //
 // The build leaves this file and intrinsics.ts as they are. So after its start, it must neither iterate nor call a built-in's method.
 

@@ -15,7 +15,7 @@ type Send = (path: string, status: number, body?: object) => Promise<string>;
 
 const requestsPerVisit = 10;
 
-/** Its packages are not in tools/projects, because Node-RED needs another version of Express. */
+/** Its packages are not in test/packages/projects, because Node-RED needs another version of Express. */
 export function createApplicationWorkspace(folder: string): string {
   const workspace = join(mkdtempSync(join(folder, 'application-')), 'workspace');
   cpSync(join(import.meta.dirname, '../workloads/projects/application.mjs'), join(workspace, 'application.mjs'));

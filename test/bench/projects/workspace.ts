@@ -1,4 +1,4 @@
-// Lays out the programs of tools/projects as their authors have them: their own code is outside of node_modules, and so is instrumented.
+// Lays out the programs of test/packages/projects as their authors have them: their own code is outside of node_modules, and so is instrumented.
 
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -13,9 +13,9 @@ const ownPackages = [
 ];
 export const pageCount = 1000;
 
-/** Installs the packages of a folder in tools/, and returns its path. */
+/** Installs the packages of a folder in test/packages, and returns its path. */
 export function ensureTools(name: string): string {
-  return execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), name], { encoding: 'utf8' });
+  return execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), name], { encoding: 'utf8' });
 }
 
 /** Returns the folder in which the programs run. It links to the copies, as a workspace of npm does. Its parent has their dependencies. */

@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module';
 
-const { Pool } = createRequire(new URL('../../../tools/libraries/', import.meta.url))('pg');
+const { Pool } = createRequire(new URL('../../packages/libraries/', import.meta.url))('pg');
 const [commands, rows] = process.argv.slice(2).map(Number);
 const loops = 20;
 const pool = new Pool({ ...JSON.parse(process.env.POSTGRES), max: loops });

@@ -43,7 +43,7 @@ describe.runIf(process.platform !== 'win32')('npm run vscode', () => {
     const copy = join(folder, 'repository');
     const isSource = (name: string): boolean => !/^(node_modules|dist|build|\.git|planted.*)$/.test(name);
     cpSync(root, copy, { recursive: true, filter: (path) => path === root || isSource(basename(path)) });
-    for (const modules of ['node_modules', 'tools/vscode/node_modules']) symlinkSync(join(root, modules), join(copy, modules));
+    for (const modules of ['node_modules', 'test/packages/vscode/node_modules']) symlinkSync(join(root, modules), join(copy, modules));
     return copy;
   }
 

@@ -1,11 +1,11 @@
-// Faults for the mailboxes of the actor libraries in tools/libraries.
+// Faults for the mailboxes of the actor libraries in test/packages/libraries.
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Fault } from '../../../src/model/schedule/faults.ts';
 import { count, simulate } from '../../e2e/support/innerNodes.ts';
 
-const cwd = join(import.meta.dirname, '../../../tools/libraries');
+const cwd = join(import.meta.dirname, '../../packages/libraries');
 const late: Fault = { kind: 'delay', when: count(1), ms: 200 };
 const presumption = expect.stringContaining('between actors: count');
 

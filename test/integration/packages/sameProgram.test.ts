@@ -8,7 +8,7 @@ import { compilers, generateProgram, probeOptions, runPlain, runWith } from '../
 import { seed } from '../../support/seed.ts';
 import { byEffort } from '../../support/thorough.ts';
 
-const loaders = join(root, 'tools/loaders');
+const loaders = join(root, 'test/packages/loaders');
 const babel = createRequire(join(loaders, 'package.json'))('@babel/core');
 const presets = [['@babel/preset-env', { targets: { node: '12' }, modules: 'commonjs' }], '@babel/preset-typescript'];
 const byBabel = {

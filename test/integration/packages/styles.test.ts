@@ -10,7 +10,7 @@ import { record } from '../../e2e/support/record.ts';
 import { untimedFindings } from '../../support/anySpeed.ts';
 import { checkTrace } from '../../support/traceInvariants.ts';
 
-const cwd = join(import.meta.dirname, '../../../tools/libraries/programs/styles');
+const cwd = join(import.meta.dirname, '../../packages/libraries/programs/styles');
 
 describe.each([
   ['await', 'deadlock', 'exited-early'],

@@ -9,7 +9,7 @@ import { without } from '../../e2e/support/variants.ts';
 import { nodes } from '../../support/nodes.ts';
 import { byEffort, isThorough } from '../../support/thorough.ts';
 
-/** e2e/unsettled.test.ts has them. */
+/** e2e/hangs/unsettled.test.ts has them. */
 const elsewhere = ['detached.mjs', 'listener.mjs', 'settles.mjs', 'typed.mts'];
 
 /** Further examples of what the other cases check. */

@@ -1,4 +1,4 @@
-// Waits for locks, queues, aborts, events and streams; test/e2e/expectedWaitWakers.ts lists their wakers. Long because it has one of each.
+// Waits for locks, queues, aborts, events and streams; test/e2e/waits/expectedWaitWakers.ts lists their wakers. Long because it has one of each.
 
 import { EventEmitter, on, once } from 'node:events';
 import http from 'node:http';

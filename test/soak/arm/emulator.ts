@@ -42,12 +42,14 @@ function npm(cwd: string, ...args: readonly string[]): string {
 export async function ensureArmNode(): Promise<string> {
   if (process.platform !== 'linux' || process.arch !== 'x64') throw new Error('The soak test arm needs Linux on x64.');
   await ensureEmulator();
-  const { installNode } = await importScript<{ installNode(major: number, platform: string): string }>('ensureNodes.mjs');
+  const { installNode } = await importScript<{ installNode(major: number, platform: string): string }>('installing/ensureNodes.mjs');
   return installNode(24, 'linux-arm64');
 }
 
 async function ensureEmulator(): Promise<void> {
-  const { findOrInstall } = await importScript<{ findOrInstall(names: string[], debianPackage: string): unknown }>('systemPrograms.mjs');
+  const { findOrInstall } = await importScript<{ findOrInstall(names: string[], debianPackage: string): unknown }>(
+    'installing/systemPrograms.mjs',
+  );
   const needed = [
     ['/usr/bin/qemu-aarch64', 'qemu-user'],
     [join(libraries, 'libstdc++.so.6'), 'libstdc++6-arm64-cross'],
@@ -65,13 +67,13 @@ async function ensureEmulator(): Promise<void> {
 
 /** Builds it into dist/native, and returns its path. @throws Error without zig */
 export async function addArmAddon(): Promise<string> {
-  const { crossBuild } = await importScript<{ crossBuild(platform: string, folder: string): string }>('crossBuild.mjs');
+  const { crossBuild } = await importScript<{ crossBuild(platform: string, folder: string): string }>('releasing/crossBuild.mjs');
   return crossBuild('linux-arm64', join(root, 'dist/native'));
 }
 
 /** Some of the runners have native packages. */
 export function ensureArmRunners(): void {
-  const pinned = join(root, 'tools/runners/current');
+  const pinned = join(root, 'test/packages/runners/current');
   const lockOf = (folder: string): string => readFileSync(join(folder, 'package-lock.json'), 'utf8');
   if (existsSync(join(runnersFolder, 'node_modules/.package-lock.json')) && lockOf(runnersFolder) === lockOf(pinned)) return;
   mkdirSync(runnersFolder, { recursive: true });

@@ -78,7 +78,7 @@ async function search(source: string, args: readonly string[], isBuggy: boolean,
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const isChosen = (part: string): boolean => (process.env.FAULT_ONLY ?? part) === part;
   if (isChosen('same')) {
-    const ensureTools = join(import.meta.dirname, '../../../scripts/ensureTools.mjs');
+    const ensureTools = join(import.meta.dirname, '../../../scripts/installing/ensureTools.mjs');
     const environment = { PACKAGES: execFileSync(process.execPath, [ensureTools, 'protocols'], { encoding: 'utf8' }) };
     for (const name of transports) yield await attempt(name, () => repeat(['transports.mjs', name], { environment }));
     yield await attempt('raft', () => repeat([...raftServers, ...raftClients], { cwd: raftTemplate }));

@@ -1,4 +1,4 @@
-// Finds the known races of old npm packages in tools/races within 100 schedules, and replays each 100 times.
+// Finds the known races of old npm packages in test/packages/races within 100 schedules, and replays each 100 times.
 
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { exploreAndReplay } from './exploring.ts';
 const replays = 100;
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const folder = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/ensureTools.mjs'), 'races'], {
+  const folder = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/installing/ensureTools.mjs'), 'races'], {
     encoding: 'utf8',
   });
   for (const name of readdirSync(join(folder, 'programs')).filter((file) => file.endsWith('.cjs'))) {

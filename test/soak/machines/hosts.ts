@@ -3,7 +3,7 @@
 //   a, b, u ── bridge ── gateway ── c        c is behind DNAT and masquerading, as a container of Docker is
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
-import { findOrInstall } from '../../../scripts/systemPrograms.mjs';
+import { findOrInstall } from '../../../scripts/installing/systemPrograms.mjs';
 
 export type HostName = keyof typeof hosts;
 

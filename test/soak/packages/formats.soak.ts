@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
-import { findOrInstall } from '../../../scripts/systemPrograms.mjs';
+import { findOrInstall } from '../../../scripts/installing/systemPrograms.mjs';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { deliveriesOf } from '../../../src/interchange/deliveries.ts';
 import { freePort } from '../../support/freePort.ts';
@@ -29,7 +29,7 @@ const cli = (...args: string[]): string =>
   execFileSync(process.execPath, [commandLine, ...args], { encoding: 'utf8', maxBuffer: Infinity });
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const toolsFolder = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'formats'], { encoding: 'utf8' });
+  const toolsFolder = execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), 'formats'], { encoding: 'utf8' });
   const tools = createRequire(join(toolsFolder, 'package.json'));
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));
   const trace = join(folder, 'run.ctrace');

@@ -1,4 +1,4 @@
-// Traces the protocols of the packages in tools/protocols, also over TLS: their messages have useful names, and no content is recorded.
+// Traces the protocols of the packages in test/packages/protocols, also over TLS: their messages have useful names, and no content is recorded.
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -38,7 +38,7 @@ function check(program: string, args: readonly string[], names: readonly string[
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const ensureTools = join(import.meta.dirname, '../../../scripts/ensureTools.mjs');
+  const ensureTools = join(import.meta.dirname, '../../../scripts/installing/ensureTools.mjs');
   const tools = execFileSync(process.execPath, [ensureTools, 'protocols'], { encoding: 'utf8' });
   const folder = mkdtempSync(join(tmpdir(), 'protocols-soak-'));
   try {

@@ -1,4 +1,4 @@
-// Traces the clients in tools/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
+// Traces the clients in test/packages/libraries against Postgres, Redis, MariaDB and MongoDB, also over TLS and Unix sockets, and all their bugs and twins.
 
 import { execFileSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';

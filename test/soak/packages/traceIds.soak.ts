@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { attempt, commandLine, type SoakResult, watchRun, workloads } from '../soak.ts';
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const peers = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/ensureTools.mjs'), 'peers'], {
+  const peers = execFileSync(process.execPath, [join(import.meta.dirname, '../../../scripts/installing/ensureTools.mjs'), 'peers'], {
     encoding: 'utf8',
   });
   const folder = mkdtempSync(join(tmpdir(), 'trace-concurrency-soak-'));

@@ -16,7 +16,7 @@ function sourceFilesIn(folder: string): readonly string[] {
 }
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const installed = globSync(['node_modules', 'tools/*/node_modules', 'tools/runners/*/node_modules'], { cwd: root });
+  const installed = globSync(['node_modules', 'test/packages/*/node_modules', 'test/packages/runners/*/node_modules'], { cwd: root });
   const seen = new Set<string>();
   for (const folder of installed.map((path) => join(root, path))) {
     let [files, units] = [0, 0];

@@ -22,7 +22,7 @@ interface Results {
 const timeoutMs = 600_000;
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
-  const tools = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'typescript'], { encoding: 'utf8' });
+  const tools = execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), 'typescript'], { encoding: 'utf8' });
   for (const name of process.env.PROJECTS?.split(',') ?? Object.keys(projects))
     yield attempt(name, () => checkProject(name, projects[name], join(tools, 'node_modules')));
 }

@@ -1,15 +1,22 @@
 // A copy of this checkout on the drive of Wine, with the packages for Windows.
 
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runNpm } from '../../../scripts/npmEnvironment.mjs';
+import { runNpm } from '../../../scripts/installing/npmEnvironment.mjs';
 import { drive, runOnWindows } from './wine.ts';
 
 /** With a space and a letter outside of ASCII, as the folders of many users have. */
 export const checkout: string = join(drive, 'José Silva', 'checkout');
 
-const packageFolders = ['.', 'tools/nodes/22', 'tools/nodes/26', 'tools/loaders', 'tools/libraries', 'tools/runners/current'];
+const packageFolders = [
+  '.',
+  'test/packages/nodes/22',
+  'test/packages/nodes/26',
+  'test/packages/loaders',
+  'test/packages/libraries',
+  'test/packages/runners/current',
+];
 
 /** Wine can't reach the registry, so Linux installs the packages, and Windows then writes the batch files of their commands. */
 export async function installForWindows(folder: string): Promise<void> {
@@ -27,7 +34,9 @@ export async function installForWindows(folder: string): Promise<void> {
 }
 
 export async function updateCheckout(): Promise<void> {
-  for (const name of ['src', 'test', 'scripts', 'webview', 'docs']) rmSync(join(checkout, name), { recursive: true, force: true });
+  // The installed packages stay.
+  const outdated = globSync(['{src,scripts,webview,docs}', 'test/*'], { cwd: checkout, exclude: ['test/packages'] });
+  for (const name of outdated) rmSync(join(checkout, name), { recursive: true, force: true });
   const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' }).split('\0');
   for (const file of files) if (existsSync(file)) cpSync(file, join(checkout, file), { dereference: true });
   for (const folder of packageFolders) await installForWindows(join(checkout, folder));

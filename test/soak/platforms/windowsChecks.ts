@@ -43,7 +43,7 @@ export async function checkCtrlC(command: readonly string[]): Promise<void> {
 
 /** Wine has no junctions, so the project is inside the folder that has the runners. */
 export async function checkRunnerWithNpm(setup: Setup): Promise<void> {
-  const cwd = join(checkout, 'tools/runners/current/shop');
+  const cwd = join(checkout, 'test/packages/runners/current/shop');
   createProject(cwd, { ...setup, hasFeatures: false });
   const test = ['node', ...setup.args.map((argument) => argument.replace(/^node_modules/, '../$&'))].join(' ');
   const manifest = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8'));

@@ -19,8 +19,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
-import { installNode } from '../../../scripts/ensureNodes.mjs';
-import { findOrInstall } from '../../../scripts/systemPrograms.mjs';
+import { installNode } from '../../../scripts/installing/ensureNodes.mjs';
+import { findOrInstall } from '../../../scripts/installing/systemPrograms.mjs';
 
 const root = resolve(process.env.WINE_ROOT ?? 'build/wine');
 const [wine, server] = ['/usr/lib/wine/wine64', '/usr/lib/wine/wineserver64'];

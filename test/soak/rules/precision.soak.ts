@@ -21,7 +21,7 @@ const timeoutMs = 300_000;
 
 export async function* soak(): AsyncGenerator<SoakResult, void> {
   const selected = new Map((process.env.PRECISION || 'tuning').split(',').flatMap(selectPrograms));
-  const tools = execFileSync(process.execPath, [join(root, 'scripts/ensureTools.mjs'), 'precision'], { encoding: 'utf8' });
+  const tools = execFileSync(process.execPath, [join(root, 'scripts/installing/ensureTools.mjs'), 'precision'], { encoding: 'utf8' });
   mkdirSync(output, { recursive: true });
   if (!existsSync(packages)) symlinkSync(join(tools, 'node_modules'), packages, 'junction');
   let passed = 0;

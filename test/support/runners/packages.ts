@@ -8,7 +8,7 @@ const folders = new Map<string, string>();
 
 /** Returns the folder whose node_modules contains the runners. */
 export function ensureRunners(versions: 'current' | 'previous' | 'oldest'): string {
-  const args = [join(root, 'scripts/ensureTools.mjs'), `runners/${versions}`];
+  const args = [join(root, 'scripts/installing/ensureTools.mjs'), `runners/${versions}`];
   const folder = folders.get(versions) ?? execFileSync(process.execPath, args, { encoding: 'utf8' });
   folders.set(versions, folder);
   return folder;

@@ -30,7 +30,7 @@ export const smallServers: readonly DevServer[] = [
   { project: 'vite', command: vite, route: 'GET /items/:id', functions: ['render src/render.ts:3'] },
 ];
 
-/** Their packages are in tools/servers. */
+/** Their packages are in test/packages/servers. */
 export const largeServers: readonly DevServer[] = [
   { project: 'nest', command: 'nest start --watch', route: 'GET /items/:name', functions: ['ItemsController.find src/main.ts:8'] },
   {

@@ -4,11 +4,11 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, openSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, join, resolve } from 'node:path';
-import { ensureNode, folderWithOnly } from '../../../scripts/ensureNodes.mjs';
+import { ensureNode, folderWithOnly } from '../../../scripts/installing/ensureNodes.mjs';
 import { freePort } from '../freePort.ts';
 
 export const root = resolve(import.meta.dirname, '../../..');
-const modules = join(root, 'tools/vscode/node_modules');
+const modules = join(root, 'test/packages/vscode/node_modules');
 const codeServer = join(modules, 'code-server/out/node/entry.js');
 /** The version of Node.js that code-server needs. */
 const codeServerMajor = 24;

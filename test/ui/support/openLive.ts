@@ -25,7 +25,7 @@ export interface OpenLivePage {
 
 /** Builds the page. Call it before measuring, because it takes seconds. */
 export async function buildLivePage(folder: string): Promise<string> {
-  const { buildTimeline } = (await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href)) as Builder;
+  const { buildTimeline } = (await import(new URL('../../../scripts/building/buildWebview.mjs', import.meta.url).href)) as Builder;
   const file = join(folder, 'live.html');
   await buildTimeline({ entry: 'test/ui/support/liveEntry.ts', worker: null, outfile: file });
   return file;

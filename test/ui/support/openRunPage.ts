@@ -29,7 +29,7 @@ export const smallRun: RecordedRun = readRecordedRun(smallTrace);
 
 export async function openRunPage(fixture: UiFixture, run: RecordedRun, choices: PageChoices = {}): Promise<Page> {
   const [template, file] = ['run', randomUUID()].map((name) => join(fixture.folder, `${name}.html`));
-  const { buildTimeline } = await import(new URL('../../../scripts/buildWebview.mjs', import.meta.url).href);
+  const { buildTimeline } = await import(new URL('../../../scripts/building/buildWebview.mjs', import.meta.url).href);
   const entry = 'test/ui/support/runEntry.ts';
   await writeOnce(entry, template, () => buildTimeline({ entry, worker: null, outfile: template }));
   await writeFile(file, htmlParts(template, packRun(run)));

@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 const root = join(import.meta.dirname, '../../..');
-const { prepareDocuments } = (await import(pathToFileURL(join(root, 'scripts/extensionDocuments.mjs')).href)) as {
+const { prepareDocuments } = (await import(pathToFileURL(join(root, 'scripts/releasing/extensionDocuments.mjs')).href)) as {
   readonly prepareDocuments: (folder: string, baseUrl?: string) => void;
 };
 

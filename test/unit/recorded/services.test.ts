@@ -1,4 +1,4 @@
-// The analyses of Postgres and Redis commands. Only `npm run record` needs the servers, and the programs in tools/libraries.
+// The analyses of Postgres and Redis commands. Only `npm run record` needs the servers, and the programs in test/packages/libraries.
 
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';

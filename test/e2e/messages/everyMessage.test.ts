@@ -1,0 +1,41 @@
+// The law of the Messages view: each message that a program has sent is drawn, folded or counted as hidden, on every transport.
+
+import { realpathSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
+import { fateCode } from '../../../src/analysis/nodes/nodeGraph.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { generatePairs, judgeTraffic, seedsForAll } from '../../support/generatedTraffic.ts';
+import { seed } from '../../support/seed.ts';
+import { byEffort } from '../../support/thorough.ts';
+import { record, recordSource } from '../support/record.ts';
+import { makeFolder } from '../support/runs.ts';
+
+async function expectEveryMessage(each: number): Promise<void> {
+  const [folder, pairs] = [realpathSync(makeFolder()), generatePairs(each)];
+  writeFileSync(join(folder, 'plan.json'), JSON.stringify(pairs));
+  const { trace, code, stderr } = await record(['--level=full', 'nodes/traffic/main.mjs', folder], { node: process.execPath });
+  const { problems, sent } = judgeTraffic(loadTrace(trace).trace, pairs, folder);
+  expect({ problems, code, stderr }).toEqual({ problems: [], code: 0, stderr: '' });
+  expect(sent).toBeGreaterThan(0);
+}
+
+const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', expectEveryMessage);
+
+it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', expectEveryMessage);
+
+it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {
+  const { trace: file, stdout } = await record(['--level=full', 'nodes/resetHttp2.mjs'], { node: process.execPath });
+  const { messages, strings } = loadTrace(file).trace;
+  const arrived = Array.from(messages.route).filter((route, row) => route !== 0 && messages.receive[row] >= 0);
+  expect(arrived.map((route) => `${strings[route].split(' ')[1]}\n`).join('')).toBe(stdout);
+});
+
+it('a message to a worker that has ended is lost, although Node.js hands it to no port', async () => {
+  const source = `const worker = new (require('node:worker_threads').Worker)('', { eval: true });
+    worker.on('exit', () => worker.postMessage({ type: 'late' }));`;
+  const { messages, names } = graphOf(loadTrace((await recordSource('late.cjs', source, ['--level=full'])).trace).trace);
+  expect(Array.from(messages.name, (name, at) => [names[name].text, messages.fate[at]])).toEqual([['late', fateCode.lost]]);
+});

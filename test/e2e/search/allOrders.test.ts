@@ -1,0 +1,219 @@
+// `explore --all`, and the outcomes of every search.
+
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { replayRun } from '../../../src/host/traces/loadTrace.ts';
+import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
+import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
+import { translateText } from '../../../src/text/translate.ts';
+import { decidingOrderOf } from '../../../src/viewmodel/own/decidingOrder.ts';
+import { commandLine, makeFolder, start } from '../../unit/cli/commandLine.ts';
+import { launchHere } from '../support/launchHere.ts';
+
+const sleep = 'const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));\n';
+
+async function explore(files: Record<string, string>, ...options: string[]) {
+  const cwd = makeFolder(files);
+  const { stdout, code } = await launchHere(cwd, ['explore', '--json', ...options, Object.keys(files)[0]]);
+  const report = JSON.parse(stdout);
+  const outcomes = report.outcomes.map(({ output, ending }) => `${output.join(' ')}: ${ending}`);
+  return { cwd, code, report, outcomes, doubts: report.doubts.map((doubt) => translateText(doubt)) };
+}
+
+const exploreAll = (source: string, ...options: string[]) =>
+  explore({ 'app.cjs': source }, '--all', '--no-timeline', '--for=10m', ...options);
+
+it('finds a lost update that needs a long sleep to end first, names its calls, and replays each outcome', async () => {
+  const source = `import assert from 'node:assert';
+async function sleep(ms: number): Promise<void> {
+  await new Promise((resolve) => setTimeout(resolve, ms));
+}
+let stock = 2;
+async function sell(name: string, afterMs: number): Promise<void> {
+  await sleep(afterMs);
+  const seen = stock;
+  await sleep(Math.floor(Math.random() * 3));
+  stock = seen - 1;
+}
+await Promise.all([sell('ann', 1), sell('bob', 40)]);
+console.log(stock);
+assert.equal(stock, 0);`;
+  const { cwd, code, report, outcomes } = await explore({ 'app.mts': source }, '--all', '--for=10m');
+  expect({ code, outcomes, isComplete: report.isComplete }).toEqual({ code: 1, outcomes: ['1: failed', '0: passed'], isComplete: true });
+  expect(translateText(report.failure.story.sentence)).toMatch(
+    /^It fails when sell\('\w+', \d+\) goes on \(app.mts:7\) before sell\('\w+', \d+\) goes on \(app.mts:9\)\.$/,
+  );
+
+  for (const { schedule, output } of report.outcomes) {
+    expect(JSON.parse(readFileSync(schedule, 'utf8')).version).toBe(10);
+    const { stdout, stderr } = await launchHere(cwd, ['replay', schedule]);
+    expect([stdout.split('\n')[0], stderr]).toEqual([output[0], expect.stringContaining('in the same order')]);
+  }
+});
+
+it('gives lanes to the call that fails and to the one that is too late, and keeps arguments out of what gets shared', async () => {
+  const source = `const pause = () => require('node:timers/promises').setTimeout(1);
+let wake;
+let isOpen = false;
+async function guest() { await new Promise((resolve) => { wake = resolve; }); if (!isOpen) throw new Error('closed'); }
+async function bell(pin) { await pause(); wake(); }
+async function door(pin) { await pause(); isOpen = true; }
+guest(); door('k7391'); bell('k7392');`;
+  const { failure } = (await explore({ 'app.cjs': source }, '--all', '--for=10m')).report;
+  expect(translateText(failure.story.sentence)).toMatch(/bell\('k7392'\) wakes guest.* before door\('k7391'\) goes on/);
+
+  const { failing, html } = failure.timelines;
+  const trace = replayRun(failing, readRecordedRun(failing));
+  const { calls, notes } = decidingOrderOf(trace);
+  expect(calls.map(({ tasks }) => trace.strings[trace.tasks.name[tasks[0]]])).toEqual(['bell', 'door', 'guest']);
+  expect(notes.map(({ text }) => text)).toEqual(['bell wakes guest (app.cjs:5)']);
+  expect([failure.file, html].filter((path) => readFileSync(path, 'utf8').includes('k739'))).toEqual([]);
+});
+
+it('says that all orders were tried, and tries independent steps once', async () => {
+  const source = `${sleep}async function count(name) { let n = 0; await sleep(1); n++; await sleep(1); console.log(name); }
+count('a'); count('b');`;
+  const { stdout, code } = await launchHere(makeFolder({ 'app.cjs': source }), ['explore', '--all', 'app.cjs']);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/^All orders were tried: 2 outcomes, and none fails\.\nThat took 2 runs .*a\s+sleep\s+may\s+take\s+any\s+time/s);
+  expect(stdout).toContain('1. prints “a” “b”, and passes\n  2. prints “b” “a”, and passes');
+});
+
+it('tells a deadlock, and a call that is left waiting, from a run that passes', async () => {
+  const { outcomes, code, report } = await exploreAll(`${sleep}let wake;
+let isOpen = false;
+async function first() { await sleep(1); isOpen = true; if (wake) await b; }
+async function second() { await sleep(1); if (isOpen) return; await a; }
+async function third() { await sleep(1); if (!isOpen) await new Promise((resolve) => { wake = resolve; }); }
+const a = first();
+const b = second();
+third();`);
+  expect({ code, outcomes }).toEqual({ code: 1, outcomes: [': deadlock', ': waiting', ': passed'] });
+  expect(scheduleSearchReport(report)[0].map(({ text }) => text)).toContain('Outcomes in which calls are left waiting: 1.');
+});
+
+it.each([
+  [
+    'runs an immediate of a file’s callback before its timer',
+    "require('fs').stat('.', () => { setTimeout(console.log, 0, 't'); setImmediate(console.log, 'i'); });",
+    ['i t: passed'],
+  ],
+  [
+    'runs a timer and an immediate of the script in both orders',
+    "setTimeout(console.log, 0, 't'); setImmediate(console.log, 'i');",
+    ['i t: passed', 't i: passed'],
+  ],
+  [
+    'tries a timer before it is cleared',
+    "const late = setTimeout(console.log, 5000, 'late'); setTimeout(() => clearTimeout(late), 1);",
+    ['late: passed', ': passed'],
+  ],
+  [
+    'tries the other callbacks before an exit @variant',
+    "setTimeout(() => process.exit(), 1); setTimeout(console.log, 2, 'a');",
+    ['a: passed', ': passed'],
+  ],
+  [
+    'reads a file before and after a write @variant',
+    "const fs = require('fs'); fs.stat('a', (error) => console.log(Boolean(error))); fs.mkdir('a', () => {});",
+    ['false: passed', 'true: passed'],
+  ],
+  [
+    'has no doubt about two reads at once, or about a write before them',
+    "const fs = require('fs'); fs.writeFileSync('a', '1'); fs.stat('a', () => {}); console.log(fs.existsSync('a'));",
+    ['true: passed'],
+  ],
+  ['shows what a program says before it exits @variant', "console.error('no'); process.exitCode = 1;", ['no: failed']],
+])('%s', async (_, source, expected) => {
+  const { outcomes, report } = await exploreAll(source);
+  expect({ outcomes, isComplete: report.isComplete }).toEqual({ outcomes: expected, isComplete: true });
+});
+
+it.each([
+  [
+    'a random number decides',
+    'setTimeout(() => console.log(Math.random() < 2));',
+    'uses random numbers for more than the length of a sleep',
+  ],
+  [
+    'the length of a sleep is printed @variant',
+    `${sleep}(async () => { const ms = Math.random(); await sleep(ms); console.log(ms); })();`,
+    'uses random numbers',
+  ],
+  ['node:crypto draws @variant', "require('crypto').randomUUID();", 'uses random numbers'],
+  ['a clock is read', 'setTimeout(() => Date.now());', 'reads a clock, and other times were not tried: app.cjs:1'],
+  [
+    'a write is not awaited',
+    "const fs = require('fs'); fs.writeFile('a', '1', () => {});\nfs.existsSync('a');",
+    'under way, which may take effect at any moment: app.cjs:2',
+  ],
+  ['a read is not awaited @variant', "const fs = require('fs'); fs.stat('a', () => {}); fs.writeFileSync('a', '1');", 'under way'],
+  [
+    'it exits during a write @variant',
+    "const fs = require('fs'); fs.mkdir('a', () => {}); fs.existsSync('a'); process.exit();",
+    'under way',
+  ],
+  [
+    'a module is loaded during a write @variant',
+    "const fs = require('fs'); fs.writeFileSync('a.json', '1'); fs.unlink('a.json', () => {}); require('./a.json');",
+    'under way',
+  ],
+  [
+    'the pool fills a buffer',
+    "const fs = require('fs'); fs.read(fs.openSync(__filename), { buffer: Buffer.alloc(1) }, () => {});",
+    'one of the program’s buffers',
+  ],
+  ['the pool compresses a buffer @variant', "require('zlib').deflate(Buffer.alloc(1), () => {});", 'one of the program’s buffers'],
+  ['a timer is unreferenced', 'setTimeout(() => {}, 1).unref();', 'unreferenced timer'],
+  ['a server listens', "const server = require('net').createServer().listen(0, '127.0.0.1', () => server.close());", 'also uses: listen'],
+  ['a process is started @variant', "require('child_process').execFileSync(process.execPath, ['-e', '']);", 'also uses'],
+  ['a run never ends @variant', 'setInterval(() => {}, 1);', 'a run did not end'],
+])('does not claim all orders if %s', async (_, source, doubt) => {
+  const { report, doubts } = await exploreAll(source);
+  expect({ isComplete: report.isComplete, doubts }).toEqual({ isComplete: false, doubts: [expect.stringContaining(doubt)] });
+});
+
+it('explains a top-level await that never ends, and does not credit an order with it', async () => {
+  const { stdout } = await launchHere(makeFolder({ 'app.mjs': 'await new Promise(() => {});' }), [
+    'explore',
+    '--all',
+    '--no-timeline',
+    'app.mjs',
+  ]);
+  expect(stdout).toMatch(/^It fails, and no other order could change that\..*Exit code 13: a top-level await has never ended/s);
+});
+
+it('does not take the durations in the report of a test for outcomes @variant', async () => {
+  const { report, outcomes } = await exploreAll(`${sleep}require('node:test')('a', () => Promise.all([sleep(1), sleep(2)]));`);
+  expect([report.isOutputVarying, outcomes]).toEqual([true, [': passed']]);
+});
+
+const chatter = `${sleep}for (const name of 'abcdefgh') sleep(1).then(() => console.log(name));`;
+
+it('says how far it has got at its limit, and which line has kept it from merging orders', async () => {
+  const { report, doubts } = await exploreAll(`new AbortController();\n${chatter}`, '--runs=2');
+  expect(report).toMatchObject({ isComplete: false, runs: 2 });
+  expect(doubts).toEqual([expect.stringContaining('The search stopped early'), expect.stringContaining('the code at app.cjs:1')]);
+});
+
+it.skipIf(process.platform === 'win32')('gives what is known after Ctrl+C', async () => {
+  const search = start(makeFolder({ 'app.cjs': chatter }), process.execPath, [commandLine, 'explore', '--all', '--progress', 'app.cjs']);
+  search.child.stderr.once('data', () => search.child.kill('SIGINT'));
+  const { stdout, code } = await search.ended;
+  expect({ code, stdout }).toEqual({ code: 130, stdout: expect.stringMatching(/^Not all orders were tried\. So far: .*1\. prints “/s) });
+});
+
+it('lists the outcomes of a search with delays, and offers all orders for a small program', async () => {
+  const source = "const { stat } = require('fs'); stat('.', () => console.log('a')); stat('..', () => console.log('b'));";
+  const { report, outcomes } = await explore({ 'app.cjs': source }, '--runs=6');
+  expect(outcomes).toEqual(['a b: passed', 'b a: passed']);
+  expect(report.outcomes[0].runs + report.outcomes[1].runs).toBe(6);
+  expect(report).toMatchObject({ fitsAllOrders: true, outcomes: Array(2).fill({ schedule: expect.any(String) }) });
+});
+
+it('doubts a search whose threads share memory', async () => {
+  const source = "new (require('worker_threads').Worker)('', { eval: true, workerData: new SharedArrayBuffer(4) });";
+  const { doubts, report } = await explore({ 'app.cjs': source }, '--runs=1');
+  expect(doubts).toContainEqual(expect.stringContaining('The threads may share memory (app.cjs:1)'));
+  expect(report.fitsAllOrders).toBe(false);
+});

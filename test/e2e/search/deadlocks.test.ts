@@ -1,0 +1,127 @@
+// A run with a deadlock has failed, whatever its exit code.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { observationsOf } from '../../../src/analysis/observations.ts';
+import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { launchHere } from '../support/launchHere.ts';
+import { recordSource } from '../support/record.ts';
+
+const gate = `const { stat } = require('node:fs/promises');
+class Gate {
+  #line = [];
+  #isTaken = false;
+  async acquire() { if (this.#isTaken) await new Promise((pass) => this.#line.push(pass)); this.#isTaken = true; }
+  release() { const pass = this.#line.shift(); if (pass) pass(); else this.#isTaken = false; }
+}
+const gates = [new Gate(), new Gate()];
+let crossed = 0;
+async function cross(from, detours) {
+  while (detours-- > 0) await stat('.');
+  await gates[from].acquire();
+  await stat('.');
+  await gates[(from + 1) % gates.length].acquire();
+  crossed++;
+  gates[(from + 1) % gates.length].release();
+  gates[from].release();
+}
+`;
+const deadlock = /^Deadlock: 2 calls of cross wait for each other at .*app\.cjs:14/;
+
+async function explore(code: string, ...options: string[]) {
+  const cwd = makeFolder({ 'app.cjs': gate + code });
+  const { stdout, code: exitCode } = await launchHere(cwd, ['explore', '--json', '--out=a.schedule.json', ...options, 'app.cjs']);
+  return { cwd, exitCode, report: JSON.parse(stdout) };
+}
+
+it('finds the order in which a program deadlocks and exits with 0, and replays it', async () => {
+  const { cwd, exitCode, report } = await explore('cross(0, 0); cross(1, 4);');
+  expect(report).toMatchObject({ kind: 'failure', failure: { error: expect.stringMatching(deadlock) } });
+  expect(report.failure.timelines).toMatchObject({ failing: expect.any(String), passing: expect.any(String) });
+  expect(exitCode).toBe(1);
+
+  for (const options of [[], ['--trace=a.ctrace']]) {
+    const replayed = await launchHere(cwd, ['replay', ...options, 'a.schedule.json']);
+    expect(replayed).toMatchObject({ code: 1, stderr: expect.stringContaining('The same failure, in the same order: Deadlock: 2 calls') });
+  }
+});
+
+it('does not say that a program which always deadlocks passes without the scheduler', async () => {
+  const { report } = await explore('cross(0, 0); cross(1, 0);', '--runs=2');
+  expect(report).toMatchObject({
+    kind: 'alwaysFails',
+    error: expect.stringMatching(deadlock),
+    passesUnscheduled: false,
+    hasDeadlock: true,
+  });
+});
+
+it('names the deadlock behind an assertion at the exit', async () => {
+  const atExit = "cross(0, 0); cross(1, 0); process.on('exit', () => require('node:assert').equal(crossed, 2));";
+  const { cwd, report } = await explore(atExit, '--runs=1');
+  expect(report.error).toMatch(deadlock);
+  expect(report.error).toContain('AssertionError');
+  expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('The same failure, in the same order: Deadlock');
+});
+
+it('finds a deadlock that a timer ends with process.exit(0) @variant', async () => {
+  const { report } = await explore('cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 2500);', '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
+});
+
+it('finds such a deadlock if the start of the program takes longer than its timer @variant', async () => {
+  const slowStart = "require('node:crypto').pbkdf2Sync('', '', 4e6, 32, 'sha256');";
+  const { report } = await explore(`${slowStart} cross(0, 0); cross(1, 0); setTimeout(() => process.exit(0), 700);`, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(deadlock) });
+});
+
+it('finds a deadlock that the next callback ends with process.exit(0) @variant', async () => {
+  const code = `async function swap(at) { await gates[at].acquire(); await gates[1 - at].acquire(); gates[1 - at].release(); gates[at].release(); }
+    swap(0); swap(1); setImmediate(() => process.exit(0));`;
+  const { report } = await explore(code, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
+});
+
+it('finds a deadlock of locks that functions have chosen @variant', async () => {
+  const code = `const other = (at) => 1 - at;
+    async function swap(at) { await gates[at].acquire(); await gates[other(at)].acquire(); gates[other(at)].release(); gates[at].release(); }
+    swap(0); swap(1);`;
+  const { report } = await explore(code, '--runs=1');
+  expect(report).toMatchObject({ kind: 'alwaysFails', error: expect.stringMatching(/^Deadlock: 2 calls of swap/) });
+});
+
+it('does not pass a run without a doubt if it exits as soon as its calls wait for each other', async () => {
+  const exitAtOnce = `let requests = 0;
+    const { acquire } = Gate.prototype;
+    Gate.prototype.acquire = function () { if (++requests === 4) queueMicrotask(() => process.exit(0)); return acquire.call(this); };`;
+  const { report } = await explore(`${exitAtOnce} cross(0, 0); cross(1, 0);`, '--runs=1');
+  // On a busy machine, the calls wait long enough for the rule.
+  expect(report.error ?? JSON.stringify(report.doubts)).toMatch(/^Deadlock: 2 calls|may be a deadlock.*app\.cjs:14/);
+});
+
+it.each([
+  ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 4, undefined],
+  [
+    'one further run if a call is left waiting without a deadlock',
+    'cross(0, 0); (async () => { await new Promise(() => {}); })();',
+    5,
+    { runs: 4, places: ['app.cjs:19'] },
+  ],
+])('passes with %s', async (_, code, starts, leftWaiting) => {
+  const log = join(makeFolder(), 'starts');
+  const { exitCode, report } = await explore(`${code} require('node:fs').appendFileSync(${JSON.stringify(log)}, '.');`, '--runs=4');
+  expect([exitCode, report.kind]).toEqual([0, 'noFailure']);
+  expect(report.leftWaiting).toEqual(leftWaiting);
+  expect(readFileSync(log, 'utf8')).toHaveLength(starts);
+});
+
+it('calls no valueOf of the program for the index of a lock, and records ranOutOfWork before an error at the exit', async () => {
+  const code = `let calls = 0;
+    void cross({ valueOf: () => (calls++, 0), toString: () => '0' }, 0);
+    process.on('exit', () => { throw new Error(\`\${calls} calls\`); });`;
+  const { trace, stderr } = await recordSource('app.cjs', gate + code, ['--level=full'], { node: process.execPath });
+  expect(stderr).toContain('Error: 2 calls');
+  expect(observationsOf(loadTrace(trace).trace, 'ranOutOfWork')).toHaveLength(1);
+});
