@@ -1,4 +1,6 @@
 // Says what can still end a wait, from the last heap snapshot of its process.
+//
+// A holder is what retains a pending promise or an uncalled callback: a timer, a listener, or a variable or object with a path of fields.
 
 import type { Observation } from '../../model/facts/observations.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
@@ -15,6 +17,8 @@ import { reachable } from '../waitGraph/reachable.ts';
 import { waitGraphOf } from '../waitGraph/waitGraph.ts';
 
 type Holder = Observation<'holder'>;
+/** The fields that the holders of promises and of callbacks share. */
+type AnyHolder = Omit<Holder, 'kind' | 'promise'>;
 
 export interface HeldBy extends Pick<Finding, 'message' | 'related'> {
   readonly hasOnlyTimer: boolean;
@@ -44,10 +48,10 @@ const snapshotsOf = oncePerTrace((trace): ReadonlyMap<ThreadIndex, Snapshot> => 
   return snapshots;
 });
 
-/** Each is a part of a sentence. */
+/** Lists at most two holders, so that the message stays one sentence. */
 const maxHolders = 2;
 
-/** One sentence; null if no snapshot was taken during the wait, or it does not tell. */
+/** Says in one sentence what can settle the promise of a wait. Returns null unless a snapshot during the wait shows that. */
 export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   const { waits, tasks } = trace;
   const snapshot = snapshotsOf(trace).get(tasks.thread[waits.task[wait]]);
@@ -82,7 +86,10 @@ export function describeHolders(trace: Trace, wait: WaitIndex): HeldBy | null {
   };
 }
 
-/** Null if unknown. If more callbacks of the site are in memory than were never called, a holder may be that of another one. */
+/**
+ * Names the holders of a callback that was never called. Returns null if they are unknown, as when more callbacks of the site are in
+ * memory than were never called: a holder may then belong to another callback.
+ */
 export function describeCallbackHolders(
   trace: Trace,
   { source, task, count, timeNs }: Observation<'callbackUncalled'>,
@@ -96,25 +103,40 @@ export function describeCallbackHolders(
   return first && second ? translatableText('{0}, or {1}', first, second) : first;
 }
 
-/** Null if the way to the promise has no name. */
-function describe(
-  trace: Trace,
-  { holder, variable, className, fields, event, packageName, source }: Omit<Holder, 'kind' | 'promise'>,
-): TranslatableText | null {
-  if (holder === 'timer') return translatableText('a timer');
+/** Names a holder, as in `a listener for "end" on socket (main.ts:3)`. Returns null if nothing on its path has a name. */
+function describe(trace: Trace, row: AnyHolder): TranslatableText | null {
+  if (row.holder === 'timer') return translatableText('a timer');
+  if (row.holder === 'listener') return describeListener(trace, row);
+  const reference = describeReference(trace, row);
+  if (reference !== '') return translatableText('{0}', reference);
+  return row.packageName === '' ? null : translatableText('the package {0}', row.packageName);
+}
+
+function describeListener(trace: Trace, row: AnyHolder): TranslatableText {
+  const listener = row.event === '' ? translatableText('a listener') : translatableText('a listener for "{0}"', row.event);
+  // An emitter is named by its whole path, even inside a package.
+  const emitter = describeReference(trace, { ...row, packageName: '' });
+  return emitter === '' ? listener : translatableText('{0} on {1}', listener, emitter);
+}
+
+/** Adds the package and the source location to the name, as in `pool.waiting (main.ts:3)`. Empty if there is no name. */
+function describeReference(trace: Trace, row: AnyHolder): TextValue {
+  const name = nameReference(row);
+  const location = row.source === 0 ? '' : placeOf(trace, row.source);
+  const remarks = [row.packageName, location].filter(Boolean).join(', ');
+  return name === '' || remarks === '' ? name : translatableText('{0} ({1})', name, remarks);
+}
+
+/** Returns `pool`, `pool.waiting` or `the field waiting of an instance of Pool`. Empty if neither the variable nor the class is known. */
+function nameReference({ variable, className, fields, packageName }: AnyHolder): TextValue {
+  if (variable === '' && className === '') return '';
+  const object = variable === '' ? translatableText('an instance of {0}', className) : variable;
+  const isInPackage = packageName !== '';
   // The private fields inside of a package say little to its user.
-  const path = packageName === '' || holder === 'listener' ? fields : fields.split(/\.[#_]/, 1)[0];
-  const object = variable === '' ? className && translatableText('an instance of {0}', className) : variable;
-  const isDirect = variable !== '' && (packageName === '' || holder === 'listener');
-  const direct = path.startsWith('[') ? variable + path : `${variable}.${path}`;
-  const subject: TextValue =
-    path === '' || object === '' ? object : isDirect ? direct : translatableText('the field {0} of {1}', path, object);
-  const remarks = [holder === 'listener' ? '' : packageName, source === 0 ? '' : placeOf(trace, source)].filter(Boolean).join(', ');
-  const named = subject === '' || remarks === '' ? subject : translatableText('{0} ({1})', subject, remarks);
-  if (holder !== 'listener')
-    return named === '' ? (packageName === '' ? null : translatableText('the package {0}', packageName)) : translatableText('{0}', named);
-  const listener = event === '' ? translatableText('a listener') : translatableText('a listener for "{0}"', event);
-  return named === '' ? listener : translatableText('{0} on {1}', listener, named);
+  const path = isInPackage ? fields.split(/\.[#_]/, 1)[0] : fields;
+  if (path === '') return object;
+  if (variable === '' || isInPackage) return translatableText('the field {0} of {1}', path, object);
+  return path.startsWith('[') ? variable + path : `${variable}.${path}`;
 }
 
 /** Why the holders of some process are unknown, one sentence each. */

@@ -87,38 +87,58 @@ function beforeEachLoad(listener: (module: object) => void): void {
   });
 }
 
+/**
+ * Times three kinds of loading, and attributes each to an owner: a package, or a file of the user. Node.js reports no end for any of
+ * them, so each has a field that is set while it is in progress:
+ *
+ *     field          starts in            ends when
+ *     #requiring     enter()              Node.js sets `module.loaded`
+ *     #stripping     timeTypeRemoval()    Node.js reads `module.exports`, right before it runs the file
+ *     #linking       link()               a module of another owner is read, or the program may have run
+ *
+ * While `#requiring` is set, nothing else starts: all that a package loads counts for that package. For ES modules:
+ *
+ *     link(main.mjs)    link(a/index.js)    link(a/util.js)    link(b/index.js)    endLinking()
+ *     ├─ main.mjs ──────┼─ package a ──────────────────────────┤                   records `importsRead`
+ */
 class Loads {
   readonly #recorder: Recorder;
+  /** The folder of the tracer's own files. */
   readonly #bundles: string;
   /** The first module of the CommonJS package that is being loaded. */
-  #open: { readonly module: object; readonly owner: Owner; readonly startNs: number } | undefined;
-  /** The ES modules that were read last, one after the other. */
-  #linked: { readonly owner: Owner; readonly startNs: number; endNs: number } | undefined;
-  /** The top-level code of this package is the program itself, as that of a compiler is. */
-  #mainPackage: string | undefined;
-  /** Until the thread has loaded its first file. */
-  #awaitsEntry = true;
-  /** While the imports of an entry that is an ES module are read: when the last one was. */
-  #importedNs: number | undefined;
+  #requiring: { readonly module: object; readonly owner: Owner; readonly startNs: number } | undefined;
   /** The TypeScript file that the CommonJS loader has read, and not yet started. */
-  #typed: { readonly module: object; readonly exports: unknown; readonly owner: Owner; readonly startNs: number } | undefined;
+  #stripping: { readonly module: object; readonly exports: unknown; readonly owner: Owner; readonly startNs: number } | undefined;
+  /** The latest series of ES modules with one owner. `endNs` is when the last of them began to be read. */
+  #linking: { readonly owner: Owner; readonly startNs: number; endNs: number } | undefined;
+
+  /** The package of the entry file. Its top-level code is the program itself, as in a compiler, and does not count as loading. */
+  #mainPackage: string | undefined;
+  /** True until the thread loads its first file. */
+  #awaitsEntry = true;
+  /** The time of the latest static import. It is set only while the imports of an entry that is an ES module are read. */
+  #importedNs: number | undefined;
 
   constructor(recorder: Recorder, bundles: string) {
     this.#recorder = recorder;
     this.#bundles = bundles;
   }
 
+  /** Called before the CommonJS loader loads a module. */
   enter(module: object): void {
     const path = dataProperty(module, 'id');
-    if (path === '.') this.#awaitsEntry = false;
-    if (path === '.') this.#mainPackage ??= packageNameOf(`${dataProperty(module, 'path')}/`);
+    const isEntry = path === '.';
+    if (isEntry) {
+      this.#awaitsEntry = false;
+      this.#mainPackage ??= packageNameOf(`${dataProperty(module, 'path')}/`);
+    }
     if (typeof path !== 'string' || getOwnPropertyDescriptor(module, 'loaded')?.value !== false || !isCached(module)) return;
     const owner = ownerOf(path);
     // A file of the user may print its `module`, which would show the accessor below. What a package requires counts for that package.
-    if (!owner.isPackage || owner.name === this.#mainPackage || this.#current() !== undefined) return;
+    if (!owner.isPackage || owner.name === this.#mainPackage || this.#requiredPackage() !== undefined) return;
     if (dirname(path) === this.#bundles) return;
     this.endLinking();
-    this.#open = { module, owner, startNs: this.#recorder.now() };
+    this.#requiring = { module, owner, startNs: this.#recorder.now() };
     defineProperty(module, 'loaded', {
       get: () => false,
       set: (value: unknown) => {
@@ -131,18 +151,18 @@ class Loads {
   /** The CommonJS loader removes the types after the load hook, and reads `module.exports` right before it runs the file. */
   timeTypeRemoval(path: string): void {
     const module = dataProperty(getOwnPropertyDescriptor(Module, '_cache')?.value, path) as object | undefined;
-    if (module === undefined || !isTypeScriptFile(path) || this.#current() !== undefined) return;
+    if (module === undefined || !isTypeScriptFile(path) || this.#requiredPackage() !== undefined) return;
     const property = getOwnPropertyDescriptor(module, 'exports');
     if (dataProperty(module, 'loaded') !== false || !property?.writable || !property.configurable) return;
     const exports: unknown = property.value;
-    this.#typed = { module, exports, owner: ownerOf(path), startNs: this.#recorder.now() };
+    this.#stripping = { module, exports, owner: ownerOf(path), startNs: this.#recorder.now() };
     defineProperty(module, 'exports', {
       get: () => {
         guarded(part, () => this.#endTypeRemoval(true));
         return exports;
       },
       set: (value: unknown) => {
-        this.#typed = undefined;
+        this.#stripping = undefined;
         defineProperty(module, 'exports', { value, writable: true });
       },
     });
@@ -150,9 +170,9 @@ class Loads {
 
   /** @param isBeforeStart - false if the file may have run, as a required ES module does without reading `module.exports` */
   #endTypeRemoval(isBeforeStart: boolean): void {
-    if (this.#typed === undefined) return;
-    const { module, exports, owner, startNs } = this.#typed;
-    this.#typed = undefined;
+    if (this.#stripping === undefined) return;
+    const { module, exports, owner, startNs } = this.#stripping;
+    this.#stripping = undefined;
     defineProperty(module, 'exports', { value: exports, writable: true });
     if (isBeforeStart) this.#record(owner, startNs, this.#recorder.now());
   }
@@ -163,38 +183,40 @@ class Loads {
    */
   link(url: string): void {
     // An entry that turns out to be an ES module is read once more.
-    if (this.#typed !== undefined && url.startsWith('file:')) this.#endTypeRemoval(dataProperty(this.#typed.module, 'id') === '.');
+    if (this.#stripping !== undefined && url.startsWith('file:')) this.#endTypeRemoval(dataProperty(this.#stripping.module, 'id') === '.');
     if (this.#importedNs !== undefined && url.startsWith('node:') && isStaticImport()) this.#importedNs = this.#recorder.now();
-    if (!url.startsWith('file:') || this.#current() !== undefined) return;
+    if (!url.startsWith('file:') || this.#requiredPackage() !== undefined) return;
     const isEntry = this.#awaitsEntry;
     if (isEntry && !isMainThread) this.#recorder.observe('moduleEntry', 0, {});
     this.#awaitsEntry = false;
     const owner = ownerOf(attempt(() => fileURLToPath(url)) ?? url);
     const nowNs = this.#recorder.now();
-    const linked = this.#linked;
-    const isSame = linked?.owner.name === owner.name;
-    if (linked !== undefined && ((isSame && nowNs - linked.endNs < maxUncheckedNs) || isStaticImport())) {
+    const linked = this.#linking;
+    const isSameOwner = linked?.owner.name === owner.name;
+    const followsClosely = isSameOwner && nowNs - linked.endNs < maxUncheckedNs;
+    const isStillLinking = linked !== undefined && (followsClosely || isStaticImport());
+    if (isStillLinking) {
       linked.endNs = nowNs;
       this.#importedNs &&= nowNs;
-      if (isSame) return;
+      if (isSameOwner) return;
       this.#record(linked.owner, linked.startNs, nowNs);
     } else this.endLinking();
     if (isEntry) this.#importedNs = nowNs;
-    this.#linked = { owner, startNs: nowNs, endNs: nowNs };
+    this.#linking = { owner, startNs: nowNs, endNs: nowNs };
   }
 
   endLinking(): void {
     this.#endTypeRemoval(false);
-    if (this.#linked !== undefined) this.#record(this.#linked.owner, this.#linked.startNs, this.#linked.endNs);
+    if (this.#linking !== undefined) this.#record(this.#linking.owner, this.#linking.startNs, this.#linking.endNs);
     this.#recordLastImport();
-    this.#linked = undefined;
+    this.#linking = undefined;
     if (this.#importedNs !== undefined) this.#recorder.observe('importsRead', 0, { atNs: Math.round(this.#importedNs) }, true);
     this.#importedNs = undefined;
   }
 
   /** No further import ends the time in which Node.js removes the types of the last one. */
   #recordLastImport(): void {
-    const linked = this.#linked;
+    const linked = this.#linking;
     if (linked === undefined || this.#importedNs === undefined || linked.owner.isPackage || !isTypeScriptFile(linked.owner.name)) return;
     const name = this.#recorder.recordedPath(linked.owner.name);
     this.#recorder.observe('lastImportTyped', 0, { name, startNs: Math.round(linked.endNs), readNs: Math.round(this.#importedNs) }, true);
@@ -202,19 +224,19 @@ class Loads {
 
   end(): void {
     this.endLinking();
-    if (this.#current() !== undefined) this.#leave(this.#open!.module);
+    if (this.#requiredPackage() !== undefined) this.#leave(this.#requiring!.module);
   }
 
   #leave(module: object): void {
-    if (this.#open?.module !== module) return;
-    this.#record(this.#open.owner, this.#open.startNs, this.#recorder.now());
-    this.#open = undefined;
+    if (this.#requiring?.module !== module) return;
+    this.#record(this.#requiring.owner, this.#requiring.startNs, this.#recorder.now());
+    this.#requiring = undefined;
   }
 
-  /** Node.js takes a module that has thrown out of its cache. When that was is unknown, so it gets no record. */
-  #current(): Owner | undefined {
-    if (this.#open !== undefined && !isCached(this.#open.module)) this.#open = undefined;
-    return this.#open?.owner;
+  /** The package that is being required. Node.js removes a module that threw from its cache at an unknown time, so it gets no record. */
+  #requiredPackage(): Owner | undefined {
+    if (this.#requiring !== undefined && !isCached(this.#requiring.module)) this.#requiring = undefined;
+    return this.#requiring?.owner;
   }
 
   #record({ name, isPackage }: Owner, startNs: number, endNs: number): void {

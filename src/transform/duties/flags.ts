@@ -1,4 +1,12 @@
 // Probes the flags that a function tests, sets and later resets: a variable, a field, a counter, or a key in a set.
+//
+// A function that sets a flag has the duty to reset it. The probes report each exit that skips the reset. Simplified, they are:
+//
+//     if (this.busy) return;      before it: flagTested
+//     this.busy = true;           before it: flagChanged, and `var pending = [this, null]`, the flag's object and key
+//     if (!job) return;           before the return: `if (pending) { flagLeft; pending = 0 }`
+//     await run(job);             the same if the function rejects
+//     this.busy = false;          before it: flagChanged, and `pending = 0`
 
 import { runtimeGlobal as G } from '../../model/contract/launch.ts';
 import { entryOf } from '../../model/entryOf.ts';
@@ -8,22 +16,22 @@ import { scopeOf } from '../scopes.ts';
 import { type FunctionNode, is, isFunction, type Node, type NodeOf, unwrap } from '../syntax.ts';
 import { type IndexedPath, inSubtree, type TreeIndex } from '../treeIndex.ts';
 import type { Walk } from '../walk.ts';
-import { addExitProbes, type Exit, findDuty, forEachPath, functionOf, probeCall } from './exits.ts';
+import { addExitProbes, type Duty, type Exit, findDuty, forEachPath, functionOf, probeCall } from './exits.ts';
 
 interface Use {
   readonly path: IndexedPath;
   /** The variable or field. */
   readonly target: Node;
-  /** Of an entry in a set, a map or an object. */
+  /** The key, if the flag is an entry in a set, a map or an object. */
   readonly key: Node | undefined;
 }
 
 interface Change extends Use {
-  /** `up` and `down` are those of a counter. `word` is a string, which can be either state. */
+  /** `up` and `down` change a counter. `word` assigns a string literal, which can set or reset the flag. */
   readonly step: 'set' | 'reset' | 'up' | 'down' | 'word';
 }
 
-/** Of one name, without its object, so that `this.busy` and `self.busy` are the same. */
+/** All uses of one name, whatever its object, so that `this.busy` and `self.busy` are the same flag. */
 interface Flag {
   readonly changes: Change[];
   readonly tests: Use[];
@@ -87,40 +95,58 @@ export class Flags {
     }
   }
 
-  #probeSet(set: Change, { changes, tests }: Flag, siteOfName: () => number): void {
-    const walk = this.#walk;
+  #probeSet(set: Change, flag: Flag, siteOfName: () => number): void {
     const { owner } = set.path;
-    const text = ({ target }: Use): string => walk.source.slice(target.start, target.end);
     if (owner === undefined) return;
-    const opposite = set.step === 'up' ? 'down' : set.step === 'word' ? 'word' : 'reset';
-    const later = changes.filter(({ path }) => contains(owner.node, path.node) && path.node.start > set.path.node.end);
-    const resets = later.filter(
-      ({ step, path }) => (step === opposite || step === 'reset') && (path.owner?.node !== owner.node || reaches(set.path, path)),
-    );
-    const isTransition = set.step === 'word' && resets.every(({ path }) => isInOwnBranch(path, set.path) && isInOwnBranch(set.path, path));
-    if (resets.length === 0 || isTransition || isLocal(set, owner)) return;
-    const checks = tests.filter((test) => guards(test, set, owner, walk.source));
-    if (checks.length === 0) return;
-    const awaits = awaitsIn(owner, walk.tree);
-    if (isResult(set, checks, owner, awaits)) return;
-    const paths = resets.map(({ path }) => path);
-    // One `try` per function, because those of two flags would not nest.
-    const thrown = this.#wrapped.has(owner.node) ? [] : thrownPast(set.path, paths, owner);
+    const resets = findResets(set, flag, owner);
+    if (resets.length === 0 || isTransition(set, resets) || isLocal(set, owner)) return;
+    if (!this.#keepsOtherCallsOut(set, flag, owner)) return;
+
+    const duty = this.#findDutyToReset(set, resets, owner);
+    if (duty !== null) this.#probeDuty(set, resets, duty, siteOfName);
+  }
+
+  /** Whether a test guards the change, and the change marks work in progress instead of storing a result. */
+  #keepsOtherCallsOut(set: Change, { tests }: Flag, owner: IndexedPath): boolean {
+    const checks = tests.filter((test) => guards(test, set, owner, this.#walk.source));
+    return checks.length > 0 && !isResult(set, checks, owner, awaitsIn(owner, this.#walk.tree));
+  }
+
+  /** Finds the exits at which the flag may wrongly stay set. Returns null if there are none, or if they can't be followed. */
+  #findDutyToReset(set: Change, resets: readonly Path[], owner: IndexedPath): Duty | null {
+    // One `try` per function, because the blocks of two flags would not nest.
+    const thrown = this.#wrapped.has(owner.node) ? [] : thrownPast(set.path, resets, owner);
     if (thrown.length > 0) this.#wrapped.add(owner.node);
-    const duty = findDuty(owner, paths, thrown);
-    if (duty === null) return;
-    const state = `${G}f${set.path.node.start}`;
-    const site = walk.edits.site('call', text(set), set.path.node);
-    walk.statements.add('before', statementOf(set.path), { text: `try{var ${state}=[${this.#operandsOf(set)}]}catch{}`, sites: [] });
-    for (const path of paths) walk.statements.add('before', statementOf(path), { text: `try{if(${state})${state}=0}catch{}`, sites: [] });
-    const isMeantToStay = paths.every((path) => isRollback(path, owner, awaits));
+    const duty = findDuty(owner, resets, thrown);
+    if (duty === null) return null;
+
+    const awaits = awaitsIn(owner, this.#walk.tree);
+    const staysSetOnSuccess = resets.every((reset) => isRollback(reset, owner, awaits));
     const exits = duty.exits
       .filter(({ at, probe }) => probe !== 'before' || at.node.start > set.path.node.start)
-      .filter(({ kind }) => !isMeantToStay || kind === 'throw');
-    addExitProbes({ ...duty, exits }, `f${set.path.node.start}`, walk, (exit, operands) => ({
-      text: `if(${state}){${probeCall('flagLeft', `\0,${operands},\0,${state}[0],${state}[1],${Number(set.step === 'up')},${set.step === 'word' ? set.path.node.start : -1}`)};${state}=0}`,
-      sites: [walk.edits.site('call', text(set), exit.at.node), siteOfName(), site],
-    }));
+      .filter(({ kind }) => !staysSetOnSuccess || kind === 'throw');
+    return { ...duty, exits };
+  }
+
+  /** Inserts the code for `pending` and `flagLeft` that the top of this file shows. */
+  #probeDuty(set: Change, resets: readonly Path[], duty: Duty, siteOfName: () => number): void {
+    const { edits, source, statements } = this.#walk;
+    const id = `f${set.path.node.start}`;
+    const pending = `${G}${id}`;
+    const label = source.slice(set.target.start, set.target.end);
+    const siteOfSet = edits.site('call', label, set.path.node);
+    statements.add('before', statementOf(set.path), { text: `try{var ${pending}=[${this.#operandsOf(set)}]}catch{}`, sites: [] });
+    for (const reset of resets) statements.add('before', statementOf(reset), { text: `try{if(${pending})${pending}=0}catch{}`, sites: [] });
+
+    const objectAndKey = `${pending}[0],${pending}[1]`;
+    const isCounter = Number(set.step === 'up');
+    const offsetOfWord = set.step === 'word' ? set.path.node.start : -1;
+    addExitProbes(duty, id, this.#walk, (exit, exitAndError) => {
+      // Each `\0` stands for the next of `sites`. The probe's own site comes first. tracer/features/hangs/duties.ts reads the operands.
+      const report = probeCall('flagLeft', `\0,${exitAndError},\0,${objectAndKey},${isCounter},${offsetOfWord}`);
+      const sites = [edits.site('call', label, exit.at.node), siteOfName(), siteOfSet];
+      return { text: `if(${pending}){${report};${pending}=0}`, sites };
+    });
   }
 
   #probeUse(use: Use, kind: 'flagChanged' | 'flagTested', name: number): void {
@@ -153,6 +179,15 @@ export class Flags {
     };
     return `${operand(is(target, 'MemberExpression') ? target.object : undefined)},${operand(key)}`;
   }
+}
+
+/** The later changes in `owner`, or in its closures, that can undo `set`. */
+function findResets(set: Change, { changes }: Flag, owner: Path): readonly Path[] {
+  const undoes = ({ step }: Change): boolean =>
+    step === 'reset' || (set.step === 'up' && step === 'down') || (set.step === 'word' && step === 'word');
+  const isLater = (path: Path): boolean => contains(owner.node, path.node) && path.node.start > set.path.node.end;
+  const canFollow = (path: IndexedPath): boolean => path.owner?.node !== owner.node || reaches(set.path, path);
+  return changes.filter((change) => undoes(change) && isLater(change.path) && canFollow(change.path)).map(({ path }) => path);
 }
 
 /** A synchronous function has no probe for its errors. The rest of its body gets one if that declares nothing for the code before it. */
@@ -193,15 +228,19 @@ function changeAt(path: IndexedPath): Change | undefined {
     return Object.hasOwn(methods, method) ? { path, ...entryAt(node.callee, node.arguments[0]), step: methods[method]! } : undefined;
   }
   if (!is(node, 'AssignmentExpression')) return undefined;
-  const value = unwrap(node.right);
+  return { path, ...placeAt(node.left), step: stepOfAssignment(node) };
+}
+
+function stepOfAssignment({ operator, right }: NodeOf<'AssignmentExpression'>): Change['step'] {
+  if (operator === '+=') return 'up';
+  if (operator === '-=') return 'down';
+  const value = unwrap(right);
   const isFalsy =
     is(value, 'NullLiteral') ||
     (is(value, 'Identifier') && value.name === 'undefined') ||
     (is(value, 'BooleanLiteral', 'NumericLiteral') && !value.value);
-  const step =
-    node.operator === '+=' ? 'up' : node.operator === '-=' ? 'down' : isFalsy ? 'reset' : is(value, 'StringLiteral') ? 'word' : 'set';
-  const { target, key } = placeAt(node.left);
-  return { path, target, key, step };
+  if (isFalsy) return 'reset';
+  return is(value, 'StringLiteral') ? 'word' : 'set';
 }
 
 /**
@@ -236,11 +275,15 @@ function awaitsIn(owner: IndexedPath, tree: TreeIndex): Awaits {
 }
 
 /** Two words that are each assigned under their own condition are states, and neither undoes the other. */
+function isTransition(set: Change, resets: readonly Path[]): boolean {
+  return set.step === 'word' && resets.every((reset) => isInOwnBranch(reset, set.path) && isInOwnBranch(set.path, reset));
+}
+
 function isInOwnBranch(path: Path, other: Path): boolean {
   return closest(path, (node) => /^(?:IfStatement|SwitchCase)$/.test(node.type) && !contains(node, other.node)) !== undefined;
 }
 
-/** Each call has its own. */
+/** Whether the flag is a local variable of `owner`, which no other call sees. */
 function isLocal({ target, path }: Use, owner: Path): boolean {
   return (
     is(target, 'Identifier') &&

@@ -1,4 +1,12 @@
 // Finds the read that a write relies on, although other code can run between the two.
+//
+//     const seats = show.seats;      the read
+//     await charge(user);            a suspension: other calls can run here
+//     show.seats = seats - 1;        the write
+//
+// A flow is a function together with the callbacks that continue it. Its steps are its expressions, in the order of evaluation
+// (flows.ts). A place is the variable, field or entry that is accessed, here `show.seats` (places.ts). A read is stale if it comes before
+// the last suspension, and fresh if it comes after it. Its uses are the read and the variables that derive from it, here `seats`.
 
 import type { AccessKind } from '../../model/kinds/accessKinds.ts';
 import { closest, contains, isLoop, type Path, reaches, statementOf } from '../paths.ts';
@@ -20,23 +28,35 @@ export interface Hazard {
   readonly since?: Path;
 }
 
-/** `steps`: those before the write. */
+/** Returns the latest stale read that the write relies on, as `since`. `steps` are the steps of the flow before the write. */
 export function findStaleRead(write: Write, steps: readonly Path[], flow: Flow): Hazard | undefined {
-  // Other processes can run at any time.
+  // Other processes can run at any time, so every read before a call such as `writeFileSync` is stale.
   const isBlocking = lastNameOfNode(write.target).endsWith('Sync');
-  const suspension = isBlocking ? steps.length : steps.findLastIndex(suspends);
+  const lastSuspension = isBlocking ? steps.length : steps.findLastIndex(suspends);
   const reads = steps.filter((step) => readsPlace(step, write));
-  if (reads.length === 0 || checksSharedState(steps.slice(suspension + 1), write, flow)) return undefined;
-  const fresh = reads.filter((read) => steps.indexOf(read) > suspension).flatMap((read) => usesOf(read, steps));
-  if (fresh.some(isInCondition)) return undefined;
-  const isMerged =
-    isAnyIn(fresh, write.path.node) || (empties(write) && fresh.some((use) => lastNameOfNode(use.parent?.node) !== 'length'));
-  for (const read of reads.filter((each) => steps.indexOf(each) < suspension).reverse()) {
+  if (reads.length === 0 || checksSharedState(steps.slice(lastSuspension + 1), write, flow)) return undefined;
+
+  const freshUses = reads.filter((read) => steps.indexOf(read) > lastSuspension).flatMap((read) => usesOf(read, steps));
+  const isCheckedAgain = freshUses.some(isInCondition);
+  if (isCheckedAgain) return undefined;
+
+  const losesNoUpdate = keepsFreshValue(write, freshUses);
+  const staleReads = reads.filter((read) => steps.indexOf(read) < lastSuspension);
+  for (const read of staleReads.reverse()) {
     if (!isCurrent(read, write, steps)) return undefined;
     const kind = classify(write, usesOf(read, steps), steps.slice(steps.indexOf(read)));
-    if (kind === 'act' || (kind !== undefined && !isMerged)) return withKeysOfRead({ kind, access: write, since: read }, write);
+    if (kind === undefined) continue;
+    // In check-then-act, the stale read decides whether the write happens at all, so a fresh value does not make it safe.
+    const isCheckThenAct = kind === 'act';
+    if (isCheckThenAct || !losesNoUpdate) return withKeysOfRead({ kind, access: write, since: read }, write);
   }
   return undefined;
+}
+
+/** Whether the write includes a fresh value, or empties an array whose elements were read again. */
+function keepsFreshValue(write: Write, freshUses: readonly Path[]): boolean {
+  if (isAnyIn(freshUses, write.path.node)) return true;
+  return empties(write) && freshUses.some((use) => lastNameOfNode(use.parent?.node) !== 'length');
 }
 
 /** A condition such as `if (version !== this.version)` shows that the code expects concurrent changes. */

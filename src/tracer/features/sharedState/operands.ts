@@ -6,13 +6,13 @@ import { util } from '../../base/nodeUtil.ts';
 import { isObject } from '../../base/properties.ts';
 import { idOf } from '../../resources/registry.ts';
 
-/** A value, followed by the operands of the keys that lead from it to the result. */
+/** A value, followed by the operands of the keys that lead from it to the result: `[users, [id], ['name']]` for `users[id].name`. */
 export type Operand = readonly unknown[];
 
 // Captured at startup, because the program may replace them.
 const { get: getEntry, has: hasEntry } = Map.prototype;
 
-/** Undefined if a getter, a proxy or a prototype is in the way. */
+/** Returns the value of an operand. With `peek`, that is undefined if a getter, a proxy or a prototype is in the way. */
 export function evaluate(operand: Operand, read: typeof peek = peek): unknown {
   let value = operand.length === 0 ? undefined : operand[0];
   for (let index = 1; index < operand.length; index++) value = read(value, evaluate(operand[index] as Operand, read));
@@ -31,15 +31,21 @@ export function peek(owner: unknown, key: unknown): unknown {
 /** The result of {@link peekExactly} if only running code of the program would tell. */
 export const unreadable: symbol = Symbol();
 
-/** As {@link peek}, but it tells a missing field from one that can't be read, and follows prototypes. */
+/** Like {@link peek}, but follows prototypes. A missing field is undefined, and one behind a getter or a proxy is {@link unreadable}. */
 export function peekExactly(owner: unknown, key: unknown): unknown {
   if (!isObject(owner) || key === unreadable) return unreadable;
   const isMap = util.types.isMap(owner);
   if (isMap && apply(hasEntry, owner, [key])) return apply(getEntry, owner, [key]);
   if (isObject(key)) return unreadable;
   for (let at: object | null = owner; at !== null; at = getPrototypeOf(at)) {
-    const property = isProxy(at) ? null : (attempt(() => [getOwnPropertyDescriptor(at, key as PropertyKey)]) ?? [null])[0];
-    if (property !== undefined) return property !== null && hasOwn(property, 'value') ? property.value : unreadable;
+    if (isProxy(at)) return unreadable;
+    try {
+      const property = getOwnPropertyDescriptor(at, key as PropertyKey);
+      if (property !== undefined) return hasOwn(property, 'value') ? property.value : unreadable;
+    } catch {
+      // An export of a module throws until it is initialized.
+      return unreadable;
+    }
   }
   return undefined;
 }
