@@ -57,7 +57,7 @@ async function stopAtBreakpoint(workbench) {
   await workbench.timeline('.debug-bar li:first-child:has-text("reserve")');
 }
 
-async function makeTestFail(workbench, folder) {
+async function findFailure(workbench, folder) {
   await workbench.page.setViewportSize(largeWindow);
   cpSync('test/programs/flakyBank', join(folder, 'bank'), { recursive: true });
   await workbench.open('bank.test.js');
@@ -67,7 +67,7 @@ async function makeTestFail(workbench, folder) {
 
 /** The side bar and the start of the source. */
 async function showTwoEvents(workbench, folder) {
-  await makeTestFail(workbench, folder);
+  await findFailure(workbench, folder);
   const { x, y } = await workbench.page.locator('.part.sidebar').boundingBox();
   return { clip: { x, y, ...walkthroughSize } };
 }
@@ -134,7 +134,7 @@ export const editorPictures = {
   'docs/how-to/why': () => inEditor(askAboutTotal, 'shop', recordShop),
   'docs/tutorials/deadlock-editor': () => inEditor(watchDeadlock, 'warehouse', (folder) => saveFiles('fix-a-server', folder)),
   'docs/tutorials/step-back': () => inEditor(stepBackToRace, 'shop', recordShop),
-  'docs/how-to/explore': () => inEditor(makeTestFail),
+  'docs/how-to/explore': () => inEditor(findFailure),
   'docs/how-to/debugging': () => inEditor(stopAtBreakpoint),
   'media/walkthrough-flaky': () => inEditor(showTwoEvents),
 };

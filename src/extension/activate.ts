@@ -7,6 +7,7 @@ import { setLocale } from '../text/translate.ts';
 import { registerAgentTools } from './agents/registerAgentTools.ts';
 import { enableChordKeys } from './chordKeys.ts';
 import { commandHandlers } from './commands.ts';
+import type { CommandHandlers, CommandId } from './commandTable.ts';
 import { CurrentRun } from './currentRun.ts';
 import { DebugRuns } from './debug/debugRuns.ts';
 import { debugCommands, registerDebugging } from './debug/registerDebugging.ts';
@@ -27,6 +28,7 @@ import { registerTimingLenses } from './lenses/timingLenses.ts';
 import { pathOf } from './pathOf.ts';
 import { sampleFolder } from './programs/sample.ts';
 import { RecordingDebugger } from './recording/recordingDebugger.ts';
+import { registerCommand } from './runCommand.ts';
 import { ActiveRuns } from './runs/activeRuns.ts';
 import { AutoRuns } from './runs/autoRuns.ts';
 import { registerImportEditor } from './runs/importTrace.ts';
@@ -42,6 +44,9 @@ import { SourceValues } from './values/sourceValues.ts';
 import { whyCommands } from './values/whyCommands.ts';
 import { openWalkthroughOnce } from './walkthrough.ts';
 import { includeFolder } from './workspaceFile.ts';
+
+/** The commands that are registered together with the lens, the quick fix or the item of the status bar that they belong to. */
+type RegisteredElsewhere = 'showTiming' | 'ignoreRule' | 'showOutput' | 'startRecordingTerminals' | 'stopRecordingTerminals';
 
 /**
  * Called once by VS Code: on the first use of a command, a view or a `.ctrace` file, but also for a terminal, a JavaScript or TypeScript
@@ -83,12 +88,12 @@ export function activate(context: vscode.ExtensionContext): void {
   const recordings = new RecordingDebugger(traces, timelines);
   // Loading the page again would take a second, and lose what is not in its saved state, such as the steps to undo.
   const webviewOptions = { retainContextWhenHidden: true };
-  const handlers = {
+  const handlers: CommandHandlers<Exclude<CommandId, RegisteredElsewhere>> = {
     ...commandHandlers(dependencies, timelines, view, debugRuns),
     ...debugCommands(autoRuns),
     ...whyCommands(timelines, traces, values, () => newestTrace(activeRuns, view)),
     ...moveCommands(panel, timelines),
-    debugRecording: (...[target, start]: unknown[]) => recordings.start(target, start),
+    debugRecording: (target, start) => recordings.start(target, start),
   };
   context.subscriptions.push(
     activeRuns,
@@ -123,8 +128,8 @@ export function activate(context: vscode.ExtensionContext): void {
     }),
     vscode.window.registerWebviewViewProvider(timelinePanelId, panel, { webviewOptions }),
     ...Object.entries(handlers).map(([id, handler]) =>
-      vscode.commands.registerCommand(`traceConcurrency.${id}`, (...args: unknown[]) =>
-        handler(...args).catch((error) => showError(error, log())),
+      registerCommand(id as CommandId, (...args) =>
+        (handler as (...args: unknown[]) => Promise<unknown>)(...args).catch((error) => showError(error, log())),
       ),
     ),
   );

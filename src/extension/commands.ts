@@ -3,17 +3,16 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { pickCluster } from './clusters/pickCluster.ts';
-import type { CommandHandler } from './commandHandler.ts';
+import type { CommandHandlers, CommandId } from './commandTable.ts';
 import { compareCommands } from './compare/compareCommands.ts';
 import type { DebugRuns } from './debug/debugRuns.ts';
-import { duplicateCommands } from './duplicates/duplicateCommands.ts';
 import { exportTrace, openInBrowser } from './editor/exportTrace.ts';
 import { revealRun } from './editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from './editor/timelineEditor.ts';
 import type { Timelines } from './editor/timelines.ts';
 import { forgetAllowedActions, updateAllowedContext } from './explore/confirmActions.ts';
-import { exploreCommands } from './explore/exploreCommands.ts';
-import { findFailure, type Searches } from './failures/findFailure.ts';
+import { ResultView } from './explore/resultView.ts';
+import { findFailure } from './failures/findFailure.ts';
 import { faultCommands } from './faults/faultCommands.ts';
 import { showInMessages, showInstancesAsNodes } from './fields/showInMessages.ts';
 import { pathOf } from './pathOf.ts';
@@ -35,37 +34,24 @@ import { appOf } from './subproject.ts';
 import { needsRunner, programOfSource, testOfTarget } from './tests/testAtCursor.ts';
 import { smallSample } from './walkthrough.ts';
 
-/** Returns the handlers by command id, without the prefix `traceConcurrency.`. */
-export function commandHandlers(
-  dependencies: RunDependencies,
-  timelines: Timelines,
-  view: RunsView,
-  debugRuns: DebugRuns,
-): Readonly<Record<string, CommandHandler>> {
+export function commandHandlers(dependencies: RunDependencies, timelines: Timelines, view: RunsView, debugRuns: DebugRuns) {
   const { activeRuns, context } = dependencies;
   const dist = join(context.extensionPath, 'dist');
   const startChosen = async (program: Program | undefined): Promise<void> => program && startRun(program, dependencies);
-  const { exploreProgram, ...ofSchedules } = exploreCommands(dependencies, timelines, debugRuns);
-  const ofFaults = faultCommands(dependencies, timelines, debugRuns);
-  const { duplicateRequests, ...ofDuplicates } = duplicateCommands(dependencies, timelines);
+  const resultView = new ResultView(dependencies);
+  context.subscriptions.push(resultView);
+  const searchDependencies = { ...dependencies, resultView, timelines, debugRuns };
   updateAllowedContext(context.workspaceState);
-  const searches: Searches = {
-    schedulesOfTest: ofSchedules.makeTestFail,
-    schedulesOfFile: ofSchedules.makeFileFail,
-    schedulesOfProgram: exploreProgram,
-    faults: ofFaults['breakCluster']!,
-    duplicateRequests,
-  };
 
   return {
     ...findingCommands(dependencies, timelines, view, () => showNoRuns(dependencies)),
     mergeTraces: (clicked, selected) => mergeTraces(view, dist, clicked, selected),
     pullFromStore: () => pullFromStore(context, dist),
     ...compareCommands(context, timelines, view),
-    ...ofSchedules,
-    ...ofDuplicates,
+    followResultLink: (link) => resultView.followLink(link),
+    closeResult: () => resultView.close(),
     forgetAllowedActions: () => forgetAllowedActions(context.workspaceState),
-    findFailure: (target, detail) => findFailure(searches, dependencies, target, detail),
+    findFailure: (target, detail) => findFailure(searchDependencies, target, detail),
     ...runCommands(dependencies, view, timelines),
     runCurrentFile: (uri) => runCurrentFile(dependencies, uri instanceof vscode.Uri ? uri : undefined),
     runApp: (uri) => runApp(dependencies, uri instanceof vscode.Uri ? uri : undefined),
@@ -73,7 +59,7 @@ export function commandHandlers(
     runSmallSample: async () => startRun(await openSample(context, true, smallSample), dependencies),
     runNpmScript: async (uri) => startChosen(await pickNpmScript(uri instanceof vscode.Uri ? uri : undefined)),
     runCluster: async () => startChosen(await pickCluster()),
-    ...ofFaults,
+    ...faultCommands(searchDependencies),
     showInstancesAsNodes: () => showInstancesAsNodes(newestTrace(activeRuns, view)),
     showInMessages: () => showInMessages(newestTrace(activeRuns, view)),
     async switchView() {
@@ -103,11 +89,11 @@ export function commandHandlers(
     async openManual() {
       await vscode.commands.executeCommand('markdown.showPreview', vscode.Uri.joinPath(context.extensionUri, 'docs/README.md'));
     },
-  };
+  } satisfies Partial<CommandHandlers<CommandId>>;
 }
 
 /** A command for the selected file or run, or else for the active timeline. */
-function forTrace(act: (trace: vscode.Uri) => Promise<void>): CommandHandler {
+function forTrace(act: (trace: vscode.Uri) => Promise<void>): (target?: unknown) => Promise<void> {
   return async (target) => {
     const trace = traceOfTarget(target) ?? activeTrace();
     if (trace !== null) await act(trace);

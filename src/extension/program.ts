@@ -11,6 +11,7 @@ import { titleOfProgram, titleOfSeveral } from '../text/runTitle.ts';
 import { titleOfTests } from '../text/testTitle.ts';
 import { pathOf } from './pathOf.ts';
 import { type ListedRun, readRunAt } from './readRun.ts';
+import { runCommand } from './runCommand.ts';
 import { saveBeforeRun } from './saveBeforeRun.ts';
 import { readSettings } from './settings.ts';
 import { type App, appOf } from './subproject.ts';
@@ -136,5 +137,6 @@ async function offerFiles(): Promise<void> {
   const sample = vscode.l10n.t('Run the Sample');
   const answer = await vscode.window.showInformationMessage(vscode.l10n.t('Open a TypeScript or JavaScript file to run it.'), open, sample);
   const openCommand = vscode.workspace.workspaceFolders?.length ? 'workbench.action.quickOpen' : 'workbench.action.files.openFile';
-  if (answer !== undefined) await vscode.commands.executeCommand(answer === open ? openCommand : 'traceConcurrency.runSample');
+  if (answer === open) await vscode.commands.executeCommand(openCommand);
+  else if (answer === sample) await runCommand('runSample');
 }

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { WorkspaceFolder } from 'vscode';
 import { readManifest, readRecordedRun } from '../host/traces/readRecordedRun.ts';
 import { runFolderOf, traceOfRunFolder } from '../host/traces/traceOnDisk.ts';
 import { valueOrNull } from '../host/valueOrNull.ts';
@@ -20,6 +21,17 @@ export interface ListedRun {
   readonly records: number;
   readonly changedMs: number;
 }
+
+/** A row of the Runs view. */
+export type RunNode =
+  | { readonly kind: 'folder'; readonly folder: WorkspaceFolder }
+  | {
+      readonly kind: 'run';
+      readonly run: ListedRun;
+      /** Set for the latest run of a program. */
+      readonly earlier?: readonly ListedRun[];
+      readonly parent?: RunNode | undefined;
+    };
 
 /** Cached by path, until the file changes. */
 const finished = new Map<string, ListedRun>();

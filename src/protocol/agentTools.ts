@@ -1,4 +1,4 @@
-// The tools for coding agents, as the MCP server and the extension offer them. A test compares package.json with this table.
+// The tools for coding agents, as the MCP server and the extension offer them. `npm run docs` writes them to package.json.
 
 import { defaultRuns } from '../model/schedule/report.ts';
 

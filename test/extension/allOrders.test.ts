@@ -17,14 +17,14 @@ say('late', 2);
 it('offers all orders after a search, and a click on an outcome opens its steps', async () => {
   const w = openWindow({ isLive: true, settings: { 'explore.runs': 1, findings: 'never' } });
   writeFileSync(w.path('words.cjs'), program);
-  await w.execute('makeFileFail', w.uri('words.cjs'));
-  await w.result('exploration').click('Try All Orders');
-  const { text } = w.result('exploration');
+  await w.execute('findFailure', w.uri('words.cjs'));
+  await w.result().click('Try All Orders');
+  const { text } = w.result();
   expect(text).toContain('All orders were tried: 2 outcomes, and none fails.');
   expect(text).toContain('2. prints “late” “--variables”, and passes');
   expect(text).not.toMatch(/Try All Orders|More/);
 
-  await w.result('exploration').click('2. prints');
+  await w.result().click('2. prints');
   const source = await (await w.timeline()).read();
   await source.whenComplete();
   const { swimLanes } = await source.rows({ ...newViewOptions, axis: 'logical' });

@@ -122,7 +122,7 @@ describe('values, states and instances', () => {
     [['Peer.role', 'term'], 'at most one role=leader per term'],
   ])('%j make the invariants that fit them ready to use, also for the shown run in Find a Failure', async (stateFields, first) => {
     const w = await afterOwnRun({ stateFields });
-    void w.execute('breakCluster');
+    void w.execute('findFailure', 'cluster');
     await w.answer('Select the cluster', 'peer.js');
     const { labels } = await w.answer('Invariants of');
     expect(labels).toEqual([first, 'one role=leader in the end', 'Write another invariant…', '', 'Choose the faults…']);
@@ -200,19 +200,19 @@ describe('a simulated cluster', () => {
 
   async function afterSearch() {
     const w = open();
-    const done = w.execute('breakCluster');
+    const done = w.execute('findFailure', 'cluster');
     await chooseCluster(w, 'pause');
     const search = await w.nextProcess();
     const own = search.args.join(' ').replace(/ --ask| --progress| --(node|out) \S+/g, '');
     expect([search.cwd, own]).toEqual([w.path('takeover'), ['explore', '--json', ...searches.takeover.args].join(' ')]);
     search.end(addStoredSearch(w.folder, 'takeover'));
     await done;
-    return { ...w, press: (label: string) => w.result('faults').click(label) };
+    return { ...w, press: (label: string) => w.result().click(label) };
   }
 
   it('is broken by a search, whose story leads to the failure in the timeline and to its line', async () => {
     const w = await afterSearch();
-    expect(w.result('faults').text).toMatch(/Found a failure in 3 runs.*Each fault is needed.*takeover 0 pauses/s);
+    expect(w.result().text).toMatch(/Found a failure in 3 runs.*Each fault is needed.*takeover 0 pauses/s);
     expect([w.tabs().flat(), w.contexts.timelineInPanel, w.contexts['completed.break']]).toEqual([[], true, true]);
     await w.press('2.33 s');
     expect(await (await w.timeline()).last('showFault')).toMatchObject({ atNs: 2328e6, isFailure: true });
@@ -230,19 +230,19 @@ describe('a simulated cluster', () => {
 
   it('has a verdict that says when it was found, and is hidden while the run of another project is shown', async () => {
     const w = await afterSearch();
-    expect(w.result('faults').text).toMatch(/^takeover \(\d+:\d\d/);
+    expect(w.result().text).toMatch(/^takeover \(\d+:\d\d/);
     mkdirSync(w.path('rpc'));
     for (const name of ['package.json', 'main.ts']) writeFileSync(w.path(`rpc/${name}`), '{}');
     await w.startRun('rpc/main.ts');
-    expect(w.contexts.faults).toBeUndefined();
+    expect(w.contexts.hasResult).toBe(false);
     await w.startRun('takeover/takeover.cjs');
-    expect(w.contexts.faults).toBe('run');
+    expect(w.contexts.hasResult).toBe(true);
   });
 
   it('is searched with the number of runs that its project in a subfolder has set', async () => {
     const own = { 'takeover/.vscode/settings.json': '{"traceConcurrency.explore.runs":7}' };
     const w = openWindow({ files: { ...files, ...own }, settings: { clusters: [cluster] } });
-    void w.execute('breakCluster');
+    void w.execute('findFailure', 'cluster');
     await chooseCluster(w);
     const search = await w.nextProcess();
     expect(search.args.join(' ')).toContain('--runs 7 ');
@@ -253,7 +253,7 @@ describe('a simulated cluster', () => {
   it('can be the current file, with the invariants beside it, and its search shows its progress and can be canceled', async () => {
     const w = openWindow({ files: { ...files, 'takeover/invariants.js': '' }, settings: { 'explore.runs': 10 } });
     await w.edit('takeover/takeover.cjs');
-    const done = w.execute('breakCluster');
+    const done = w.execute('findFailure', 'cluster');
     await w.answer('Select the cluster', 'takeover.cjs');
     await w.answer('Invariants of', ['takeover/invariants.js']);
     const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: takeover.cjs')];
@@ -268,7 +268,7 @@ describe('a simulated cluster', () => {
     progress.answer();
     search.end(undefined, 130);
     await done;
-    expect([search.lifeline.destroyed, w.contexts.faults]).toEqual([true, undefined]);
+    expect([search.lifeline.destroyed, w.contexts.hasResult]).toEqual([true, undefined]);
   });
 
   it('is replayed from the open schedule, and a failed replay leaves no files', async () => {
@@ -287,11 +287,15 @@ describe('a simulated cluster', () => {
 
   it('remembers the choices of a search, and goes on with further seeds', async () => {
     const w = await afterSearch();
-    void w.execute('breakCluster');
+    void w.execute('findFailure', 'cluster');
     await w.answer('Select the cluster', 'takeover');
     const { items } = await w.answer('Invariants of takeover');
     expect(items.filter(({ picked }) => picked)).toMatchObject([{ label: 'at most one role=leader' }, { description: 'pause' }]);
-    void w.execute('breakClusterMore');
+    const again = w.press('Search Again');
+    const { failure: _, ...report } = addStoredSearch(w.folder, 'takeover');
+    (await w.nextProcess()).end({ ...report, kind: 'noFailure', unconfirmed: 0, error: null, file: null });
+    await again;
+    void w.press('Try 1,000 More');
     const search = await w.nextProcess();
     expect(search.args.join(' ')).toMatch(/--runs 1000 --seed 3 --faults pause /);
     search.stderr.write('trace-concurrency: see [here](command:x)\n');
@@ -322,7 +326,7 @@ describe('a simulated cluster', () => {
       ms: 2000,
     });
     varied.end({ failureKind: null, sentences: [], doubts: [] });
-    await expect.poll(() => w.result('faults').text).toMatch(/This run does not fail.*Compare with the Previous Run/s);
+    await expect.poll(() => w.result().text).toMatch(/This run does not fail.*Compare with the Previous Run/s);
     void w.execute('runWithVariables', w.uri('.trace-concurrency/takeover-failing.ctrace'));
     await w.answer('may come from another machine', 'Run');
     const { args } = await w.nextProcess();
@@ -351,6 +355,6 @@ describe('a simulated cluster', () => {
     expect(String(steps.stdin.read())).toBe('lose 3\ncrash start1\nwait 100ms\nquit \n');
     steps.end({ file: 'saved', trace, nowMs: 339, failure: 'two leaders' });
     await done;
-    expect([w.result('faults').text, w.contexts.timelineInPanel]).toEqual([expect.stringMatching(/This run fails.*two leaders/s), true]);
+    expect([w.result().text, w.contexts.timelineInPanel]).toEqual([expect.stringMatching(/This run fails.*two leaders/s), true]);
   });
 });

@@ -121,10 +121,10 @@ it('stops a real server on Cancel, and shows its output, the report, the run and
   await w.answer('Progress: shop.cjs');
   await done;
 
-  expect(w.result('duplicates').text).toMatch(/Found a race\..*With a race:\s+POST \/ann.*results of tests mean nothing/s);
+  expect(w.result().text).toMatch(/Found a race\..*With a race:\s+POST \/ann.*results of tests mean nothing/s);
   expect(w.problems('shop.cjs')).toEqual([expect.stringMatching(/^12 /)]);
   expect((await (await w.timeline()).last('show')).target.kind).toBe('finding');
-  await w.result('duplicates').click('users');
+  await w.result().click('users');
   expect(w.cursor()).toBe('shop.cjs:12');
 });
 
@@ -133,7 +133,7 @@ it('takes no argument of a program for its own option', async () => {
   const done = w.execute('findFailure', await w.run('--duplicate'));
   await w.answer(offer, 'Try Other Orders');
   await done;
-  expect(w.result('exploration').text).toContain('No failure');
+  expect(w.result().text).toContain('No failure');
 });
 
 it('asks again for each repetition, and Run Again starts an ordinary run', async () => {
@@ -145,13 +145,12 @@ it('asks again for each repetition, and Run Again starts an ordinary run', async
   const trace = await endWithRefusal(w, search);
   await done;
 
-  expect(w.result('duplicates').text).toMatch(/POST \/&#60;b&#62;.*were refused[^-]*pay\.test/s);
+  expect(w.result().text).toMatch(/POST \/&#60;b&#62;.*were refused[^-]*pay\.test/s);
 
-  const again = w.result('duplicates').click('Duplicate Again…');
+  const again = w.result().click('Duplicate Again…');
   expect((await w.answer(question)).detail).not.toContain('pay.test');
   await again;
-  await w.execute('exploreAgain');
-  await w.execute('runAgainFromTrace', trace);
+  await w.execute('runAgain', trace);
   const run = await w.nextRun();
   expect([run.subcommand, ...run.args].join(' ')).toMatch(/^run (?!.*--duplicate)/);
   expect(w.played).toEqual([]);

@@ -40,39 +40,37 @@ async function answerSearch(w, name: keyof typeof searches) {
 
 async function afterFailure() {
   const w = openBank();
-  await Promise.all([w.execute('makeTestFail', w.uri('bank/bank.test.js'), 8), answerSearch(w, 'race')]);
-  return { ...w, press: (label: string) => w.result('exploration').click(label) };
+  await Promise.all([w.execute('findFailure', w.uri('bank/bank.test.js'), 8), answerSearch(w, 'race')]);
+  return { ...w, press: (label: string) => w.result().click(label) };
 }
 
 describe('a failure', () => {
   it('is explained beside the source and the failing run in the panel, and each of its events leads to its line', async () => {
     const w = await afterFailure();
-    expect(w.result('exploration').text).toMatch(
-      /It fails in this order:\nreadFile \(bank.js:4\) reads the filewriteFile \(bank.js:5\) writes/,
-    );
-    expect([w.tabs(), w.contexts.exploration, w.contexts['completed.flaky']]).toEqual([[['bank.test.js']], 'failure', true]);
+    expect(w.result().text).toMatch(/It fails in this order:\nreadFile \(bank.js:4\) reads the filewriteFile \(bank.js:5\) writes/);
+    expect([w.tabs(), w.contexts.hasResult, w.contexts['completed.flaky']]).toEqual([[['bank.test.js']], true, true]);
     const { passing } = (await (await w.timeline()).last('show')).target;
     const deciding = passing.picture.steps.filter(({ isMarked }) => isMarked);
     expect(deciding.map(({ effects }) => effects[0].split(' ')[0])).toEqual(['writeFile', 'readFile']);
     expect(new Set(deciding.map(({ row }) => row)).size).toBe(2);
     await w.press('writeFile');
     expect(w.cursor()).toBe('bank.js:5');
-    await w.execute('closeExploration');
-    expect(w.contexts.exploration).toBeUndefined();
+    await w.execute('closeResult');
+    expect(w.contexts.hasResult).toBe(false);
   });
 
   it.each(['its report', 'nothing'])('can be replayed while the search runs, and stays if that is canceled and prints %s', async (end) => {
     const w = openBank();
-    const done = w.execute('makeTestFail', w.uri('bank/bank.test.js'), 8);
+    const done = w.execute('findFailure', w.uri('bank/bank.test.js'), 8);
     const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: adds two deposits')];
     const stored = addStoredSearch(w.folder, 'race');
     const reportOf = (story) => ({ ...stored, failure: { ...stored.failure, story, timelines: null } });
     const tell = (story) => search.stderr.write(`${JSON.stringify({ phase: 'shrinking', runs: 1, report: reportOf(story) })}\n`);
-    const page = () => w.result('exploration').text;
+    const page = () => w.result().text;
     tell(unknownOrder);
     await expect.poll(page).toMatch(/Found a failure.*Looking for its cause/s);
     expect(page()).not.toMatch(/were not found|Search Again/);
-    await w.result('exploration').click('Replay Schedule');
+    await w.result().click('Replay Schedule');
     expect(w.vscode.window.terminals[0].creationOptions.shellArgs[1]).toContain('race.schedule.json');
     if (end === 'its report') {
       tell(stored.failure.story);
@@ -83,6 +81,14 @@ describe('a failure', () => {
     await done;
     expect(page()).toMatch(/Found a failure.*Replay Schedule.*Search Again/s);
     expect(page()).toContain(end === 'nothing' ? 'Canceled before its cause' : 'It fails in this order');
+  });
+
+  it('is replaced by the result of the next search, whose page alone has working links', async () => {
+    const w = await afterFailure();
+    const replaced = w.result();
+    await Promise.all([w.press('Search Again'), answerSearch(w, 'fixedRace')]);
+    await replaced.click('Debug This Failure');
+    expect([w.debug.sessions, w.played]).toEqual([[], []]);
   });
 
   it('is compared with the passing run', async () => {
@@ -143,38 +149,38 @@ describe('a failure', () => {
   it('is searched again after a fix, and then with further seeds, which shows its progress and can be canceled', async () => {
     const w = await afterFailure();
     await Promise.all([w.press('Search Again'), answerSearch(w, 'fixedRace')]);
-    expect(w.result('exploration').text).toContain('No failure in 10 schedules');
+    expect(w.result().text).toContain('No failure in 10 schedules');
     w.unseen.length = 0;
     const done = w.press('Try 1,000 More');
     const [search, progress] = [await w.nextProcess(), await w.prompt('Progress: adds two deposits')];
     expect(search.args.join(' ')).toContain('--runs 1000 --seed 10');
     search.stderr.write('{"phase":"exploring","runs":20}\n');
     await expect.poll(() => progress.reports.at(-1)).toEqual({ message: 'tried 20 of 1,000 runs', increment: 2 });
-    await w.execute('exploreAgain');
+    await w.press('Search Again');
     await w.prompt('A search for a failure is already running.');
     progress.answer();
     expect(search.lifeline.destroyed).toBe(true);
     search.end({ ...addStoredSearch(w.folder, 'fixedRace'), isCanceled: true });
     await done;
-    expect(w.result('exploration').text).toContain('The search was canceled');
+    expect(w.result().text).toContain('The search was canceled');
   });
 });
 
 it('takes the test that another extension lists, and says if it always fails', async () => {
   const w = openBank();
-  const done = w.execute('makeTestFail', { uri: w.uri('bank/bank.test.js'), range: new w.vscode.Range(9, 0, 9, 0) });
+  const done = w.execute('findFailure', { uri: w.uri('bank/bank.test.js'), range: new w.vscode.Range(9, 0, 9, 0) });
   const search = await w.nextProcess();
   expect(search.args).toContain('--test-name-pattern=^adds two deposits$');
   search.end({ kind: 'alwaysFails', error: 'Error: broken', output: '', runs: 3, durationMs: 1, doubts: [] });
   await done;
-  expect(w.result('exploration').text).toMatch(
+  expect(w.result().text).toMatch(
     /^bank: adds two deposits \(\d+:\d\d\s[AP]M\)\nIt failed every time.*Error: broken.*It also fails without the scheduler/s,
   );
 });
 
 it('Find a Failure searches a program with the settings, and shows the error of the command line', async () => {
   const w = openBank({ 'explore.inPlace': true, environment: { A: '1' } });
-  void w.execute('makeFileFail', w.uri('slow.ts'));
+  void w.execute('findFailure', w.uri('slow.ts'));
   const search = await w.nextProcess();
   expect([search.args.includes('--in-place'), search.args.at(-1), search.env.A]).toEqual([true, w.path('slow.ts'), '1']);
   search.stderr.write('trace-concurrency: it never ends\n');
@@ -183,7 +189,7 @@ it('Find a Failure searches a program with the settings, and shows the error of 
 });
 
 async function searchWithQuestion(w, choice) {
-  const searched = w.execute('makeFileFail', w.uri('slow.ts'));
+  const searched = w.execute('findFailure', w.uri('slow.ts'));
   const search = await w.nextProcess();
   const server = { address: 'localhost:5432', protocol: 'Postgres', effect: 'write', commands: ['INSERT users'] };
   search.stderr.write(`${JSON.stringify({ actions: [{ kind: 'server', name: server.address, server }] })}\n`);
@@ -219,14 +225,14 @@ it.each([
   ['psql postgres://app:hunter2@localhost/test -f reset.sql', false],
 ])('the reset command "%s" is given to a search and a replay, and to a regression test: %s', async (reset, isCommitted) => {
   const w = openBank({ 'explore.reset': reset });
-  const searched = w.execute('makeTestFail', w.uri('bank/bank.test.js'), 8);
+  const searched = w.execute('findFailure', w.uri('bank/bank.test.js'), 8);
   const search = await w.nextProcess();
   search.end(addStoredSearch(w.folder, 'race'));
   await searched;
-  await w.result('exploration').click('Replay Schedule');
+  await w.result().click('Replay Schedule');
   const replay = JSON.parse(w.vscode.window.terminals[0].creationOptions.shellArgs[1]);
   for (const { args } of [search, replay]) expect(args.join(' ')).toContain(`--reset ${reset} -- node`);
-  await w.result('exploration').click('Write a Regression Test');
+  await w.result().click('Write a Regression Test');
   expect(w.vscode.window.activeTextEditor.document.getText().includes('--reset')).toBe(isCommitted);
   if (!isCommitted) await w.prompt('contains a secret');
 });

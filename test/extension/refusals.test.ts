@@ -19,7 +19,7 @@ it.each([
 });
 
 it.each([
-  ['runAgainFromTrace', 'slow.ts', 'The command of this trace is unknown'],
+  ['runAgain', 'slow.ts', 'The command of this trace is unknown'],
   ['replaySchedule', 'alone.ctrace', 'its .schedule.json file must be beside the trace'],
   ['replaySchedule', '.trace-concurrency/race.schedule.json', 'This is the schedule of a test.'],
 ])('%s of %s', async (command, name, text) => {

@@ -232,18 +232,19 @@ describe('a running program', () => {
   it.each([
     ['watch', true, 'Recording in full detail for'],
     ['full', false, 'This run is already recorded in full detail'],
-  ])('at level %s, gets a closer look: %s', async (level, looks, message) => {
-    const w = openWindow({ settings: quiet });
+  ])('at level %s, is asked by its timeline for full detail: %s', async (level, looks, message) => {
+    const w = openWindow({ settings: { findings: 'never' } });
     const run = await w.startRun('slow.ts');
     run.begin({ level });
-    await w.execute('lookCloser');
+    (await w.timeline()).send({ kind: 'lookCloser' });
     expect([existsSync(join(run.folder, lookFileName)), w.statusMessages]).toEqual([looks, [expect.stringContaining(message)]]);
   });
 
-  it('runs again with --deep after the command lookDeeper, and shows which package is being prepared', async () => {
+  it('runs again with --deep after Record More…, and shows which package is being prepared', async () => {
     const w = openWindow({ settings: { findings: 'never' } });
     const first = await w.startRun('slow.ts');
-    void w.execute('lookDeeper');
+    void w.execute('runAgainWith');
+    await w.answer('Record More: slow.ts', ['Variables and packages']);
     await until(first.isStopped);
     await first.end('words');
     const deep = await w.nextRun();

@@ -9,7 +9,7 @@ import { addStoredRun, addStoredSearch } from '../support/vscode/stored.ts';
 /** A window that has the result of a search, and an edit in a file that is not the program. */
 async function withEdit() {
   const w = openWindow({ files: { 'imported.js': '' }, settings: { openTimeline: 'never', findings: 'never' } });
-  const searched = w.execute('makeFileFail', w.uri('slow.ts'));
+  const searched = w.execute('findFailure', w.uri('slow.ts'));
   (await w.nextProcess()).end(addStoredSearch(w.folder, 'race'));
   await searched;
   const document = await w.vscode.workspace.openTextDocument(w.uri('imported.js'));
@@ -25,9 +25,9 @@ describe.each([
   ['Run Current File', (w) => w.execute('runCurrentFile', w.uri('slow.ts'))],
   ['Run the Sample', (w) => w.execute('runSample')],
   ['Run Again', repeat('runAgain')],
-  ['Search Again', (w) => w.execute('exploreAgain')],
-  ['Replay Schedule', (w) => w.execute('replayFailure')],
-  ['Debug This Failure', (w) => w.execute('debugFailure')],
+  ['Search Again', (w) => w.result().click('Search Again')],
+  ['Replay Schedule', (w) => w.result().click('Replay Schedule')],
+  ['Debug This Failure', (w) => w.result().click('Debug This Failure')],
   ['F5', (w) => w.vscode.debug.startDebugging(undefined, { type: 'trace-concurrency', request: 'launch', name: 'API' })],
 ])('%s', (_, start) => {
   it('names a file that cannot be saved and starts nothing, and runs the edit once it can be saved', async () => {

@@ -154,11 +154,11 @@ describe('Restricted Mode', () => {
     expect(await offers()).toEqual([2, 1]);
   });
 
-  it.each(['runCurrentFile', 'debugCurrentFile', 'makeFileFail', 'breakCluster', 'replaySchedule'])(
+  it.for([['runCurrentFile'], ['debugCurrentFile'], ['findFailure'], ['findFailure', 'cluster'], ['replaySchedule']])(
     '%s starts nothing',
-    async (command) => {
+    async ([command, target]) => {
       const w = openWindow({ isTrusted: false });
-      await w.execute(command, w.uri('slow.ts'));
+      await w.execute(command, target ?? w.uri('slow.ts'));
       expect(w.unseen).toMatchObject([{ kind: 'warning', text: expect.stringMatching(/trusted workspace|Restricted Mode/) }]);
       expect([w.vscode.window.terminals, w.played, w.debug.sessions]).toEqual([[], [], []]);
     },

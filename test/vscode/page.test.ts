@@ -229,7 +229,7 @@ it('marks the line of the selected step in its editor, until nothing is selected
 it('shows the calls of a race above its passing order, and selects a place of a comparison', async () => {
   const w = openWindow({ onPage, settings: { findings: 'never' } });
   await Promise.all([
-    w.execute('makeFileFail', w.uri('slow.ts')),
+    w.execute('findFailure', w.uri('slow.ts')),
     w.nextProcess().then((search) => search.end(addStoredSearch(w.folder, 'race'))),
   ]);
   await shown('.labels .row', 'deposit');

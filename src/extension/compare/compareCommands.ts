@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import * as vscode from 'vscode';
 import { translateText } from '../../text/translate.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import type { CommandHandler } from '../commandHandler.ts';
+import type { CommandHandlers } from '../commandTable.ts';
 import { revealRecorded } from '../editor/revealSource.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
@@ -21,7 +21,7 @@ export function compareCommands(
   context: vscode.ExtensionContext,
   timelines: Timelines,
   runs: RunsView,
-): Readonly<Record<string, CommandHandler>> {
+): CommandHandlers<'compareTraces' | 'closeComparison' | 'showDifference' | 'showDifferenceSource'> {
   const view = new ComparisonView();
   context.subscriptions.push(view);
   return {

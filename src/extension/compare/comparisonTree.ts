@@ -5,6 +5,7 @@ import type { RunName } from '../../analysis/diff/difference.ts';
 import { formatCount } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { readRunAt } from '../readRun.ts';
+import { asCommand } from '../runCommand.ts';
 import { nameOfRun } from '../runName.ts';
 import type { RunsView } from '../runs/runsView.ts';
 import type { ComparedFiles, ShownComparison, ShownDifference, ShownPlace } from './shownComparison.ts';
@@ -55,7 +56,7 @@ function differenceRow({ kind, message, count, places }: ShownDifference, files:
   row.collapsibleState = isExpanded ? vscode.TreeItemCollapsibleState.Expanded : vscode.TreeItemCollapsibleState.Collapsed;
   row.children = places.map((place) => placeRow(place, files[place.run]));
   const withSource = row.children.find(({ target }) => target?.location !== null);
-  if (withSource !== undefined) row.command = { command: 'traceConcurrency.showDifferenceSource', title: '', arguments: [withSource] };
+  if (withSource !== undefined) row.command = asCommand('', 'showDifferenceSource', withSource);
   return row;
 }
 
@@ -63,7 +64,7 @@ function placeRow(place: ShownPlace, file: string): ComparisonRow {
   const row = new ComparisonRow(`${place.run}: ${translateText(place.message)}`, 'pulse');
   row.target = { ...place, file };
   row.contextValue = place.location === null ? 'place' : 'place source';
-  row.command = { command: 'traceConcurrency.showDifference', title: '', arguments: [row] };
+  row.command = asCommand('', 'showDifference', row);
   return row;
 }
 

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 import * as vscode from 'vscode';
-import type { CommandHandler } from '../commandHandler.ts';
+import type { CommandHandlers } from '../commandTable.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { realPath } from '../workspacePath.ts';
 import { debugCurrentFile, isRecordedThread, nodeDebugTypes, registerConfigurations } from './configurations.ts';
@@ -34,7 +34,7 @@ export function registerDebugging(runs: DebugRuns, autoRuns: AutoRuns, extension
   );
 }
 
-export function debugCommands(autoRuns: AutoRuns): Readonly<Record<string, CommandHandler>> {
+export function debugCommands(autoRuns: AutoRuns): CommandHandlers<'debugCurrentFile' | 'openDebugTerminal'> {
   return {
     debugCurrentFile: (uri) => debugCurrentFile(uri instanceof vscode.Uri ? uri : undefined),
     openDebugTerminal: () => openDebugTerminal(autoRuns),

@@ -13,6 +13,7 @@ import { pathOf } from '../pathOf.ts';
 import { programOfTrace } from '../program.ts';
 import { folderOfProgram, nameOfProject } from '../project.ts';
 import type { RecordedSources } from '../recordedSources.ts';
+import { runCommand } from '../runCommand.ts';
 import { completeStep } from '../walkthrough.ts';
 import { savePicture, shareView } from './exportTrace.ts';
 import { lookCloserAt } from './lookCloserAt.ts';
@@ -137,37 +138,37 @@ export function connectPage(
       case 'actOnNode':
         return actOnNode(pathOf(trace.uri), message.action, message.start);
       case 'vary':
-        return void vscode.commands.executeCommand('traceConcurrency.varySimulatedRun', trace.uri, message.variation);
+        return void runCommand('varySimulatedRun', trace.uri, message.variation);
       case 'takeStep':
-        return void vscode.commands.executeCommand('traceConcurrency.takeStep', trace.uri, message.request);
+        return void runCommand('takeStep', trace.uri, message.request);
       case 'recordMore':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace.uri, message.suggestion ?? message.options);
+        return void runCommand('runAgainWith', trace.uri, message.suggestion ?? message.options);
       case 'findFailure':
-        return void vscode.commands.executeCommand('traceConcurrency.findFailure', trace.uri);
+        return void runCommand('findFailure', trace.uri);
       case 'compareWithLast':
         return compareWithLast(trace.uri, history);
       case 'compare':
-        return void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace.uri);
+        return void runCommand('compareTraces', trace.uri);
       case 'findHolders':
         return void requestSnapshots(runFolderOf(pathOf(trace.uri)), message.pids);
       case 'lookCloser':
         return lookCloserAt(pathOf(trace.uri));
       case 'debugRecording':
-        return void vscode.commands.executeCommand('traceConcurrency.debugRecording', trace.uri, message);
+        return void runCommand('debugRecording', trace.uri, message);
       case 'stop':
-        return void vscode.commands.executeCommand('traceConcurrency.stopRunOfTrace', trace.uri);
+        return void runCommand('stop', trace.uri);
       case 'restart':
       case 'runAgain':
-        return void vscode.commands.executeCommand('traceConcurrency.runAgainFromTrace', trace.uri);
+        return void runCommand('runAgain', trace.uri);
       case 'runWithVariables':
-        return void vscode.commands.executeCommand('traceConcurrency.runWithVariables', trace.uri, message.further);
+        return void runCommand('runWithVariables', trace.uri, message.further);
       case 'showValues': {
         if (message.values !== null) completeStep('why');
         const files = message.values?.files.map(({ file, key }) => ({ path: file, key }));
         return values.show(timeline, message.values, files && sourcesAmong(files, trace.uri));
       }
       case 'exportFormats':
-        return void vscode.commands.executeCommand('traceConcurrency.exportTrace', trace.uri);
+        return void runCommand('exportTrace', trace.uri);
       case 'maximize':
         return void place.toggleMaximized().then(undefined, (error: Error) => log().error(error));
       case 'step':
@@ -200,7 +201,7 @@ export function connectPage(
 
 function compareWithLast(trace: vscode.Uri, history: RunHistory): void {
   const earlier = history.earlierTrace(trace);
-  void vscode.commands.executeCommand('traceConcurrency.compareTraces', trace, earlier === null ? undefined : [earlier, trace]);
+  void runCommand('compareTraces', trace, earlier === null ? undefined : [earlier, trace]);
 }
 
 function originOf(trace: vscode.Uri): RunOrigin | null {

@@ -1,7 +1,7 @@
 // The commands that move a timeline between the panel and an editor tab, and the choice between the two.
 
 import * as vscode from 'vscode';
-import type { CommandHandler } from '../commandHandler.ts';
+import type { CommandHandlers } from '../commandTable.ts';
 import { columnForTimeline } from './showTarget.ts';
 import { activeTrace, openTimeline } from './timelineEditor.ts';
 import { tabsOf } from './timelineGroups.ts';
@@ -20,7 +20,10 @@ async function showInPanel(trace: vscode.Uri, panel: TimelinePanel, timelines: T
 }
 
 /** The new place opens before the old one closes, so that the trace is not read again. */
-export function moveCommands(panel: TimelinePanel, timelines: Timelines): Readonly<Record<string, CommandHandler>> {
+export function moveCommands(
+  panel: TimelinePanel,
+  timelines: Timelines,
+): CommandHandlers<'moveTimelineToEditor' | 'moveTimelineToPanel' | 'closeTimelinePanel'> {
   return {
     async moveTimelineToEditor() {
       if (panel.trace === null) return;

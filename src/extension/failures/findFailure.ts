@@ -6,7 +6,12 @@ import { isSimulated } from '../../model/stored/machine.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
 import { valuesOf } from '../choices.ts';
 import { hasSavedCluster, isWholeSystem } from '../clusters/pickCluster.ts';
+import { duplicateRequests } from '../duplicates/duplicateRequests.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
+import type { SearchDependencies } from '../explore/resultView.ts';
+import { searchProgram, searchTest, searchWholeFile } from '../explore/searchSchedules.ts';
+import { chooseSearch } from '../faults/chooseSearch.ts';
+import { searchAndShow } from '../faults/showClusterResult.ts';
 import { choicesOf } from '../fields/programChoices.ts';
 import { isServer } from '../lenses/isServer.ts';
 import { pathOf } from '../pathOf.ts';
@@ -21,16 +26,6 @@ import { appOf } from '../subproject.ts';
 import { needsRunner, programOfSource, testOfTarget } from '../tests/testAtCursor.ts';
 import { findWorkspaceFile } from '../workspaceFile.ts';
 
-export interface Searches {
-  /** `target`: a file or an item of a test controller. Without a line, the cursor applies. */
-  schedulesOfTest(target: unknown, line: unknown): Promise<void>;
-  schedulesOfFile(file: vscode.Uri): Promise<void>;
-  schedulesOfProgram(program: Program): Promise<void>;
-  /** Without a run, the user picks the cluster. */
-  faults(trace?: vscode.Uri): Promise<void>;
-  duplicateRequests(program: Program): Promise<void>;
-}
-
 /** `none`: the program is a server that does not end. */
 type UsualSearch = 'schedules' | 'faults' | 'none';
 
@@ -38,43 +33,49 @@ type UsualSearch = 'schedules' | 'faults' | 'none';
  * @param target - a run, a source file, a test, or `cluster`. Without one, the active editor or else the run in the panel
  * @param detail - the line of a lens. The Explorer and the title of an editor pass other values, and mean the whole file
  */
-export async function findFailure(searches: Searches, dependencies: RunDependencies, target: unknown, detail: unknown): Promise<void> {
-  if (target === 'cluster') return searches.faults();
-  if ((target as Partial<vscode.TestItem> | undefined)?.uri !== undefined) return searches.schedulesOfTest(target, undefined);
+export async function findFailure(dependencies: SearchDependencies, target: unknown, detail: unknown): Promise<void> {
+  if (target === 'cluster') return searchCluster(dependencies, null);
+  if ((target as Partial<vscode.TestItem> | undefined)?.uri !== undefined) return searchTest(dependencies, target, undefined);
 
   const [given] = traceFileOf(target).map(vscode.Uri.file);
   const file = target instanceof vscode.Uri ? target : vscode.window.activeTextEditor?.document.uri;
   const trace = given ?? (target === undefined ? activeTrace() : null);
-  if (trace !== null) return searchRun(searches, dependencies, trace);
-  if (file !== undefined && isSource(file)) return searchFile(searches, dependencies, file, detail);
+  if (trace !== null) return searchRun(dependencies, trace);
+  if (file !== undefined && isSource(file)) return searchFile(dependencies, file, detail);
   const shown = dependencies.panel.trace;
-  return shown === null ? searches.faults() : searchRun(searches, dependencies, shown);
+  return shown === null ? searchCluster(dependencies, null) : searchRun(dependencies, shown);
 }
 
-async function searchFile(searches: Searches, dependencies: RunDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
+async function searchFile(dependencies: SearchDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
   const document = await vscode.workspace.openTextDocument(file);
-  if (needsRunner(document)) return searchTests(searches, dependencies, file, detail);
+  if (needsRunner(document)) return searchTestFile(dependencies, file, detail);
 
   // Only a run shows whether a file starts a cluster.
   const program = programOfFile(file);
   const shown = dependencies.panel.trace;
   const shownProgram = programOfTrace(shown);
-  if (shownProgram !== undefined && identityOf(shownProgram) === identityOf(program)) return searchRun(searches, dependencies, shown!);
+  if (shownProgram !== undefined && identityOf(shownProgram) === identityOf(program)) return searchRun(dependencies, shown!);
 
-  if (appOf(file) !== undefined || hasInstances(program, dependencies)) return searches.faults();
-  if (!isServer(document.getText())) return searches.schedulesOfFile(file);
-  return hasSavedCluster(program) ? searches.faults() : explainServer(program);
+  if (appOf(file) !== undefined || hasInstances(program, dependencies)) return searchCluster(dependencies, null);
+  if (!isServer(document.getText())) return searchWholeFile(dependencies, file);
+  return hasSavedCluster(program) ? searchCluster(dependencies, null) : explainServer(program);
 }
 
-async function searchTests(searches: Searches, dependencies: RunDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
+/** Without a run, the user picks the cluster. */
+async function searchCluster(dependencies: SearchDependencies, trace: vscode.Uri | null): Promise<void> {
+  const search = await chooseSearch(dependencies, trace, true);
+  if (search !== undefined) await searchAndShow(search, dependencies);
+}
+
+async function searchTestFile(dependencies: SearchDependencies, file: vscode.Uri, detail: unknown): Promise<void> {
   const isWholeFile = detail !== undefined && typeof detail !== 'number';
   const search = (await showsSerialWritesOf(file, dependencies)) ? await offerDuplicates('schedules') : 'schedules';
   if (search === undefined) return;
-  if (search === 'schedules') return isWholeFile ? searches.schedulesOfFile(file) : searches.schedulesOfTest(file, detail);
+  if (search === 'schedules') return isWholeFile ? searchWholeFile(dependencies, file) : searchTest(dependencies, file, detail);
 
   const dist = dependencies.context.asAbsolutePath('dist');
   const program = isWholeFile ? await programOfSource(dist, file) : (await testOfTarget(dist, file, detail))?.program;
-  if (program !== undefined) await searches.duplicateRequests(program);
+  if (program !== undefined) await duplicateRequests(dependencies, program);
 }
 
 /** Whether the command of the run in the panel names this file, and its requests wrote to a database one after another. */
@@ -86,22 +87,22 @@ async function showsSerialWritesOf(file: vscode.Uri, { panel, traces }: RunDepen
   return (await readOverview(traces, trace))?.hasSerialWrites === true;
 }
 
-async function searchRun(searches: Searches, dependencies: RunDependencies, trace: vscode.Uri): Promise<void> {
+async function searchRun(dependencies: SearchDependencies, trace: vscode.Uri): Promise<void> {
   const run = trace.scheme === 'file' ? readRunAt(pathOf(trace)) : null;
   const program = programOfRun(run);
   if (run === null || program === undefined) return showNoCommand();
-  if (isSimulated(run.manifest!) || isWholeSystem(program)) return searches.faults(trace);
+  if (isSimulated(run.manifest!) || isWholeSystem(program)) return searchCluster(dependencies, trace);
 
   const overview = await readOverview(dependencies.traces, trace);
   const usual = await usualSearchOf(program, overview, dependencies);
   const search = overview?.hasSerialWrites ? await offerDuplicates(usual) : usual;
   if (search === undefined) return;
-  if (search === 'faults') return searches.faults(trace);
+  if (search === 'faults') return searchCluster(dependencies, trace);
   if (search === 'none') return explainServer(program);
 
   const confirmed = await programToRepeat(run);
   if (confirmed === null) return;
-  await (search === 'duplicates' ? searches.duplicateRequests(confirmed) : searches.schedulesOfProgram(confirmed));
+  await (search === 'duplicates' ? duplicateRequests(dependencies, confirmed) : searchProgram(dependencies, confirmed));
 }
 
 async function usualSearchOf(program: Program, overview: Overview | null, dependencies: RunDependencies): Promise<UsualSearch> {

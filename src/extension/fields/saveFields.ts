@@ -3,12 +3,13 @@
 import * as vscode from 'vscode';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
 import { choose, valuesOf } from '../choices.ts';
+import { runCommand } from '../runCommand.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { canRecord } from './programChoices.ts';
 
 export interface RunButton {
   readonly title: string;
-  readonly command: string;
+  readonly command: 'runCurrentFile' | 'runAgain';
   readonly target: vscode.Uri;
 }
 
@@ -54,6 +55,6 @@ async function offerRun({ folder, next }: FieldChange, undo: () => Promise<unkno
   const nodes = valuesOf(choices, 'instances').length === 0 ? '' : ` ${vscode.l10n.t('Nodes: the instances of {0}.', list('instances'))}`;
   const answer = await vscode.window.showInformationMessage(text + nodes, ...next.map(({ title }) => title), undoTitle);
   const chosen = next.find(({ title }) => title === answer);
-  if (chosen !== undefined) await vscode.commands.executeCommand(chosen.command, chosen.target);
+  if (chosen !== undefined) await runCommand(chosen.command, chosen.target);
   else if (answer === undoTitle) await undo();
 }

@@ -6,7 +6,7 @@ import { valuesOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
 import { readRunAt } from '../readRun.ts';
 import { nameOfRun } from '../runName.ts';
-import { readSettings, settingsSection } from '../settings.ts';
+import { readSettings } from '../settings.ts';
 import { type FieldChange, type RunButton, saveFields } from './saveFields.ts';
 import { makerAt, stateAt, toggleState } from './stateAt.ts';
 
@@ -41,10 +41,10 @@ function folderOfRun(trace: vscode.Uri): vscode.WorkspaceFolder | undefined {
 /** The file may be a program of its own, or a module of the one that ran last. */
 function runButtons(file: vscode.Uri, trace: vscode.Uri | null): readonly RunButton[] {
   const path = pathOf(file);
-  const own = { title: vscode.l10n.t('Run {0}', basename(path)), command: `${settingsSection}.runCurrentFile`, target: file };
+  const own: RunButton = { title: vscode.l10n.t('Run {0}', basename(path)), command: 'runCurrentFile', target: file };
   const run = trace && readRunAt(pathOf(trace));
   if (trace === null || !run?.manifest) return [own];
   const { command, cwd } = run.manifest;
-  const again = { title: vscode.l10n.t('Run Again: {0}', nameOfRun(run)), command: `${settingsSection}.runAgainFromTrace`, target: trace };
+  const again: RunButton = { title: vscode.l10n.t('Run Again: {0}', nameOfRun(run)), command: 'runAgain', target: trace };
   return command.some((word) => resolve(cwd, word) === path) ? [again] : [own, again];
 }

@@ -6,7 +6,7 @@ import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import { translateText } from '../../text/translate.ts';
 import { describeDifference } from '../editor/traceSources.ts';
 import type { RecordedSources } from '../recordedSources.ts';
-import { settingsSection } from '../settings.ts';
+import { asCommand } from '../runCommand.ts';
 import { workspaceFile } from '../workspaceFile.ts';
 
 export interface Problem {
@@ -30,11 +30,7 @@ export function problemOf(trace: vscode.Uri, runName: string, finding: Finding, 
   // A finding without a location is listed under the trace, so that it blames no line of the source.
   const uri = location === null ? trace : fileOf(location);
   if (uri === null) return null;
-  const show = {
-    command: `${settingsSection}.showFinding`,
-    title: vscode.l10n.t('Show in Timeline'),
-    arguments: [trace.toString(), finding.id],
-  };
+  const show = asCommand(vscode.l10n.t('Show in Timeline'), 'showFinding', trace.toString(), finding.id);
   const range = location === null ? new vscode.Range(0, 0, 0, 0) : rangeOf(location);
   const diagnostic = new vscode.Diagnostic(range, translateText(finding.message), severities[finding.severity]);
   diagnostic.source = `Trace Concurrency · ${runName}`;

@@ -1,6 +1,7 @@
 // The code lenses that run a program or a test, or search for its failure.
 
 import * as vscode from 'vscode';
+import type { CommandId } from '../commandTable.ts';
 import { pathOf } from '../pathOf.ts';
 import { isPackageFile, settingsSection } from '../settings.ts';
 import { appOf } from '../subproject.ts';
@@ -58,7 +59,7 @@ function searchLens(line: number, ...args: unknown[]): vscode.CodeLens {
   return lensAt(line, 'findFailure', `$(arrow-swap) ${vscode.l10n.t('Find a Failure')}`, tooltip, ...args);
 }
 
-function lensAt(line: number, id: string, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {
+function lensAt(line: number, id: CommandId, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {
   return new vscode.CodeLens(new vscode.Range(line, 0, line, 0), { command: `${settingsSection}.${id}`, title, tooltip, arguments: args });
 }
 

@@ -2,17 +2,15 @@
 
 import { statSync } from 'node:fs';
 import * as vscode from 'vscode';
-import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { SiteTiming } from '../../protocol/siteTiming.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
+import { asCommand, registerCommand } from '../runCommand.ts';
 import { settingsSection } from '../settings.ts';
 import type { FileTimings } from './lastTimings.ts';
 import { type LastTimings, timingsSetting } from './lastTimings.ts';
 import { timingText } from './timingText.ts';
-
-const showCommand = `${settingsSection}.showTiming`;
 
 export function registerTimingLenses(last: LastTimings, timelines: Timelines): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
@@ -44,7 +42,7 @@ export function registerTimingLenses(last: LastTimings, timelines: Timelines): v
       onDidChangeInlayHints: changed.event,
       provideInlayHints: (document, range) => hintsOf(document, last.of(document.uri)).filter(({ position }) => range.contains(position)),
     }),
-    vscode.commands.registerCommand(showCommand, (trace: vscode.Uri, { file, line }: SourceLocation) =>
+    registerCommand('showTiming', (trace, { file, line }) =>
       showTarget(timelines, trace, { kind: 'source', range: { files: [file], line, body: null } }, { step: 1, preserveFocus: true }),
     ),
   );
@@ -97,9 +95,7 @@ function sitesIn({ lineCount }: vscode.TextDocument, { sites }: FileTimings, wan
 function commandFor({ trace, isExcerpt }: FileTimings, site: SiteTiming, prefix: string): Required<vscode.Command> {
   const title = prefix + timingText(site);
   return {
-    command: showCommand,
-    arguments: [trace, site.location],
-    title: isExcerpt ? vscode.l10n.t('{0} (in the last part of the run)', title) : title,
+    ...asCommand(isExcerpt ? vscode.l10n.t('{0} (in the last part of the run)', title) : title, 'showTiming', trace, site.location),
     tooltip:
       site.kind === 'await'
         ? vscode.l10n.t('Times in the last run. The lines that waited longest are highlighted. Opens the timeline.')

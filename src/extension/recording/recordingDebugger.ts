@@ -8,7 +8,8 @@ import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { activeTrace } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { sourceAccessOf } from '../editor/traceSources.ts';
-import type { RunNode } from '../runs/runsView.ts';
+import type { RunNode } from '../readRun.ts';
+import { runCommand } from '../runCommand.ts';
 import { type OpenRecording, openRecording } from './openRecording.ts';
 import type { RecordingHost } from './recordingAdapter.ts';
 
@@ -72,7 +73,7 @@ export class RecordingDebugger implements vscode.Disposable {
       for (const [other, { session }] of this.#debugged)
         if (session !== undefined) await vscode.debug.stopDebugging(session).then(() => this.#end(other));
       // The source would cover a timeline in a tab.
-      await vscode.commands.executeCommand('traceConcurrency.moveTimelineToPanel', trace);
+      await runCommand('moveTimelineToPanel', trace);
       // VS Code opens this view by itself only at a breakpoint.
       await vscode.commands.executeCommand('workbench.view.debug');
       isStarted = await vscode.debug.startDebugging(undefined, configuration, { suppressSaveBeforeStart: true });

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { Overview, SourceRange } from '../../protocol/timelineSource.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import type { CommandHandler } from '../commandHandler.ts';
+import type { CommandHandlers } from '../commandTable.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
@@ -13,12 +13,14 @@ import { showDifference, sourceAccessOf, withSources } from '../editor/traceSour
 import { readRepeatedly } from '../findings/followFindings.ts';
 import { pathOf } from '../pathOf.ts';
 import { identityOf } from '../program.ts';
+import type { RunNode } from '../readRun.ts';
 import { readRunAt } from '../readRun.ts';
 import { RecordedSources } from '../recordedSources.ts';
+import { runCommand } from '../runCommand.ts';
 import { nameOfRun } from '../runName.ts';
 import { namesOf } from '../workspaceFile.ts';
 import { newestTrace } from './runCommands.ts';
-import type { RunNode, RunsView } from './runsView.ts';
+import type { RunsView } from './runsView.ts';
 import type { RunDependencies } from './startRun.ts';
 
 /** @param showNoRuns - shows a message that there are no runs yet */
@@ -27,7 +29,7 @@ export function findingCommands(
   timelines: Timelines,
   view: RunsView,
   showNoRuns: () => Promise<void>,
-): Readonly<Record<string, CommandHandler>> {
+): CommandHandlers<'showFinding' | 'showInTimeline' | 'showInTimelinePrevious' | 'showFindings' | 'clearFindings'> {
   const { activeRuns, problems, traces } = dependencies;
 
   async function showLine(step: 1 | -1): Promise<void> {
@@ -42,8 +44,7 @@ export function findingCommands(
   }
 
   /** Shows the findings of the selected, active or newest trace in the Problems panel. */
-  async function showFindings(target: unknown): Promise<void> {
-    const node = target as RunNode | undefined;
+  async function showFindings(node?: RunNode): Promise<void> {
     const trace = node?.kind === 'run' ? vscode.Uri.file(node.run.file) : (activeTrace() ?? newestTrace(activeRuns, view));
     if (trace === null) return showNoRuns();
     await showProblems(dependencies, trace);
@@ -126,7 +127,7 @@ async function showNoFindings(message: string, trace: vscode.Uri, hasValues: boo
     ? [vscode.l10n.t('Click a line of output, or a value of a selected call, to see where it came from.'), vscode.l10n.t('Open Timeline')]
     : [vscode.l10n.t('Record the values of your code, then ask where the wrong one came from.'), vscode.l10n.t('Record More…')];
   if ((await vscode.window.showInformationMessage(`${message} ${vscode.l10n.t('Wrong result?')} ${advice}`, action)) !== action) return;
-  await (hasValues ? openTimeline(trace) : vscode.commands.executeCommand('traceConcurrency.runAgainWith', trace, 'variables'));
+  await (hasValues ? openTimeline(trace) : runCommand('runAgainWith', trace, 'variables'));
 }
 
 /** Shorter operations show no progress. */

@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { CurrentRun } from '../currentRun.ts';
+import { asCommand, registerCommand } from '../runCommand.ts';
 import { statusText } from '../statusText.ts';
 import { classifyOutput } from './terminalOutput.ts';
 
@@ -29,7 +30,7 @@ export class OutputWatcher implements vscode.Disposable {
       if (this.#watched.has(terminal) && !this.#read.has(terminal)) void this.#follow(terminal, execution.read());
     }),
     vscode.window.onDidCloseTerminal((terminal) => this.hide(terminal)),
-    vscode.commands.registerCommand('traceConcurrency.showOutput', () => this.#terminal && this.#watched.get(this.#terminal)?.show()),
+    registerCommand('showOutput', () => this.#terminal && this.#watched.get(this.#terminal)?.show()),
   );
   readonly #current: CurrentRun;
   #hasLine = false;
@@ -83,7 +84,7 @@ export class OutputWatcher implements vscode.Disposable {
     this.#item.name = vscode.l10n.t('Output of the Program');
     this.#item.text = `$(terminal) ${statusText(text, 45)}`;
     this.#item.tooltip = `${text}\n${vscode.l10n.t('Show Terminal')}`;
-    this.#item.command = 'traceConcurrency.showOutput';
+    this.#item.command = asCommand('', 'showOutput');
     this.#hasLine = true;
     this.#updateVisibility();
   }

@@ -14,6 +14,7 @@ import { type ChoiceChange, changeChoices, choicesOf } from '../fields/programCh
 import { pathOf } from '../pathOf.ts';
 import { type Program, programOf } from '../program.ts';
 import { type ListedRun, readRunAt } from '../readRun.ts';
+import { runCommand } from '../runCommand.ts';
 import { readSettings } from '../settings.ts';
 import { confirmForeignCommand } from './confirmForeignCommand.ts';
 import { LaunchedRun } from './launchedRun.ts';
@@ -38,8 +39,7 @@ export async function runAgainFromTrace(trace: vscode.Uri, dependencies: RunDepe
   if (change === undefined || !(await changeChoices(program, context.workspaceState, change))) return;
   const hasVariables = recordingOf(choicesOf(program, context.workspaceState)).options.variablesIn !== undefined;
   // Its command alone would start the real cluster, without its faults.
-  if (simulated !== null)
-    return void (await vscode.commands.executeCommand('traceConcurrency.replaySchedule', trace, hasVariables ? 'variables' : undefined));
+  if (simulated !== null) return void (await runCommand('replaySchedule', trace, hasVariables ? 'variables' : undefined));
   if (hasVariables && activeRun !== undefined && !(activeRun instanceof LaunchedRun) && vscode.debug.activeDebugSession !== undefined)
     void vscode.window.showInformationMessage(
       vscode.l10n.t('Variables cannot be recorded under a debugger, so the program runs without one.'),

@@ -5,31 +5,29 @@ import * as vscode from 'vscode';
 import { describeSystemError } from '../../host/errors.ts';
 import { runFolderOf } from '../../host/traces/traceOnDisk.ts';
 import { isOwn, removeOwn } from '../../ownFiles/ownFiles.ts';
-import { choose } from '../choices.ts';
-import type { CommandHandler } from '../commandHandler.ts';
-import { lookCloserAt } from '../editor/lookCloserAt.ts';
+import type { CommandHandlers, CommandId } from '../commandTable.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { activeTrace, openTimeline } from '../editor/timelineEditor.ts';
 import type { Timelines } from '../editor/timelines.ts';
 import { pathOf } from '../pathOf.ts';
-import type { ListedRun } from '../readRun.ts';
+import type { ListedRun, RunNode } from '../readRun.ts';
 import { readRunAt } from '../readRun.ts';
 import { nameOfProgram, nameOfRun } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
 import { recordMore } from './recordMore.ts';
 import { type DecideChange, runAgainFromTrace, withVariables } from './runAgain.ts';
-import type { RunNode, RunsView } from './runsView.ts';
+import type { RunsView } from './runsView.ts';
 import type { RunDependencies } from './startRun.ts';
 
 type RunAction = (node: RunNode & { kind: 'run' }) => Promise<void>;
 
-export function runCommands(dependencies: RunDependencies, view: RunsView, timelines: Timelines): Readonly<Record<string, CommandHandler>> {
+export function runCommands(dependencies: RunDependencies, view: RunsView, timelines: Timelines) {
   const { activeRuns, panel } = dependencies;
   // A key passes no node.
   const thenRefresh =
-    (act: RunAction): CommandHandler =>
-    async (node) => {
+    (act: RunAction) =>
+    async (node?: RunNode): Promise<void> => {
       await forRun(act)(node ?? view.selected);
       view.refresh();
     };
@@ -41,10 +39,9 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
   const runAgainWith = (target: unknown, decide?: DecideChange): Promise<void> =>
     forShownRun(target, (trace) => runAgainFromTrace(trace, dependencies, decide));
   return {
-    stop: (node) => stop(activeRuns, node as RunNode | undefined),
-    pauseRecording: (node) => setPaused(activeRuns, true, node as RunNode | undefined),
-    resumeRecording: (node) => setPaused(activeRuns, false, node as RunNode | undefined),
-    lookCloser: (node) => lookCloser(activeRuns, node as RunNode | undefined),
+    stop: async (run) => (run instanceof vscode.Uri ? stopRunOfTrace(run, activeRuns) : stop(activeRuns, run)),
+    pauseRecording: (node) => setPaused(activeRuns, true, node),
+    resumeRecording: (node) => setPaused(activeRuns, false, node),
     refreshRuns: async () => view.refresh(),
     openRun: forRun(async ({ run }) => {
       const trace = vscode.Uri.file(run.file);
@@ -53,20 +50,17 @@ export function runCommands(dependencies: RunDependencies, view: RunsView, timel
       await (isTabFree ? openTimeline(trace) : revealRun(trace, panel, timelines, true));
     }),
     runAgain: (target) => runAgainWith(target),
-    runAgainFromTrace: async (trace) => (trace instanceof vscode.Uri ? runAgainFromTrace(trace, dependencies) : undefined),
     async restart(node) {
       const prompt = vscode.l10n.t('Select the program to restart');
-      const run = await pickActiveRun(activeRuns, node as RunNode | undefined, activeRuns.restartable, prompt);
+      const run = await pickActiveRun(activeRuns, node, activeRuns.restartable, prompt);
       if (run !== undefined) await runAgainFromTrace(vscode.Uri.file(run.file), dependencies);
     },
     runAgainWith: (target, suggested) => forShownRun(target, (trace) => recordMore(trace, suggested, dependencies)),
     runWithVariables: (target, further) => runAgainWith(target, (program) => withVariables(program, further)),
-    lookDeeper: (target) => runAgainWith(target, () => ({ on: choose('deep') })),
-    stopRunOfTrace: async (trace) => (trace instanceof vscode.Uri ? stopRunOfTrace(trace, activeRuns) : undefined),
     renameRun: thenRefresh(({ run }) => renameRun(run)),
     deleteRun: thenRefresh(({ run }) => deleteRun(run)),
     revealRun: forRun(async ({ run }) => void (await vscode.commands.executeCommand('revealInExplorer', vscode.Uri.file(run.file)))),
-  };
+  } satisfies Partial<CommandHandlers<CommandId>>;
 }
 
 /** The trace of the latest program that still runs, else of the newest run; null if there are no runs. */
@@ -81,9 +75,8 @@ export function traceOfTarget(target: unknown): vscode.Uri | null {
   return target instanceof vscode.Uri ? target : node?.kind === 'run' ? vscode.Uri.file(node.run.file) : null;
 }
 
-function forRun(act: RunAction): CommandHandler {
-  return async (target) => {
-    const node = target as RunNode | undefined;
+function forRun(act: RunAction): (node?: RunNode) => Promise<void> {
+  return async (node) => {
     if (node?.kind === 'run') await act(node);
   };
 }
@@ -115,12 +108,6 @@ async function pickActiveRun(
 
 async function stop(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
   (await pickActiveRun(activeRuns, node, activeRuns.running, vscode.l10n.t('Select the program to stop')))?.stop();
-}
-
-async function lookCloser(activeRuns: ActiveRuns, node?: RunNode): Promise<void> {
-  const prompt = vscode.l10n.t('Select the program to record in full detail');
-  const run = node?.kind === 'run' ? node.run : await pickActiveRun(activeRuns, node, activeRuns.running, prompt);
-  if (run !== undefined) lookCloserAt(run.file);
 }
 
 async function setPaused(activeRuns: ActiveRuns, isPaused: boolean, node?: RunNode): Promise<void> {

@@ -14,7 +14,8 @@ import { formatBytes, formatCount, formatDuration } from '../../text/format.ts';
 import { translatable } from '../../text/translate.ts';
 import { pathOf } from '../pathOf.ts';
 import { identityOf, programOfRun } from '../program.ts';
-import { hasRuns, type ListedRun, listRuns, newestFirst } from '../readRun.ts';
+import { hasRuns, type ListedRun, listRuns, newestFirst, type RunNode } from '../readRun.ts';
+import { asCommand } from '../runCommand.ts';
 import { isOfSearch, nameOfRun } from '../runName.ts';
 import { settingsSection, tracesFolderOf } from '../settings.ts';
 import type { ActiveRuns } from './activeRuns.ts';
@@ -25,16 +26,6 @@ const runsViewId = 'traceConcurrency.runs';
 
 const otherFoldersKey = 'otherTracesFolders';
 const maxOtherFolders = 20;
-
-export type RunNode =
-  | { readonly kind: 'folder'; readonly folder: vscode.WorkspaceFolder }
-  | {
-      readonly kind: 'run';
-      readonly run: ListedRun;
-      /** Set for the latest run of a program. */
-      readonly earlier?: readonly ListedRun[];
-      readonly parent?: RunNode | undefined;
-    };
 
 /** `elsewhere`: being recorded by another window or by the command line. `withErrors`: its exit code is 0, but a finding is an error. */
 type RunState = 'recording' | 'paused' | 'elsewhere' | 'ended' | 'withErrors' | 'stopped' | 'failed' | 'unfinished';
@@ -233,7 +224,7 @@ function runItem(
   ].join(' · ');
   item.tooltip = tooltipOf(run, state);
   item.accessibilityInformation = { label: `${item.label}, ${stateText(state)}, ${item.description}` };
-  item.command = { command: 'traceConcurrency.openRun', title: vscode.l10n.t('Open Timeline'), arguments: [node] };
+  item.command = asCommand(vscode.l10n.t('Open Timeline'), 'openRun', node);
   return item;
 }
 

@@ -1,6 +1,7 @@
 // The status bar items of active runs: they show the timeline of the newest run, restart it and stop it.
 
 import * as vscode from 'vscode';
+import type { CommandId } from '../commandTable.ts';
 import { nameOfProgram } from '../runName.ts';
 import type { ActiveRun } from './activeRun.ts';
 import type { ActiveRuns } from './activeRuns.ts';
@@ -32,7 +33,7 @@ export function registerStatusItem(activeRuns: ActiveRuns): vscode.Disposable {
   return vscode.Disposable.from(activeRuns.onChange(update), runItem, stopItem, restartItem);
 }
 
-function createItem(id: string, name: string, command: string, priority: number): vscode.StatusBarItem {
+function createItem(id: string, name: string, command: CommandId, priority: number): vscode.StatusBarItem {
   const item = vscode.window.createStatusBarItem(`traceConcurrency.${id}`, vscode.StatusBarAlignment.Left, priority);
   item.name = name;
   item.command = `traceConcurrency.${command}`;

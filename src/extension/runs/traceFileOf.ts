@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { pathOf } from '../pathOf.ts';
-import type { RunNode } from './runsView.ts';
+import type { RunNode } from '../readRun.ts';
 
 /** `target`: a file of the Explorer, or a row of the Runs view. Empty for anything else. */
 export function traceFileOf(target: unknown): readonly string[] {

@@ -11,6 +11,7 @@ import { withPreload } from '../../model/contract/nodeOptions.ts';
 import { parseSize } from '../../model/texts/quantities.ts';
 import { valuesOf } from '../choices.ts';
 import { pathOf } from '../pathOf.ts';
+import { asCommand, registerCommand } from '../runCommand.ts';
 import type { AutoRuns } from '../runs/autoRuns.ts';
 import { readSettings, settingsSection } from '../settings.ts';
 import { findOverwrittenOptions } from './shellFiles.ts';
@@ -35,8 +36,8 @@ export function registerTerminalRecording(context: vscode.ExtensionContext, auto
   };
   if (update()) void warnAboutShell();
   return vscode.Disposable.from(
-    vscode.commands.registerCommand(`${settingsSection}.startRecordingTerminals`, () => turn(true)),
-    vscode.commands.registerCommand(`${settingsSection}.stopRecordingTerminals`, () => turn(false)),
+    registerCommand('startRecordingTerminals', () => turn(true)),
+    registerCommand('stopRecordingTerminals', () => turn(false)),
     vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration(settingsSection) && update()),
     vscode.workspace.onDidChangeWorkspaceFolders(update),
     vscode.workspace.onDidGrantWorkspaceTrust(update),
@@ -80,7 +81,7 @@ function createItem(): vscode.StatusBarItem {
   item.name = vscode.l10n.t('Recording Terminals');
   item.text = `$(record) ${item.name}`;
   item.tooltip = vscode.l10n.t('Node.js programs that start in a terminal are recorded. Click to turn this off.');
-  item.command = `${settingsSection}.stopRecordingTerminals`;
+  item.command = asCommand('', 'stopRecordingTerminals');
   item.show();
   return item;
 }

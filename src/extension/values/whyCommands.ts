@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { isWhyQuestion, type WhyQuestion } from '../../protocol/values.ts';
-import type { CommandHandler } from '../commandHandler.ts';
+import type { CommandHandlers } from '../commandTable.ts';
 import type { OpenedTraces } from '../editor/openedTrace.ts';
 import { showTarget } from '../editor/showTarget.ts';
 import type { Timelines } from '../editor/timelines.ts';
@@ -15,7 +15,7 @@ export function whyCommands(
   traces: OpenedTraces,
   values: SourceValues,
   newestTrace: () => vscode.Uri | null,
-): Readonly<Record<string, CommandHandler>> {
+): CommandHandlers<'askWhy' | 'askAboutValue'> {
   const ask = async (trace: vscode.Uri, question: WhyQuestion): Promise<void> =>
     void (await showTarget(timelines, trace, { kind: 'why', question }, { step: 1, preserveFocus: false }));
   return {

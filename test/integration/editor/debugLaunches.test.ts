@@ -89,7 +89,7 @@ it('Debug This Failure stops at an event of the failure, and then fails in the s
     `console.log(${JSON.stringify(JSON.stringify({ ...report, failure: { ...report.failure, timelines: null } }))})`,
   );
   await workbench.evaluate(
-    ({ commands, Uri }, path) => commands.executeCommand('traceConcurrency.makeTestFail', Uri.file(path), 8),
+    ({ commands, Uri }, path) => commands.executeCommand('traceConcurrency.findFailure', Uri.file(path), 8),
     join(workspace, 'bank/bank.test.js'),
   );
   restore();

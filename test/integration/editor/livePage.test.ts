@@ -34,7 +34,7 @@ it('takes a program step by step, loses a message in a replay, and loses it agai
   await press('Wait 100 ms');
   await press('End and Save');
   await done;
-  expect(w.result('faults').text).toContain('This run does not fail.');
+  expect(w.result().text).toContain('This run does not fail.');
   await shown('.status:visible', 'simulated run');
   const search = page.getByRole('searchbox', { name: 'Find a name, node or mark' });
   await search.fill('Member 1 beat');
@@ -49,7 +49,7 @@ it('takes a program step by step, loses a message in a replay, and loses it agai
   await press('Run Again');
   await expect.poll(() => w.panelView().webview.html).not.toBe(shownBefore);
   expect(replays()).toBe(3);
-  expect(w.result('faults').text).toMatch(/This run fails.*it is lost/s);
+  expect(w.result().text).toMatch(/This run fails.*it is lost/s);
 });
 
 it('shows a live cluster with the invariants beside it, kills and restarts a node, and stops it', async () => {

@@ -165,9 +165,9 @@ function sightsIn({ vscode, folder, statusItems, trees, views, executed, context
     /** Waits for the tab of a trace whose path contains `name`, and returns its webview. Without a name, the panel counts too. */
     timeline: (name?: string) => until(() => findTab(name ?? '.ctrace')?.panel.webview ?? (name === undefined && panelView()?.webview)),
     panelView,
-    /** The page of a view in the side bar: its text, and a click on one of its links. */
-    result(view: string) {
-      const { html, options } = views.get(`traceConcurrency.${view}`).webview;
+    /** The page with the result of a search: its text, and a click on one of its links. */
+    result() {
+      const { html, options } = views.get('traceConcurrency.result').webview;
       return {
         text: html
           .replace(/<style>.*<\/style>/s, '')

@@ -1,27 +1,13 @@
-// The answers of the tools for coding agents, their input checks, and their entries in package.json.
+// The answers of the tools for coding agents, and their input checks.
 
-import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { explainWait, listOpenWaits } from '../../../src/cli/tools/explainWait.ts';
 import { findConcurrent } from '../../../src/cli/tools/findConcurrent.ts';
 import { parseToolInput } from '../../../src/cli/tools/toolInput.ts';
 import { evidenceId } from '../../../src/interchange/evidenceId.ts';
 import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { agentTools, inputSchemaOf, toolNames } from '../../../src/protocol/agentTools.ts';
+import { agentTools } from '../../../src/protocol/agentTools.ts';
 import { eventAt, traceFromText } from '../../support/traceFromText.ts';
-
-it('declares the same tools in package.json', () => {
-  const { contributes } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
-  expect(contributes.languageModelTools).toEqual(
-    toolNames.map((name) =>
-      expect.objectContaining({
-        name: `traceConcurrency_${name}`,
-        modelDescription: agentTools[name].description,
-        inputSchema: inputSchemaOf(name),
-      }),
-    ),
-  );
-});
 
 it.each([
   ['{}', 'command: expected a non-empty array of strings, found nothing'],

@@ -5,10 +5,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createGrowingText, explorationMarkdown } from '../../../src/cli/explore/explorationText.ts';
 import { colorsFor } from '../../../src/cli/terminal/colors.ts';
-import { resultPage } from '../../../src/extension/explore/resultPage.ts';
-import { faultPage } from '../../../src/extension/faults/faultPage.ts';
+import { noteMissingTimeline } from '../../../src/extension/explore/resultPage.ts';
 import type { ExplorationReport, TriedFaults } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
+import { faultSearchReport } from '../../../src/report/faultSearch.ts';
+import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
+import { renderResult } from '../../support/resultPage.ts';
 
 const stored = (name: string) => JSON.parse(readFileSync(join(import.meta.dirname, '../../fixtures/editor', name, 'report.json'), 'utf8'));
 const [race, fixedRace, takeover] = ['race', 'fixedRace', 'takeover'].map(stored);
@@ -27,9 +29,8 @@ const written = { address: 'localhost:5432', protocol: 'Postgres', effect: 'writ
 const limits = ['always null', 'No node listens at 127.0.0.1:5432', 'could not apply', 'a node needs a process of its own'];
 
 function pageOf(report: ExplorationReport): string {
-  if (report.tried === undefined) return resultPage('a', report, 'en');
-  const run = report.kind === 'failure' ? { ...report.failure.cluster, hasFailed: true, trace: null, doubts: report.tried.doubts } : null;
-  return faultPage({ name: 'a', search: { report }, run } as never, 'en');
+  const paragraphs = report.tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, report.tried);
+  return renderResult(noteMissingTimeline(paragraphs, report));
 }
 
 it.each([

@@ -1,8 +1,8 @@
-// The commands in package.json: how many the palette shows, where the others are, and what they are called.
+// The commands in package.json: how many the palette shows, and what they are called.
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 
 interface MenuItem {
   readonly command: string;
@@ -21,12 +21,6 @@ type Texts = Readonly<Record<string, string>>;
 const root = join(import.meta.dirname, '../../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const { commands, menus }: Contributions = JSON.parse(read('package.json').replaceAll('traceConcurrency.', '')).contributes;
-const sources = readdirSync(join(root, 'src/extension'), { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.ts'))
-  .map((name) => read(`src/extension/${name}`))
-  .join('\n');
-/** The buttons of the pages that show the result of a search. */
-const buttons = Array.from(sources.matchAll(/\bbutton\('(\w+)', t\('([^']+)'/g), ([, command, label]) => ({ command, label }));
 
 /** Evaluates a `when` clause without parentheses. */
 function holds(clause: string | undefined, context: Context): boolean {
@@ -44,7 +38,7 @@ const paletteClauseOf = (id: string): string | undefined => menus.commandPalette
 
 const folder = { isWorkspaceTrusted: true, workspaceFolderCount: 1 };
 const file = { ...folder, editorIsOpen: true, resourceScheme: 'file', resourceExtname: '.ts', resourceFilename: 'bank.test.ts' };
-const results = { timelineOpen: true, findings: true, hasComparison: true, exploration: 'failure' };
+const results = { timelineOpen: true, findings: true, hasComparison: true, hasResult: true };
 
 it.for([
   ['before the extension is active', 20, file],
@@ -58,37 +52,13 @@ it.for([
   expect(new Set(shown.map(({ title }) => title)).size).toBe(shown.length);
 });
 
-it('each command that the palette hides is in a menu or on a button', () => {
-  const items = Object.values(menus).flatMap((menu) => menu.filter(({ when }) => when !== 'false'));
-  const offered = new Set([...items, ...buttons].map(({ command }) => command));
-  const others = commands.map(({ command }) => command).filter((id) => paletteClauseOf(id) === 'false' && !offered.has(id));
-  // A button of the walkthrough, the link of a problem and three buttons of the timeline, which the tests in the editor click.
-  const ofButtons = ['runWithVariables', 'showFinding', 'runSmallSample', 'stopRunOfTrace', 'runAgainFromTrace'];
-  // Record More… and Find a Failure offer what these do. Their ids remain for the keys and tasks of users.
-  const released = ['breakCluster', 'lookCloser', 'lookDeeper', 'makeTestFail', 'makeFileFail'];
-  expect(others.sort()).toEqual([...ofButtons, ...released].sort());
-});
-
-describe.each(['en', 'es', 'pt-br'])('in the language %s', (language) => {
-  const texts: Texts = JSON.parse(read(language === 'en' ? 'package.nls.json' : `package.nls.${language}.json`));
-  const translations: Texts = language === 'en' ? {} : JSON.parse(read(`l10n/bundle.l10n.${language}.json`));
-  const welcomeButtons = Object.values(texts).flatMap((text) => [...text.matchAll(/^\[(.+)\]\(command:traceConcurrency\.(\w+)\)$/gm)]);
-  const labels = [
-    ...commands.map(({ command, title }) => ({ command, label: texts[title.slice(1, -1)] })),
-    ...buttons.map(({ command, label }) => ({ command, label: translations[label] ?? label })),
-    ...welcomeButtons.map(([, label, command]) => ({ command, label })),
-  ];
-
-  it('an action has one name in menus, on buttons and in the walkthrough', () => {
-    const actions = [
-      ...commands.map(({ command }) => [command]),
-      ['replaySchedule', 'replayFailure', 'replaySimulatedRun'],
-      ['exploreAgain', 'breakClusterAgain'],
-      ['runAgain', 'runAgainFromTrace'],
-      ['stop', 'stopRunOfTrace'],
-      ['showFinding', 'showDifference'],
-    ];
-    const names = actions.map((ids) => new Set(labels.filter(({ command }) => ids.includes(command)).map(({ label }) => label)));
-    expect(names.filter(({ size }) => size !== 1)).toEqual([]);
-  });
-});
+it.each(['en', 'es', 'pt-br'])(
+  'in the language %s, a button of the walkthrough or the Runs view has the title of its command',
+  (language) => {
+    const texts: Texts = JSON.parse(read(language === 'en' ? 'package.nls.json' : `package.nls.${language}.json`));
+    const buttons = Object.values(texts).flatMap((text) => [...text.matchAll(/^\[(.+)\]\(command:traceConcurrency\.(\w+)\)$/gm)]);
+    const titled = buttons.filter(([, , id]) => `command.${id}` in texts);
+    expect(titled.length).toBeGreaterThan(5);
+    expect(titled.map(([, label]) => label)).toEqual(titled.map(([, , id]) => texts[`command.${id}`]));
+  },
+);

@@ -2,10 +2,11 @@
 
 import { describe, expect, it } from 'vitest';
 import { portableSchedule } from '../../../src/extension/explore/portableSchedule.ts';
-import { resultPage } from '../../../src/extension/explore/resultPage.ts';
 import { findTestLines } from '../../../src/extension/tests/findTestLines.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../../src/model/schedule/report.ts';
 import type { ScheduleFile } from '../../../src/model/schedule/scheduleFile.ts';
+import { scheduleSearchReport } from '../../../src/report/scheduleSearch.ts';
+import { renderResult } from '../../support/resultPage.ts';
 
 it('finds the lines of tests, and which of them wait for something', () => {
   const source = `it('adds', () => {});
@@ -23,12 +24,18 @@ it.each([1])('saves %i', async () => {});`;
 
 describe('the result page', () => {
   const pageOf = (outcome: ExplorationVerdict, isCanceled = false, doubts: ExplorationReport['doubts'] = []): string =>
-    resultPage('<b>name', { ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled, doubts, file: null }, 'en');
+    renderResult(scheduleSearchReport({ ...outcome, version: 1, runs: 100, orders: 7, durationMs: 2000, isCanceled, doubts, file: null }));
+
+  it('has the verdict first, then the actions, then one line for each outcome', () => {
+    const outcomes = ['one', 'two'].map((text) => ({ text, kind: 'outcome' as const }));
+    const page = renderResult([[{ text: 'verdict' }], outcomes], { actions: [{ label: 'action', follow() {} }] });
+    expect(page).toMatch(/>verdict<.*>action<.*<li>one<\/li><li>two<\/li>/s);
+  });
 
   it('does not let a name, an error or output become a link', () => {
-    const link = '<a href="command:traceConcurrency.debugFailure">';
-    const page = pageOf({ kind: 'alwaysFails', error: link, output: link, passesUnscheduled: false });
-    expect(page.match(/<(a|b)\b[^>]*>/g)).toEqual([expect.stringContaining('exploreAgain')]);
+    const text = '<a href="command:traceConcurrency.followResultLink">';
+    const lines = [{ text }, { text, kind: 'error' }, { text, kind: 'outcome' }] as const;
+    expect(renderResult([lines], { output: text })).not.toMatch(/<(a|b)\b/);
   });
 
   it('shows success only if the search was complete and no run failed', () => {

@@ -4,13 +4,15 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import { faultPage } from '../../../src/extension/faults/faultPage.ts';
+import { runParagraphs, sentenceParts } from '../../../src/extension/faults/runStory.ts';
 import { faultOf, findSchedule } from '../../../src/extension/faults/scheduleFiles.ts';
 import { saveFailure } from '../../../src/host/explore/savedFailure.ts';
 import type { ExplorationReport } from '../../../src/model/schedule/report.ts';
 import { translatableText } from '../../../src/model/texts/translatableText.ts';
 import { isViewMessage } from '../../../src/protocol/editorMessages.ts';
+import { faultSearchReport } from '../../../src/report/faultSearch.ts';
 import { importWithEditor } from '../../support/importWithEditor.ts';
+import { renderResult } from '../../support/resultPage.ts';
 import { createStandIn } from '../../support/standIn/standIn.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'faults-'));
@@ -87,10 +89,9 @@ it('a variation becomes a fault, and a step can hold no second line', () => {
 it('a sentence links its time and its lines, and its names are no HTML', () => {
   const text = translatableText('At {0}, {1}.', { ns: 120e6 }, '<b> (store.ts:41)');
   const sentences = [{ text, atMs: 120, places: [{ file: '/a/store.ts', line: 41, column: 1 }] }];
-  const page = faultPage({ name: 'a', run: { schedule: 's', trace: 't', other: null, hasFailed: true, sentences, doubts: [] } }, 'en');
-  expect(decodeURIComponent(/<li>.*<\/li>/.exec(page)![0])).toMatch(
-    /At <a [^>]*\[0\]">120 ms<\/a>, &#60;b&#62; \(<a [^>]*\[0,0\]">store.ts:41<\/a>\)/,
-  );
+  const linksIn = () => sentenceParts(sentences[0], true).map(({ label }) => ({ label, follow() {} }));
+  const paragraphs = runParagraphs({ schedule: 's', trace: 't', other: null, hasFailed: true, sentences, doubts: [] });
+  expect(renderResult(paragraphs, { linksIn })).toMatch(/At <a [^>]*>120 ms<\/a>, &#60;b&#62; \(<a [^>]*>store.ts:41<\/a>\)/);
 });
 
 it('a pass is green only without a doubt', () => {
@@ -98,7 +99,7 @@ it('a pass is green only without a doubt', () => {
     const tried = { nodes: [], faults: {}, messages: [], simulatedMs: 1, invariants: [], failOn: [], refused: [], sharedFiles: [], doubts };
     const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: false, tried: { ...tried, cutOffAfterMs: null } };
     const run = { schedule: 's', trace: null, other: null, hasFailed: false, sentences: [], doubts };
-    return [faultPage({ name: 'a', run }, 'en'), faultPage({ name: 'a', run: null, search: { report } as never }, 'en')];
+    return [runParagraphs(run), faultSearchReport(report, report.tried)].map((paragraphs) => renderResult(paragraphs));
   };
   for (const page of pagesWith([])) expect(page).toContain('class="good"');
   for (const page of pagesWith([translatableText('{0} was always {1}.', 'leader', 'null')]))
@@ -119,7 +120,7 @@ it('a canceled search without a failure says what it has tried', () => {
     cutOffAfterMs: null,
   };
   const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: true, tried } as unknown as ExplorationReport;
-  const page = faultPage({ name: 'a', run: null, search: { report } as never }, 'en');
+  const page = renderResult(faultSearchReport(report, report.tried!));
   expect(page).toMatch(
     /canceled.*No failure in 7 runs.*Nodes: a, b.*vote.*crashes \(4\).*exit codes.*No invariant was checked.*proves nothing/s,
   );

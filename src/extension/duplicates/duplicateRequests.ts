@@ -3,13 +3,14 @@
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 import * as vscode from 'vscode';
+import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { duplicationDetails, duplicationHeadline } from '../../report/duplicateSearch.ts';
+import type { Line } from '../../report/reportLines.ts';
 import { withCancelableProgress } from '../cancelableProgress.ts';
-import type { CommandHandler } from '../commandHandler.ts';
 import { revealRun } from '../editor/moveTimeline.ts';
 import { revealSource } from '../editor/revealSource.ts';
-import type { Timelines } from '../editor/timelines.ts';
 import { markAsOwnRun } from '../editor/traceSources.ts';
-import { ResultView } from '../explore/explorationView.ts';
 import {
   type Launcher,
   launchCommand,
@@ -21,55 +22,48 @@ import {
   searchAlone,
 } from '../explore/launchSearch.ts';
 import { resetOptions } from '../explore/realServers.ts';
+import type { Link, ResultContent } from '../explore/resultPage.ts';
+import type { SearchDependencies } from '../explore/resultView.ts';
 import { plainText } from '../plainText.ts';
 import type { Program } from '../program.ts';
+import { runCommand } from '../runCommand.ts';
 import { duplicatedEnding } from '../runName.ts';
 import { endCopies, type RunDependencies } from '../runs/startRun.ts';
 import { watchFindings } from '../runs/watchFindings.ts';
 import { readSettings } from '../settings.ts';
 import { confirmDuplication } from './confirmDuplication.ts';
-import { type Duplication, duplicationPage, duplicationPageCommands, type ReportWithRaces } from './duplicationPage.ts';
 
-interface DuplicateCommands {
-  /** It is no command, so that no key, task or link can name a program for it. */
-  readonly duplicateRequests: (program: Program) => Promise<void>;
-  readonly duplicateAgain: CommandHandler;
-  readonly showRaceSource: CommandHandler;
-  readonly closeDuplicates: CommandHandler;
+/** The JSON of the command line. */
+interface ReportWithRaces extends DuplicationReport {
+  readonly findings: readonly { readonly message: string; readonly place: SourceLocation | null }[];
 }
 
-export function duplicateCommands(dependencies: RunDependencies, timelines: Timelines): DuplicateCommands {
-  const { context } = dependencies;
-  const view = new ResultView<Duplication>(
-    { viewId: 'traceConcurrency.duplicates', commands: duplicationPageCommands, kindOf: () => 'report', pageOf: duplicationPage },
-    dependencies,
-  );
-  context.subscriptions.push(view);
+/** This is not a command, so that no key, task or link can name a program for it. */
+export async function duplicateRequests(
+  dependencies: SearchDependencies,
+  program: Program,
+  proposedHosts: readonly string[] = [],
+): Promise<void> {
+  const allowedHosts = mayRun() ? await confirmDuplication(program, proposedHosts) : null;
+  if (allowedHosts === null) return;
+  const launcher = await prepareLauncher(program, dependencies.context);
+  if (launcher === null) return;
 
-  async function duplicate(program: Program, proposedHosts: readonly string[]): Promise<void> {
-    const allowedHosts = mayRun() ? await confirmDuplication(program, proposedHosts) : null;
-    if (allowedHosts === null) return;
-    const launcher = await prepareLauncher(program, context);
-    if (launcher === null) return;
+  const report = await searchAlone(() => launchDuplication(launcher, allowedHosts, dependencies));
+  if (report === null) return;
 
-    const report = await searchAlone(() => launchDuplication(launcher, allowedHosts, dependencies));
-    if (report === null) return;
+  const again = { label: vscode.l10n.t('Duplicate Again…'), follow: () => duplicateRequests(dependencies, program, allowedHosts) };
+  await dependencies.resultView.show(program, contentOf(report, again));
+  void runCommand('refreshRuns');
+  await showRun(program, report.trace, dependencies);
+}
 
-    await view.show({ program, allowedHosts, report });
-    void vscode.commands.executeCommand('traceConcurrency.refreshRuns');
-    await showRun(program, report.trace, dependencies, timelines);
-  }
-
+function contentOf(report: ReportWithRaces, again: Link): ResultContent {
+  const races = report.findings.map(({ message, place }): Line => ({ text: message, kind: 'item', place }));
   return {
-    duplicateRequests: (program) => duplicate(program, []),
-    async duplicateAgain() {
-      if (view.shown !== null) await duplicate(view.shown.program, view.shown.allowedHosts);
-    },
-    async showRaceSource(index) {
-      const place = view.shown?.report.findings[Number(index)]?.place;
-      if (place) await revealSource(place, undefined, vscode.ViewColumn.One);
-    },
-    closeDuplicates: () => view.close(),
+    paragraphs: [[duplicationHeadline(report, races.length)], races, ...duplicationDetails(report)],
+    actions: [again],
+    linksIn: ({ text: label, place }) => (place ? [{ label, follow: () => revealSource(place, undefined, vscode.ViewColumn.One) }] : []),
   };
 }
 
@@ -96,10 +90,11 @@ async function launchDuplication(
 }
 
 /** Selects the first race, which shows its picture. */
-async function showRun(program: Program, file: string, dependencies: RunDependencies, timelines: Timelines): Promise<void> {
+async function showRun(program: Program, file: string, dependencies: SearchDependencies): Promise<void> {
+  const { panel, timelines } = dependencies;
   const trace = vscode.Uri.file(file);
   markAsOwnRun(trace);
-  await revealRun(trace, dependencies.panel, timelines, true);
+  await revealRun(trace, panel, timelines, true);
 
   const run = { program, file, isOver: true, visible: Promise.resolve(), ended: Promise.resolve() };
   const findings = await watchFindings(run, readSettings(program.folder?.uri).findings, dependencies);
