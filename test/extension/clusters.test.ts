@@ -78,7 +78,7 @@ describe('values, states and instances', () => {
     w.page.send({ kind: 'recordMore' });
     const { items } = await w.answer('Record More: peer.js', ['Runner', 'handovers']);
     expect(items.slice(5, 8).map(({ label, description, picked }) => [label, description, picked])).toEqual([
-      ['Runner', 'instances are nodes', false],
+      ['Runner', 'shows each instance as a node in the Messages view', false],
       ['Runner.phase', 'state of a node', true],
       ['handovers', 'state of a node, changed in this run', false],
     ]);
@@ -161,7 +161,7 @@ describe('values, states and instances', () => {
     await w.edit('peer.js', 3, 11);
     await w.execute('showInMessages');
     expect(saved(w, 'stateFields')).toEqual(['Peer.phase']);
-    await w.answer('States: Peer.phase.', 'Undo');
+    await w.answer('State variables: Peer.phase.', 'Undo');
     await until(() => saved(w, 'stateFields') === undefined);
     for (const expected of [['Peer'], undefined]) {
       await w.execute('showInstancesAsNodes');
@@ -169,7 +169,7 @@ describe('values, states and instances', () => {
     }
     await w.configure('recordNames', false);
     await w.execute('showInMessages');
-    await w.prompt('This cannot be recorded while traceConcurrency.recordNames is false.');
+    await w.prompt('cannot be recorded while the setting traceConcurrency.recordNames is false.');
   });
 
   it.each([
@@ -318,7 +318,7 @@ describe('a simulated cluster', () => {
     const w = await afterSearch();
     (await w.timeline()).send({ kind: 'vary', variation: { kind: 'delay', node: 'start0', nth: 2, atNs: 0, to: '' } });
     await w.answer('may come from another machine', 'Run');
-    expect((await w.answer('How late does it arrive?', '2s')).validateInput('soon')).toContain('Enter a duration');
+    expect((await w.answer('How long is the message delayed?', '2s')).validateInput('soon')).toContain('Enter a duration');
     const varied = await w.nextProcess();
     expect(JSON.parse(varied.args[varied.args.indexOf('--with') + 1])).toEqual({
       kind: 'delay',
@@ -344,7 +344,7 @@ describe('a simulated cluster', () => {
     steps.stdout.write('{"nowMs":239,"problem":"no such message"}\n');
     const timeline = await w.timeline(trace);
     expect((await timeline.last('steps')).state.nowMs).toBe(239);
-    await w.prompt('Not done: no such message.');
+    await w.prompt('Could not take this step: no such message.');
     for (const request of [
       { kind: 'lose', message: 3 },
       { kind: 'crash', node: 'start1' },

@@ -29,7 +29,7 @@ const server = require('node:http').createServer(signUp).listen(0, '127.0.0.1', 
   else server.close();
 });
 `;
-const question = 'send each writing request three times?';
+const question = 'send each request that may write data three times?';
 const offer = 'Requests wrote to a database one after another';
 
 function openShop(settings = {}, options = {}) {
@@ -90,7 +90,7 @@ it('says what it will do, and starts nothing if the user declines', async () => 
   const { modal, detail, buttons } = await w.answer(question);
   await done;
   expect([modal, buttons[0]]).toEqual([true, 'Don’t Run']);
-  expect(detail).toMatch(/twice at once.*payments and mails.*Nothing undoes.*only this machine.*only Node\.js.*tunnel/s);
+  expect(detail).toMatch(/two concurrent copies.*payments and emails.*Nothing undoes.*only this machine.*only Node\.js.*tunnel/s);
   expect(w.played).toEqual([]);
 });
 
@@ -98,7 +98,7 @@ it('passes the hosts that the user has entered and seen, and the reset command',
   const w = openShop({ 'explore.reset': 'npm run reset' });
   const { done } = await chooseDuplicates(w);
   await w.answer(question, 'Allow Hosts or Programs…');
-  const input = await w.answer('Hosts that the program may reach', 'db.test, ::1');
+  const input = await w.answer('hosts that the program may reach', 'db.test, ::1');
   expect(['db.test:5432', '--in-place', 'https://db.test'].filter((text) => !input.validateInput(text))).toEqual([]);
   const { detail } = await w.answer(question, 'Duplicate Requests');
   expect(detail).toMatch(/reset command runs first.*these hosts and programs: db\.test, ::1\./s);

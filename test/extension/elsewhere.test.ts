@@ -28,7 +28,7 @@ describe('a trace from another folder', () => {
   it('has its problems, clicks and lines in the workspace, and does not claim that the file is the same', async () => {
     const w = await openForeign('wrong');
     const file = `${storedProject}/wrong.ts`;
-    const doubt = `Recorded as ${file}. The trace does not tell whether this file is the same.`;
+    const doubt = `The trace refers to ${file}. This local file may differ from the recorded one.`;
     await w.execute('showFindings');
     expect(w.problems('wrong.ts')).toHaveLength(3);
     expect(w.vscode.languages.getDiagnostics(w.uri('wrong.ts'))[0].relatedInformation.at(-1).message).toBe(doubt);
@@ -54,7 +54,7 @@ describe('a trace from another folder', () => {
       cpSync(join(cwd, name), w.path(name));
       reveal(name);
     }
-    await expect.poll(() => w.statusMessages).toEqual([expect.stringMatching(/twice\.mjs\. The trace does not tell/)]);
+    await expect.poll(() => w.statusMessages).toEqual([expect.stringMatching(/twice\.mjs\. This local file may differ/)]);
     const { files } = await sourceOfTrace(loadTrace(trace).trace).recordedFiles();
     expect(files).toContainEqual({ path: join(cwd, 'plain.mts'), key: contentKey(source) });
     appendFileSync(w.path('plain.mts'), '// edited');

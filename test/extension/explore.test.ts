@@ -74,7 +74,7 @@ describe('a failure', () => {
     expect(w.vscode.window.terminals[0].creationOptions.shellArgs[1]).toContain('race.schedule.json');
     if (end === 'its report') {
       tell(stored.failure.story);
-      await expect.poll(page).toMatch(/It fails in this order.*Checking this/s);
+      await expect.poll(page).toMatch(/It fails in this order.*Confirming this/s);
     }
     progress.answer();
     search.end(end === 'nothing' ? undefined : { ...reportOf(stored.failure.story), isCanceled: true });

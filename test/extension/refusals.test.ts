@@ -35,6 +35,6 @@ it('Record More… saves and runs nothing if there are too many nodes', async ()
   await w.answer('may come from another machine', 'Run');
   const list = await w.prompt('Select what to record');
   list.answer([...list.items.filter(({ picked }) => picked).map(({ label }) => label), 'Runner']);
-  await w.prompt('Choose at most 16 values');
+  await w.prompt('Choose at most 16 names');
   expect([[...w.state.workspace.keys()].filter((key) => key.startsWith('choices')), w.vscode.window.terminals]).toEqual([[], []]);
 });

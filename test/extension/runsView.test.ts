@@ -176,7 +176,7 @@ describe('Run Again', () => {
     const w = withRun({}, { recordNames: false, variablesIn: ['src/**'] });
     w.remember();
     await w.execute('runWithVariables');
-    await w.prompt('This cannot be recorded while traceConcurrency.recordNames is false.');
+    await w.prompt('cannot be recorded while the setting traceConcurrency.recordNames is false.');
     expect(w.vscode.window.terminals).toEqual([]);
     await w.configure('recordNames', undefined);
     await w.execute('runWithVariables');

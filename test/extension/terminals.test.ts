@@ -53,7 +53,7 @@ it('attaches to a process of the list, whose secrets it hides, and leaves it run
   const list = await w.prompt('Select the Node.js process');
   expect(list.items[0]).toMatchObject({ label: expect.stringContaining('--password=***'), description: String(program.child.pid) });
   list.answer(list.labels[0]);
-  (await until(() => w.unseen.find(({ kind }) => kind === 'pick'))).answer('Also record loaded functions');
+  (await until(() => w.unseen.find(({ kind }) => kind === 'pick'))).answer('Also record functions that are already loaded');
   const run = await w.nextRun();
   expect([run.subcommand, ...run.args.slice(-2)]).toEqual(['attach', '--live-edit', String(program.child.pid)]);
   expect(w.status()).toEqual([`$(record) Process ${program.child.pid}`, '$(debug-disconnect) Detach']);

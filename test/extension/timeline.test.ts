@@ -133,7 +133,7 @@ describe('messages and commands', () => {
     w.page.send({ kind: 'actOnNode', action: 'kill', start: 1 });
     await w.prompt('Could not reach the cluster');
     w.page.send({ kind: 'lookCloser' });
-    await w.prompt('Could not take a closer look');
+    await w.prompt('Could not record in full detail');
     mkdirSync(runFolderOf(w.file));
     w.page.send({ kind: 'actOnNode', action: 'restart', start: 1 });
     expect(takeNodeActions(runFolderOf(w.file), 1)).toEqual(['restart']);

@@ -34,7 +34,7 @@ export async function pickCluster(file?: Program, shown?: Program): Promise<Prog
   const isApp = file !== undefined && appOfProgram(file) !== undefined;
   const first = isApp ? offer(file, vscode.l10n.t('the app of the current file')) : [];
   const last = isApp ? [] : offer(file, vscode.l10n.t('current file, which starts its nodes'));
-  const ofRun = offer(shown, vscode.l10n.t('the run that is shown'));
+  const ofRun = offer(shown, vscode.l10n.t('the run in the timeline'));
   const before = shown !== undefined && isWholeSystem(shown) ? [] : items.filter(({ isSaved }) => isSaved);
   const after = items.filter((item) => !before.includes(item));
   const picked = await vscode.window.showQuickPick([...first, ...before, ...ofRun, ...after, ...last], {
@@ -102,7 +102,7 @@ async function enterCluster(): Promise<ClusterConfiguration | undefined> {
   const start: string[] = [];
   for (;;) {
     const line = await vscode.window.showInputBox({
-      prompt: vscode.l10n.t('Enter the command of node {0}, or nothing to start the cluster.', start.length + 1),
+      prompt: vscode.l10n.t('Enter the command of node {0}. Leave it empty to start the cluster with the nodes so far.', start.length + 1),
       placeHolder: start.at(-1) ?? 'node server.js 1',
       ignoreFocusOut: true,
     });

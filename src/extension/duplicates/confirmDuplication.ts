@@ -7,7 +7,7 @@ import { nameOfProgram } from '../runName.ts';
 
 /** Resolves to the hosts that the program may reach, or to null if the user declines. */
 export async function confirmDuplication(program: Program, proposedHosts: readonly string[]): Promise<readonly string[] | null> {
-  const question = vscode.l10n.t('Run {0} and send each writing request three times?', nameOfProgram(program));
+  const question = vscode.l10n.t('Run {0} and send each request that may write data three times?', nameOfProgram(program));
   const start = vscode.l10n.t('Duplicate Requests');
   const allow = vscode.l10n.t('Allow Hosts or Programs…');
   // Enter chooses the first button.
@@ -22,7 +22,7 @@ function consequencesOf(program: Program, hosts: readonly string[]): string {
   const hasReset = resetOptions(program).length > 0;
   return [
     vscode.l10n.t(
-      'The server gets each request that may write twice at once, and then once more. Real actions are repeated, such as payments and mails.',
+      'The server receives two concurrent copies of each such request, and then a third. This repeats real actions, such as payments and emails.',
     ),
     hasReset
       ? vscode.l10n.t('Your reset command runs first. Nothing undoes the writes afterwards.')
@@ -30,7 +30,7 @@ function consequencesOf(program: Program, hosts: readonly string[]): string {
     hosts.length === 0
       ? vscode.l10n.t('The program can reach only this machine, and can start only Node.js.')
       : vscode.l10n.t('Apart from this machine and Node.js, the program can use these hosts and programs: {0}.', hosts.join(', ')),
-    vscode.l10n.t('That does not stop anything on this machine that forwards, such as a tunnel to production.'),
+    vscode.l10n.t('A local proxy or tunnel is not blocked, so the program can still reach production through one.'),
   ].join('\n\n');
 }
 
@@ -38,7 +38,7 @@ function consequencesOf(program: Program, hosts: readonly string[]): string {
 async function enterHosts(hosts: readonly string[]): Promise<readonly string[] | undefined> {
   const entered = await vscode.window.showInputBox({
     prompt: vscode.l10n.t(
-      'Hosts that the program may reach and programs that it may start, separated by commas. They get the repeated actions too.',
+      'Enter the hosts that the program may reach and the programs that it may start, separated by commas. Calls to them are repeated too.',
     ),
     value: hosts.join(', '),
     ignoreFocusOut: true,

@@ -111,7 +111,7 @@ function contentNotice(): readonly vscode.QuickPickItem[] {
     { label: '', kind: vscode.QuickPickItemKind.Separator },
     {
       label: vscode.l10n.t('The file contains commands, paths, console output and errors.'),
-      detail: vscode.l10n.t('Known forms of passwords and tokens are masked, but check it first.'),
+      detail: vscode.l10n.t('Passwords and tokens in common formats are masked. Check the file before you share it.'),
     },
   ];
 }

@@ -21,6 +21,6 @@ export function lookCloserAt(file: string): void {
       : vscode.l10n.t('Recording in full detail for {0}', formatDuration(defaultLookNs));
     vscode.window.setStatusBarMessage(text, messageMs);
   } catch (error) {
-    void vscode.window.showWarningMessage(vscode.l10n.t('Could not take a closer look: {0}.', describeSystemError(error)));
+    void vscode.window.showWarningMessage(vscode.l10n.t('Could not record in full detail: {0}.', describeSystemError(error)));
   }
 }

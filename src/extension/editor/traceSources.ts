@@ -62,7 +62,7 @@ export function sourceAccessOf(trace: vscode.Uri): SourceAccess {
 /** Why the lines of the trace may not be those of the local file; null if there is no such reason. */
 export function describeDifference(file: string, { path, isChanged, isPresumed }: LocalSource): string | null {
   if (isChanged) return vscode.l10n.t('{0} differs from the file that was recorded, so its lines may have moved.', basename(path));
-  return isPresumed ? vscode.l10n.t('Recorded as {0}. The trace does not tell whether this file is the same.', file) : null;
+  return isPresumed ? vscode.l10n.t('The trace refers to {0}. This local file may differ from the recorded one.', file) : null;
 }
 
 export function showDifference(file: string, local: LocalSource): void {

@@ -18,7 +18,9 @@ export async function confirmActions(actions: readonly RealAction[], state: vsco
   const stop = vscode.l10n.t('Stop the Search');
   const allowOnce = vscode.l10n.t('Allow for This Search');
   const allowAlways = vscode.l10n.t('Always Allow in This Workspace');
-  const consequence = vscode.l10n.t('If you allow this, every further run does it, and nothing undoes it.');
+  const consequence = vscode.l10n.t(
+    'The search runs the program many times. If you allow these actions, every run repeats them, and they are not undone.',
+  );
   const detail = [...describeActions(actions), '', consequence].join('\n');
   const question = vscode.l10n.t('Repeat real actions in every run?');
   // Enter chooses the first button.
@@ -32,7 +34,7 @@ export async function confirmActions(actions: readonly RealAction[], state: vsco
 export async function forgetAllowedActions(state: vscode.Memento): Promise<void> {
   const allowed = readAllowed(state);
   const items = allowed.map((label) => ({ label, picked: true }));
-  const placeHolder = vscode.l10n.t('Select what a search must ask for again');
+  const placeHolder = vscode.l10n.t('Select the actions whose permission a search must ask for again');
   const forgotten = (await vscode.window.showQuickPick(items, { canPickMany: true, placeHolder })) ?? [];
   const kept = allowed.filter((name) => !forgotten.some(({ label }) => label === name));
   await saveAllowed(state, kept);

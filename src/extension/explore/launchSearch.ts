@@ -123,7 +123,7 @@ function searchWithProgress(
 
 function progressText({ phase, runs, outcomes = 0 }: ExplorationProgress, maxRuns: number | null): string {
   if (phase === 'exploring' && maxRuns === null)
-    return vscode.l10n.t('orders: {0}, outcomes: {1}', formatCount(runs), formatCount(outcomes));
+    return vscode.l10n.t('orders tried: {0}, different outcomes: {1}', formatCount(runs), formatCount(outcomes));
   if (phase === 'exploring') return vscode.l10n.t('tried {0} of {1} runs', formatCount(runs), formatCount(maxRuns!));
   return phase === 'shrinking' ? vscode.l10n.t('found a failure, looking for its cause') : vscode.l10n.t('recording the timelines');
 }

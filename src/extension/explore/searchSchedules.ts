@@ -86,7 +86,7 @@ function contentOf(exploration: Exploration, dependencies: SearchDependencies): 
 }
 
 function interimParagraphs(paragraphs: readonly Paragraph[], knowsCause: boolean): readonly Paragraph[] {
-  if (knowsCause) return [...paragraphs, [{ text: t('Checking this with further runs…') }]];
+  if (knowsCause) return [...paragraphs, [{ text: t('Confirming this cause with more runs…') }]];
   return [paragraphs[0]!, [{ text: t('Looking for its cause…') }]];
 }
 

@@ -14,7 +14,7 @@ export async function startExploration(request: WatchedRequest, context: vscode.
   const { program, runs = readSettings(program.folder?.uri).exploreRuns, seed = 0, triesAllOrders = false } = request;
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
-  const firstMessage = vscode.l10n.t('running it without delays');
+  const firstMessage = vscode.l10n.t('running the program once without added delays');
   const onInterim = (known: Exploration['report']): void => request.onInterim({ ...launcher, program, runs, seed, report: known });
   const report = await launchSearch(launcher, {
     runs: triesAllOrders ? null : runs,

@@ -44,7 +44,7 @@ function resetToCommit(program: ExploredProgram): readonly string[] {
   if (String(maskCommand(options)) === String(options)) return options;
   void vscode.window.showWarningMessage(
     vscode.l10n.t(
-      'The test does not run your reset command, which contains a secret. Move the secret to a variable, and write the test again.',
+      'The test does not run your reset command, which contains a secret. Move the secret to an environment variable, and write the test again.',
     ),
   );
   return [];

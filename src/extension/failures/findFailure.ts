@@ -119,7 +119,7 @@ async function offerDuplicates(usual: UsualSearch): Promise<UsualSearch | 'dupli
   const duplicates = {
     search: 'duplicates' as const,
     label: vscode.l10n.t('Duplicate Requests…'),
-    detail: vscode.l10n.t('Sends each writing request twice at once, as a double click does'),
+    detail: vscode.l10n.t('Sends two concurrent copies of each request that may write data, as a double click does'),
   };
   const other = {
     search: usual,
@@ -148,7 +148,7 @@ async function waitsForRequests({ kind, cwd, args }: Program, overview: Overview
 function explainServer({ name }: Program): void {
   void vscode.window.showInformationMessage(
     vscode.l10n.t(
-      '{0} waits for requests and does not end, so a search has no result to judge. Choose Find a Failure above a test that sends requests to it.',
+      '{0} waits for requests and does not end, so a search cannot tell whether a run passed. Choose Find a Failure above a test that sends requests to it.',
       plainText(name),
     ),
   );

@@ -96,7 +96,7 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
     ignoreFocusOut: true,
     matchOnDescription: true,
     title: vscode.l10n.t('Invariants of {0}', nameOfProgram(program)),
-    placeHolder: vscode.l10n.t('Select what must hold. Uncaught errors always count.'),
+    placeHolder: vscode.l10n.t('Select the conditions that must be true. An uncaught error always counts as a failure.'),
   });
   const expectations = picked && (await completeExpectations(picked, states));
   if (picked === undefined || expectations === undefined) return undefined;
@@ -113,11 +113,11 @@ async function chooseChecks(subject: Subject, memory: vscode.Memento, hasFaults:
 /** Empty for an invariant that the user has written. */
 function meaningOf(expectation: string): string {
   const meanings = [
-    vscode.l10n.t('never two at the same time'),
-    vscode.l10n.t('never two in the same term'),
-    vscode.l10n.t('exactly one when the faults are over'),
+    vscode.l10n.t('no two nodes have this value at the same time'),
+    vscode.l10n.t('no two nodes have this value in the same term'),
+    vscode.l10n.t('exactly one node has this value after the last fault'),
     vscode.l10n.t('all nodes agree when the faults are over'),
-    vscode.l10n.t('never both in one cluster'),
+    vscode.l10n.t('these two values never both occur in the cluster'),
   ];
   return meanings[(expectationForms as readonly string[]).indexOf(expectation)] ?? '';
 }
@@ -140,7 +140,7 @@ function separator(label: string): SearchItem {
 }
 
 function faultItems(earlier: readonly FaultKind[]): readonly SearchItem[] {
-  const description = earlier.join(', ') || vscode.l10n.t('otherwise, the usual ones are tried');
+  const description = earlier.join(', ') || vscode.l10n.t('otherwise, the search tries the default faults');
   return [separator(''), { origin: 'faults', label: vscode.l10n.t('Choose the faults…'), description, picked: earlier.length > 0 }];
 }
 
@@ -159,7 +159,7 @@ async function pickFaults(earlier: readonly FaultKind[]): Promise<readonly Fault
     kill: vscode.l10n.t('a node is killed, and stays down'),
   };
   const items = faultKinds.map((label) => ({ label, description: meanings[label], picked: earlier.includes(label) }));
-  const title = vscode.l10n.t('Faults (none selected: the usual ones)');
+  const title = vscode.l10n.t('Faults to inject (select none for the default set)');
   const picked = await vscode.window.showQuickPick(items, { canPickMany: true, ignoreFocusOut: true, matchOnDescription: true, title });
   return picked && faultKinds.filter((kind) => picked.some(({ label }) => label === kind));
 }
@@ -182,7 +182,7 @@ async function enterNames(form: string, states: readonly string[]): Promise<stri
   const text = await vscode.window.showInputBox({
     value: form,
     valueSelection: [start, start + first!.length],
-    prompt: states.length === 0 ? prompt : `${prompt} ${vscode.l10n.t('Its states: {0}.', states.join(', '))}`,
+    prompt: states.length === 0 ? prompt : `${prompt} ${vscode.l10n.t('The recorded state variables are: {0}.', states.join(', '))}`,
     ignoreFocusOut: true,
     validateInput: (value) => (parseTypedExpectation(value) === null ? vscode.l10n.t('Keep the form "{0}".', form) : null),
   });

@@ -66,9 +66,9 @@ async function enterDuration({ kind }: Variation): Promise<number | undefined> {
   const text = await vscode.window.showInputBox({
     value: kind === 'repeat' ? '100ms' : '1s',
     prompt: !canLast
-      ? vscode.l10n.t('How much later does it arrive again?')
+      ? vscode.l10n.t('How long after the original does the duplicate arrive?')
       : kind === 'delay'
-        ? vscode.l10n.t('How late does it arrive? Leave this empty for never.')
+        ? vscode.l10n.t('How long is the message delayed? Leave this empty if it never arrives.')
         : vscode.l10n.t('How long does the fault last? Leave this empty for the rest of the run.'),
     ignoreFocusOut: true,
     validateInput: (value) => (msOf(value) > 0 && msOf(value) <= foreverMs ? null : vscode.l10n.t('Enter a duration such as 500ms or 2s.')),

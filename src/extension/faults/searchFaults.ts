@@ -15,7 +15,12 @@ export async function searchFaults(search: Search, context: vscode.ExtensionCont
   const launcher = await prepareLauncher(program, context);
   if (launcher === null) return null;
   const args = ['--faults', kinds.join() || 'all', ...exploredArguments(launcher, checks)];
-  const report = await launchSearch(launcher, { runs, seed, args, firstMessage: vscode.l10n.t('running it without faults') });
+  const report = await launchSearch(launcher, {
+    runs,
+    seed,
+    args,
+    firstMessage: vscode.l10n.t('running the cluster once without injected faults'),
+  });
   if (report !== null) completeSearchStep('break', report);
   return report && { program, search: { ...search, report }, run: failingRun(report) };
 }

@@ -58,7 +58,8 @@ export class SteppedRun {
     const closing = timelines.onDidClose(this.trace, () => this.take({ kind: 'quit' }));
     for (; report !== null && report.file === undefined; report = await next()) {
       timelines.find(this.trace)?.showSteps(report);
-      if (report.problem !== undefined) void vscode.window.showWarningMessage(plainText(vscode.l10n.t('Not done: {0}.', report.problem)));
+      if (report.problem !== undefined)
+        void vscode.window.showWarningMessage(plainText(vscode.l10n.t('Could not take this step: {0}.', report.problem)));
     }
     closing.dispose();
     timelines.find(this.trace)?.showSteps(null);

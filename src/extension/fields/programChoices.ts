@@ -51,10 +51,17 @@ export function canRecord(all: readonly Choice[], added: readonly Choice[], fold
   if (obstacle !== undefined) {
     const setting = recordingOptions[obstacle]!.setting!;
     const value = JSON.stringify(vscode.workspace.getConfiguration(settingsSection, folder?.uri).get(setting));
-    showWithSetting(vscode.l10n.t('This cannot be recorded while {0} is {1}.', `${settingsSection}.${setting}`, value), setting);
+    showWithSetting(
+      vscode.l10n.t('Your selection cannot be recorded while the setting {0} is {1}.', `${settingsSection}.${setting}`, value),
+      setting,
+    );
   } else if (invalid.some(isNew))
     void vscode.window.showWarningMessage(
-      vscode.l10n.t('Choose at most {0} values and {0} states, with names of up to {1} characters.', maxValueFields, maxNameLength),
+      vscode.l10n.t(
+        'Choose at most {0} names of each kind (message fields, state variables, instances), each with up to {1} characters.',
+        maxValueFields,
+        maxNameLength,
+      ),
     );
   return obstacle === undefined && !invalid.some(isNew);
 }

@@ -50,7 +50,11 @@ async function write({ folder, option, names }: FieldChange): Promise<boolean> {
 async function offerRun({ folder, next }: FieldChange, undo: () => Promise<unknown>): Promise<void> {
   const { choices } = readSettings(folder?.uri);
   const list = (option: string): string => valuesOf(choices, option).join(', ') || vscode.l10n.t('none');
-  const text = vscode.l10n.t('Saved for the next run. Values: {0}. States: {1}.', list('message-fields'), list('node-state'));
+  const text = vscode.l10n.t(
+    'Saved for the next run. Message fields: {0}. State variables: {1}.',
+    list('message-fields'),
+    list('node-state'),
+  );
   const undoTitle = vscode.l10n.t('Undo');
   const nodes = valuesOf(choices, 'instances').length === 0 ? '' : ` ${vscode.l10n.t('Nodes: the instances of {0}.', list('instances'))}`;
   const answer = await vscode.window.showInformationMessage(text + nodes, ...next.map(({ title }) => title), undoTitle);

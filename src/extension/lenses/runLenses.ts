@@ -55,7 +55,7 @@ function runTitle(): string {
 }
 
 function searchLens(line: number, ...args: unknown[]): vscode.CodeLens {
-  const tooltip = vscode.l10n.t('Run it with its timers and I/O in other orders, until it fails');
+  const tooltip = vscode.l10n.t('Run this code repeatedly, with its timers and I/O callbacks in different orders, until it fails');
   return lensAt(line, 'findFailure', `$(arrow-swap) ${vscode.l10n.t('Find a Failure')}`, tooltip, ...args);
 }
 

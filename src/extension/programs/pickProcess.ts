@@ -27,7 +27,7 @@ async function pickMode(program: Program): Promise<Program | undefined> {
   const mode = await vscode.window.showQuickPick([
     { label: vscode.l10n.t('Record callbacks, promises and messages'), options: [] },
     {
-      label: vscode.l10n.t('Also record loaded functions'),
+      label: vscode.l10n.t('Also record functions that are already loaded'),
       detail: vscode.l10n.t('Replaces their code. This blocks the process for seconds, and may crash it.'),
       options: ['--live-edit'],
     },

@@ -93,7 +93,8 @@ export class RecordingSession {
       hitCondition,
       logMessage,
     }: DebugProtocol.SourceBreakpoint): Promise<DebugProtocol.Breakpoint> => {
-      if (hitCondition || logMessage) return { verified: false, message: t('A recording has no logpoints or hit counts.') };
+      if (hitCondition || logMessage)
+        return { verified: false, message: t('Logpoints and hit counts are not supported when you debug a recording.') };
       const wanted = files.map((file) => ({ file, line, column, condition: condition.trim() }));
       const checked = await Promise.all(wanted.map((each) => this.#source.checkBreakpoint(each)));
       const found = checked.find(({ problem }) => problem === null);

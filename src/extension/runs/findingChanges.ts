@@ -31,7 +31,7 @@ export function describeChanges(before: readonly NamedFinding[], { findings, ext
 
   const goneTexts: Readonly<Record<Extent, string>> = {
     // Some findings, such as a call that never settles, are made only at the end.
-    running: t('unknown until it ends: {0}', listOf(gone)),
+    running: t('not seen so far: {0}', listOf(gone)),
     part: t('not seen again: {0}', listOf(gone)),
     whole: t('gone: {0}', listOf(gone)),
   };

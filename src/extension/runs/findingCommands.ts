@@ -125,7 +125,10 @@ function describeNoFindings({ whyUnchecked, gaps, excerpt }: Overview, name: str
 async function showNoFindings(message: string, trace: vscode.Uri, hasValues: boolean): Promise<void> {
   const [advice, action] = hasValues
     ? [vscode.l10n.t('Click a line of output, or a value of a selected call, to see where it came from.'), vscode.l10n.t('Open Timeline')]
-    : [vscode.l10n.t('Record the values of your code, then ask where the wrong one came from.'), vscode.l10n.t('Record More…')];
+    : [
+        vscode.l10n.t('Run the program again with its variables recorded, then click the wrong value to see where it came from.'),
+        vscode.l10n.t('Record More…'),
+      ];
   if ((await vscode.window.showInformationMessage(`${message} ${vscode.l10n.t('Wrong result?')} ${advice}`, action)) !== action) return;
   await (hasValues ? openTimeline(trace) : runCommand('runAgainWith', trace, 'variables'));
 }

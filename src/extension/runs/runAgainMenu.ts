@@ -24,12 +24,12 @@ interface ChoiceItem extends vscode.QuickPickItem {
 
 /** The options of the menu, in its order. */
 const meanings = (): Readonly<Record<string, string>> => ({
-  variables: vscode.l10n.t('the values of your code, to ask where a wrong one came from'),
-  deep: vscode.l10n.t('also the calls and values of the packages that it imports'),
+  variables: vscode.l10n.t('the values of variables, to find where a wrong value came from'),
+  deep: vscode.l10n.t('also the calls and values inside imported packages'),
   level: vscode.l10n.t('every call, also while the program is busy'),
-  profile: vscode.l10n.t('which functions compute'),
+  profile: vscode.l10n.t('which functions use CPU time'),
   'variables-in': vscode.l10n.t('variables only in these files'),
-  instances: vscode.l10n.t('instances are nodes'),
+  instances: vscode.l10n.t('shows each instance as a node in the Messages view'),
   'node-state': vscode.l10n.t('state of a node'),
   'message-fields': vscode.l10n.t('field whose value is shown on each message'),
   'name-field': vscode.l10n.t('field that names each message'),
@@ -134,7 +134,7 @@ function withOrigin(item: ChoiceItem, overview: Overview | null): ChoiceItem {
   const { changed = [], presumed = [] } = overview?.fields ?? {};
   if (item.picked || item.choice.option !== 'node-state') return item;
   if (changed.includes(item.label)) return { ...item, description: vscode.l10n.t('state of a node, changed in this run') };
-  return presumed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, presumed from the source') } : item;
+  return presumed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, guessed from the source code') } : item;
 }
 
 /** The nodes, states and values that a run has recorded, also if the command line has started it. */

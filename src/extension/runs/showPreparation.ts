@@ -33,7 +33,10 @@ export function showPreparation({ file, ended }: ActiveRun): void {
 }
 
 function openNotification(): Notification {
-  const options = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t('Preparing packages once') };
+  const options = {
+    location: vscode.ProgressLocation.Notification,
+    title: vscode.l10n.t('Preparing packages for recording (first run only)'),
+  };
   const notification: Notification = { update: () => {}, close: () => {} };
   void vscode.window.withProgress(options, (progress) => {
     notification.update = (message) => progress.report({ message });

@@ -97,7 +97,7 @@ async function warnAboutShell(): Promise<void> {
   if (found === undefined) return;
   const open = vscode.l10n.t('Open File');
   const text = vscode.l10n.t(
-    '{0} overwrites NODE_OPTIONS, so programs in that shell are not recorded. Add the previous value to the new one.',
+    '{0} overwrites NODE_OPTIONS, so programs in that shell are not recorded. Change that file so that it appends to NODE_OPTIONS.',
     found.path,
   );
   if ((await vscode.window.showWarningMessage(text, open)) !== open) return;

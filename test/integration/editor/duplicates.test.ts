@@ -45,7 +45,7 @@ function readProblems(): Promise<string[]> {
 
 it('Find a Failure duplicates requests only if the user agrees, and shows the report, the line and the picture of the race', async () => {
   const { page } = workbench;
-  const dialog = page.locator('.monaco-dialog-box', { hasText: /three times\?.*payments and mails/s });
+  const dialog = page.locator('.monaco-dialog-box', { hasText: /three times\?.*payments and emails/s });
   async function answer(button: string): Promise<void> {
     await page.locator('.quick-input-list .monaco-list-row:visible', { hasText: 'Duplicate Requests…' }).click();
     await dialog.getByRole('button', { name: button }).click();

@@ -8,7 +8,7 @@ const hang = { rule: 'never-settled', name: '', file: '/pool.ts' };
 
 it.for([
   ['whole', 'gone'],
-  ['running', 'unknown until it ends'],
+  ['running', 'not seen so far'],
   ['part', 'not seen again'],
 ] as const)('after a run that is %s, a missing finding is "%s"', ([extent, words]) => {
   expect(describeChanges([race], { findings: [hang], extent })).toBe(
