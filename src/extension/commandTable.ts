@@ -10,7 +10,7 @@ type MenuItem = { readonly menu: string; readonly when: string; readonly group?:
 type Keybinding = { readonly key: string; readonly mac?: string; readonly when: string };
 
 /** How users reach a command. Conditions are `when` clauses of VS Code. */
-export interface Contribution {
+interface Contribution {
   readonly title: string;
   /** The name of a codicon. */
   readonly icon?: string;
