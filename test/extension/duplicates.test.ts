@@ -29,7 +29,7 @@ const server = require('node:http').createServer(signUp).listen(0, '127.0.0.1', 
   else server.close();
 });
 `;
-const question = 'send each writing request three times?';
+const question = 'send each request that may write data three times?';
 const offer = 'Requests wrote to a database one after another';
 
 function openShop(settings = {}, options = {}) {
@@ -90,7 +90,7 @@ it('says what it will do, and starts nothing if the user declines', async () => 
   const { modal, detail, buttons } = await w.answer(question);
   await done;
   expect([modal, buttons[0]]).toEqual([true, 'Don’t Run']);
-  expect(detail).toMatch(/twice at once.*payments and mails.*Nothing undoes.*only this machine.*only Node\.js.*tunnel/s);
+  expect(detail).toMatch(/two concurrent copies.*payments and emails.*Nothing undoes.*only this machine.*only Node\.js.*tunnel/s);
   expect(w.played).toEqual([]);
 });
 
@@ -98,7 +98,7 @@ it('passes the hosts that the user has entered and seen, and the reset command',
   const w = openShop({ 'explore.reset': 'npm run reset' });
   const { done } = await chooseDuplicates(w);
   await w.answer(question, 'Allow Hosts or Programs…');
-  const input = await w.answer('Hosts that the program may reach', 'db.test, ::1');
+  const input = await w.answer('hosts that the program may reach', 'db.test, ::1');
   expect(['db.test:5432', '--in-place', 'https://db.test'].filter((text) => !input.validateInput(text))).toEqual([]);
   const { detail } = await w.answer(question, 'Duplicate Requests');
   expect(detail).toMatch(/reset command runs first.*these hosts and programs: db\.test, ::1\./s);
@@ -121,10 +121,10 @@ it('stops a real server on Cancel, and shows its output, the report, the run and
   await w.answer('Progress: shop.cjs');
   await done;
 
-  expect(w.result('duplicates').text).toMatch(/Found a race\..*With a race:\s+POST \/ann.*results of tests mean nothing/s);
+  expect(w.result().text).toMatch(/Found a race\..*With a race:\s+POST \/ann.*results of tests mean nothing/s);
   expect(w.problems('shop.cjs')).toEqual([expect.stringMatching(/^12 /)]);
   expect((await (await w.timeline()).last('show')).target.kind).toBe('finding');
-  await w.result('duplicates').click('users');
+  await w.result().click('users');
   expect(w.cursor()).toBe('shop.cjs:12');
 });
 
@@ -133,7 +133,7 @@ it('takes no argument of a program for its own option', async () => {
   const done = w.execute('findFailure', await w.run('--duplicate'));
   await w.answer(offer, 'Try Other Orders');
   await done;
-  expect(w.result('exploration').text).toContain('No failure');
+  expect(w.result().text).toContain('No failure');
 });
 
 it('asks again for each repetition, and Run Again starts an ordinary run', async () => {
@@ -145,13 +145,12 @@ it('asks again for each repetition, and Run Again starts an ordinary run', async
   const trace = await endWithRefusal(w, search);
   await done;
 
-  expect(w.result('duplicates').text).toMatch(/POST \/&#60;b&#62;.*were refused[^-]*pay\.test/s);
+  expect(w.result().text).toMatch(/POST \/&#60;b&#62;.*were refused[^-]*pay\.test/s);
 
-  const again = w.result('duplicates').click('Duplicate Again…');
+  const again = w.result().click('Duplicate Again…');
   expect((await w.answer(question)).detail).not.toContain('pay.test');
   await again;
-  await w.execute('exploreAgain');
-  await w.execute('runAgainFromTrace', trace);
+  await w.execute('runAgain', trace);
   const run = await w.nextRun();
   expect([run.subcommand, ...run.args].join(' ')).toMatch(/^run (?!.*--duplicate)/);
   expect(w.played).toEqual([]);

@@ -1,6 +1,7 @@
 // The code lenses that run a program or a test, or search for its failure.
 
 import * as vscode from 'vscode';
+import type { CommandId } from '../commandTable.ts';
 import { pathOf } from '../pathOf.ts';
 import { isPackageFile, settingsSection } from '../settings.ts';
 import { appOf } from '../subproject.ts';
@@ -54,11 +55,11 @@ function runTitle(): string {
 }
 
 function searchLens(line: number, ...args: unknown[]): vscode.CodeLens {
-  const tooltip = vscode.l10n.t('Run it with its timers and I/O in other orders, until it fails');
+  const tooltip = vscode.l10n.t('Run this code repeatedly, with its timers and I/O callbacks in different orders, until it fails');
   return lensAt(line, 'findFailure', `$(arrow-swap) ${vscode.l10n.t('Find a Failure')}`, tooltip, ...args);
 }
 
-function lensAt(line: number, id: string, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {
+function lensAt(line: number, id: CommandId, title: string, tooltip: string, ...args: unknown[]): vscode.CodeLens {
   return new vscode.CodeLens(new vscode.Range(line, 0, line, 0), { command: `${settingsSection}.${id}`, title, tooltip, arguments: args });
 }
 
