@@ -178,7 +178,7 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
       reset: {
         type: 'string',
         description:
-          'A shell command that restores the data of a test database before each run (--reset). The search still stops at a database that the user has not allowed. Use only a command that the user has approved.',
+          'A shell command that restores the data of a test database before each run (--reset). The user must have allowed this exact command, and the database, with --allow.',
       },
       timeoutSeconds: {
         type: 'integer',

@@ -1,6 +1,7 @@
 // Describes the real actions for which a search asks the user.
 
 import type { RealAction } from '../model/schedule/consent.ts';
+import { maskSecrets } from '../model/texts/secrets.ts';
 import { formatCount } from '../text/format.ts';
 import { t } from '../text/translate.ts';
 import { describeServers } from './outsideServers.ts';
@@ -12,7 +13,7 @@ export function describeActions(actions: readonly RealAction[]): readonly string
   // Files can be many, and must not hide a host.
   const files = actions.filter(({ kind }) => kind === 'file');
   const others = actions.filter(({ kind }) => kind !== 'file');
-  const sentences = [...others, ...files.slice(0, maxListed)].map(describeAction);
+  const sentences = [...others, ...files.slice(0, maxListed)].map((action) => maskSecrets(describeAction(action), 'name'));
   if (files.length <= maxListed) return sentences;
   return [...sentences, t('It also changed {0} more files.', formatCount(files.length - maxListed))];
 }

@@ -10,6 +10,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { startFakeRedis } from '../support/fakeRedis.ts';
 import { withScheduledCommand } from '../support/scheduledRuns.ts';
 import { makeFolder } from '../unit/cli/commandLine.ts';
+import { writeFiles } from './projects/project.ts';
 import { launchHere } from './support/launchHere.ts';
 
 /** An API that refuses a second user while its file has one, and a program that adds a user. */
@@ -57,7 +58,7 @@ it.each([
 
 it.each([
   [['explore', 'app.js'], 'add --allow'],
-  [['tool', 'explore', '{"command":["app.js"],"reset":"exit 0"}'], 'Ask the user to start the tools with: --allow'],
+  [['tool', 'explore', '{"command":["app.js"]}'], 'Ask the user to start the tools with: --allow'],
   [['run', '--instances', 'auto', 'app.js'], 'add --allow'],
 ])('%j stops after the first write to a server on this machine, and names the option', async (args, advice) => {
   const { cwd, address, statuses } = await createProject();
@@ -75,13 +76,30 @@ it('replay --times stops after the first write', async () => {
 
 it.each([
   [['explore', '--runs=2', '--no-timeline', '--reset=exit 0', 'app.js'], 0],
-  [['tool', 'explore', '{"command":["app.js"],"runs":2,"reset":"exit 0"}'], 2],
+  [['tool', '--allow=exit 0', 'explore', '{"command":["app.js"],"runs":2,"reset":"exit 0"}'], 2],
 ])('a reset command allows a database on this machine, unless it comes from an agent: %j', async (args, code) => {
   const cwd = makeFolder({
     'app.js': `const redis = require('node:net').connect(${await startFakeRedis()}, '127.0.0.1').once('data', () => redis.end());
       redis.write(['*3', '$3', 'SET', '$1', 'k', '$1', 'v', ''].join('\\r\\n'));`,
   });
-  expect(await launchHere(cwd, args)).toMatchObject({ code });
+  expect(await launchHere(cwd, args)).toMatchObject({ code, stderr: expect.stringMatching(code === 0 ? '' : /--allow 127\.0\.0\.1:/) });
+});
+
+it('the reset command of an agent does not run without consent', async () => {
+  const log = join(makeFolder(), 'log');
+  const input = JSON.stringify({ command: ['app.js'], reset: `echo ran > ${log}` });
+  const { code, stderr } = await launchHere(makeFolder({ 'app.js': '' }), ['tool', 'explore', input]);
+  expect([code, stderr, existsSync(log)]).toEqual([2, expect.stringMatching(/--allow .echo ran > /), false]);
+});
+
+it('the writes of a package’s command need consent, although it never loads user code', async () => {
+  const { cwd, address, statuses } = await createProject();
+  const ledger = join(makeFolder({ ledger: '' }), 'ledger');
+  const seed = `require('node:fs').appendFileSync(${JSON.stringify(ledger)}, '.'); fetch('http://${address}', { method: 'POST' });`;
+  writeFiles(cwd, { 'node_modules/seed/cli.js': seed, 'quiet.js': '' });
+  const { code, stderr } = await launchHere(cwd, ['explore', '--', 'sh', '-c', 'node node_modules/seed/cli.js && node quiet.js']);
+  expect([code, statuses, readFileSync(ledger, 'utf8')]).toEqual([2, [201], '.']);
+  expect(stderr).toContain(`--allow ${ledger} --allow ${address}`);
 });
 
 it('a datagram needs consent if a server on this machine receives it', async () => {

@@ -6,6 +6,7 @@ import { loadTrace, replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
 import { findLatestTrace, makeTracesFolder, traceNameOf } from '../../host/traces/tracesFolder.ts';
 import { TraceIndex } from '../../layout/traceIndex.ts';
+import { ConsentError } from '../../model/schedule/consent.ts';
 import { defaultRuns, type ExplorationReport } from '../../model/schedule/report.ts';
 import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
@@ -99,6 +100,8 @@ function latestTrace({ tracesFolder }: ToolOptions): string {
 async function exploreProgram(input: ToolInputs['explore'], options: ToolOptions): Promise<string> {
   const { tracesFolder, installation, recordsOutput, recordsNames } = options;
   const { runs = defaultRuns, seed = 0, jobs = null, reset, timeoutSeconds = defaultExploreSeconds } = input;
+  // It runs without the guard, before every run.
+  if (reset !== undefined && !options.allowed.includes(reset)) throw new ConsentError([{ kind: 'program', name: reset }]);
   const command = { ...commandOf(input), ...variablesOf(input, options), recordsOutput, recordsNames, consent: consentOf(options) };
   makeTracesFolder(tracesFolder);
   // With the process id, because several calls can start in the same second.

@@ -89,7 +89,7 @@ async function toolLaunch({ extensionPath, workspaceState }: vscode.ExtensionCon
   const folder = toolFolder();
   if (folder === undefined) throw new Error(vscode.l10n.t('Open a trusted folder to use this tool.'));
   const settings = readSettings(folder.uri);
-  const { node: configured, environment, ignoredRules } = settings;
+  const { node: configured, environment, ignoredRules, exploreReset } = settings;
   const node = await findNode(configured, pathOf(folder.uri));
   if ('tried' in node)
     throw new Error(vscode.l10n.t('No supported Node.js was found. Expected {0}; found {1}.', node.wanted, node.tried.join(', ')));
@@ -100,6 +100,7 @@ async function toolLaunch({ extensionPath, workspaceState }: vscode.ExtensionCon
       '--traces',
       tracesFolderOf(folder),
       ...allowOptions(workspaceState),
+      ...(exploreReset === '' ? [] : [`--allow=${exploreReset}`]),
       // An agent can't resume a recording.
       ...recordingOf(settings.choices.filter(({ option }) => option !== 'paused')).args,
       ...(ignoredRules.length === 0 ? [] : ['--ignore', ignoredRules.join(',')]),

@@ -64,7 +64,8 @@ export function valueFor(peer: Peer): string {
 
 /** False for a URL, a pattern, and a port of another machine, none of which would allow anything. */
 export function isAllowable(value: string): boolean {
-  if (isIP(value) !== 0 || loopbackServer.test(value)) return true;
+  const isShellLine = value.includes(' ');
+  if (isShellLine || isIP(value) !== 0 || loopbackServer.test(value)) return true;
   return !/^\w+:\/\/|\*|^[^\\/]+:\d+$/.test(value);
 }
 

@@ -29,7 +29,8 @@ export function watchTool(internals: Internals, run: WatchedRun, hasUserCode: ()
   const logWrite: LogLimit = (...limit) => {
     if (!hasUserCode()) logLimit(...limit);
   };
-  if (isOfUser && run.folders) watchWrites(internals, run.folders, logWrite);
+  const writesForUser = isOfUser || !run.isTestRunner;
+  if (writesForUser && run.folders) watchWrites(internals, run.folders, logWrite);
 
   beforeSpawn(internals, (spawned) => {
     if (hasUserCode()) return true;
@@ -39,7 +40,6 @@ export function watchTool(internals: Internals, run: WatchedRun, hasUserCode: ()
     const isOwnHelper = !isScript && (run.isTestRunner || !isMainThread);
     return isOwnHelper || programs.mayStart(spawned);
   });
-  if (!isOfUser) return;
-  passToWorkers(run);
-  syncBuiltinESMExports();
+  if (isOfUser) passToWorkers(run);
+  if (writesForUser) syncBuiltinESMExports();
 }

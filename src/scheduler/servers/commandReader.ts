@@ -21,6 +21,9 @@ const effects: Readonly<Record<CommandRole, Effect>> = {
   other: 'unknown',
 };
 
+/** Redis commands that change nothing, but have no role as a read, because they read no single key. */
+const harmlessCommands: ReadonlySet<string> = new Set('DBSIZE ECHO HSCAN INFO PING SCAN SELECT SSCAN TIME ZSCAN'.split(' '));
+
 const requestLine = /^([A-Z-]{3,12}) \S+ HTTP\/1\.[01]\r\n/;
 /** Node's own limit for the head of a request. */
 const maxLineBytes = 16_384;
@@ -81,7 +84,9 @@ export class CommandReader {
     if (statement === null) return;
     this.#lastStatement = statement;
     const hasName = statement !== unnamed && statement.role !== 'connect';
-    this.#onCommand({ protocol: this.#database!.service, name: hasName ? statement.name : null, effect: effects[statement.role] });
+    const { service } = this.#database!;
+    const isHarmless = service === 'Redis' && harmlessCommands.has(statement.name);
+    this.#onCommand({ protocol: service, name: hasName ? statement.name : null, effect: isHarmless ? 'read' : effects[statement.role] });
   }
 
   /** Other bytes than a request line are the body of a write, or else unknown, as the frames of a WebSocket are. */

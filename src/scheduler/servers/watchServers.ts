@@ -33,8 +33,8 @@ interface NodeSocket {
 const part = 'servers';
 
 /**
- * @param isProgram - whether the thread runs the user's code by now, or was started by it. Otherwise it is a tool, of which only the
- * databases count: a migration is the user's business, but npm's check for updates is not.
+ * @param isProgram - whether the thread runs the user's code by now, or was started by it. Otherwise it is a tool, of which only
+ * databases and writes count: a migration is the user's business, but npm's check for updates is not.
  */
 export function watchServers(internals: Internals, folder: string, isProgram: () => boolean): void {
   const log = openSharedLog<ServerLogLine>(internals, join(folder, serversFileName));
@@ -42,7 +42,8 @@ export function watchServers(internals: Internals, folder: string, isProgram: ()
   const peerOf = (handle: Handle | undefined): Peer | undefined => handle && (peers.get(handle) ?? peerOf(handle._parent));
   const logContact = (handle: Handle, command: SentCommand | null, isDatabase = false): void => {
     const peer = peerOf(handle);
-    if (peer !== undefined && (isDatabase || isProgram())) log({ kind: 'contact', peer, command });
+    const counts = isDatabase || command?.effect === 'write' || isProgram();
+    if (peer !== undefined && counts) log({ kind: 'contact', peer, command });
   };
   watchListeners(internals, (endpoint) => log({ kind: 'listener', endpoint }));
   watchConnections(internals, (handle, peer) => {

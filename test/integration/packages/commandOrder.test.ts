@@ -77,7 +77,15 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
       const ask = async (path) => (await once(get({ host: '${host}', port: server.address().port, path, agent: false }), 'response'))[0].resume();
       await Promise.all([ask('/0'), sleep(600).then(() => ask('/1'))]);
       server.close();`);
-    const { stdout } = await launchHere(cwd, ['explore', '--json', '--runs=5', '--timeout=60s', '--out=a.schedule.json', 'app.mjs']);
+    const { stdout } = await launchHere(cwd, [
+      'explore',
+      '--allow=localhost',
+      '--json',
+      '--runs=5',
+      '--timeout=60s',
+      '--out=a.schedule.json',
+      'app.mjs',
+    ]);
     const { story, timelines } = JSON.parse(stdout).failure;
     expect(translateText(story.sentence)).toBe(
       'It fails when SELECT stock (sell.js:2) of the second request reaches the server before UPDATE stock (sell.js:3) of the first request.',
@@ -141,7 +149,7 @@ describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with 
         process.exitCode = await redis.get('stock');
         redis.disconnect();`,
     });
-    const { stdout } = await launchHere(cwd, ['explore', '--json', '--timeout=60s', 'app.mjs']);
+    const { stdout } = await launchHere(cwd, ['explore', '--allow=localhost', '--json', '--timeout=60s', 'app.mjs']);
     const { sentence } = JSON.parse(stdout).failure.story;
     expect(translateText(sentence)).toBe('It fails when GET (app.mjs:8) reaches the server before SET (app.mjs:9).');
   });

@@ -17,6 +17,7 @@ it.each([
   [[http('GET'), http('PUT'), 'its body', http('GET')], 'write', ['PUT']],
   [[http('CONNECT')], 'unknown', ['CONNECT']],
   [[redis('AUTH'), redis('GET')], 'read', ['GET']],
+  [[redis('INFO'), redis('GET')], 'read', ['INFO', 'GET']],
   [[redis('GET'), redis('FLUSHDB')], 'unknown', ['FLUSHDB']],
   [[redis('GET'), 'DEL k\r\n'], 'unknown', []],
   [[redis('PING'), redis('DEL')], 'write', ['DEL']],
@@ -42,6 +43,10 @@ it.each([
   ['WITH added AS (INSERT INTO users VALUES ($1) RETURNING id) SELECT id FROM added', 'unknown'],
   ["SELECT 'a'; delete from users", 'unknown'],
   ['SELECT 1;\n-- Start from zero.\nDROP TABLE users', 'unknown'],
+  ['SELECT charge($1)', 'unknown'],
+  ['SELECT * FROM "billing"."charge" ($1)', 'unknown'],
+  ['SELECT * INTO archive FROM users', 'unknown'],
+  ['SELECT id, (1 + 2) FROM users WHERE id IN (1) AND NOT EXISTS(SELECT 1)', 'read'],
   ['SELECT count(comment) FROM (SELECT * FROM users FOR UPDATE) AS locked; SELECT 1;', 'read'],
 ])('the query %j has the effect %s', (sql, effect) => {
   const lines = [];

@@ -42,4 +42,5 @@ it('a folder covers the files below it, but not those of a folder with a longer 
 
 it('a URL, a pattern and the port of another machine are no values', () => {
   expect(['https://pay.example', '*.example', 'db.example:5432'].filter(isAllowable)).toEqual([]);
+  expect(['curl -X POST localhost:4000', 'rm data/*'].every(isAllowable)).toBe(true);
 });
