@@ -1,6 +1,6 @@
 // The timeline on a laptop, below the source and beside the side bar: while a program runs, afterwards, and at a stop.
 
-import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Frame } from 'playwright-core';
 import { afterAll, expect, it, vi } from 'vitest';
@@ -274,7 +274,7 @@ async function answer(request, response) {
 const server = createServer(answer).listen(0, '127.0.0.1', () => writeFileSync(new URL('port', import.meta.url), String(server.address().port)));`;
   await debugFile('server.mjs', server, 10);
   const portFile = join(debugWindow.workspace, 'port');
-  const port = await waitFor(() => existsSync(portFile) && readFileSync(portFile, 'utf8'), 'the port');
+  const port = await waitFor(() => readFileSync(portFile, 'utf8') || null, 'the port');
   const answers = Promise.allSettled([1, 2].map(() => fetch(`http://127.0.0.1:${port}/tea`)));
   const lanes = () => timeline.locator('.labels .row[data-kind=tasks] .name').evaluateAll((all) => all.map((name) => name.textContent));
   const expectStop = async (call: string, line: number, notices: number) => {

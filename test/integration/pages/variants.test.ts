@@ -38,7 +38,7 @@ it('a run with code that was not instrumented has no tick, and says which code a
   await expect
     .poll(() => lines.allTextContents())
     .toEqual([expect.stringMatching(/^Not instrumented: .*plugin\.js, because it runs through node:vm/)]);
-  expect(await opened.page.getByRole('heading', { name: /^No problems/ }).textContent()).toBe('No problems found in what was recorded');
+  expect(await opened.page.getByRole('heading', { name: /^Incomplete/ }).textContent()).toMatch(/problems can be missing$/);
 });
 
 it('does not call an imported thread busy, because that is not known', async () => {
