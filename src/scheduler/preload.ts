@@ -27,6 +27,7 @@ import { startLockstep } from './lockstep/startLockstep.ts';
 import { showOriginalNames } from './originalNames.ts';
 import { orExit, reportFailuresIn } from './ownFailures.ts';
 import { isEntryToUserCode, isInRunnerPackage, Project } from './project.ts';
+import { reportSecrets } from './reportSecrets.ts';
 import { Scripts } from './scripts.ts';
 import { watchServers } from './servers/watchServers.ts';
 import { takeParent } from './sources/otherThreads.ts';
@@ -57,6 +58,7 @@ function joinRun(folder: string): void {
   if (contract.guard !== undefined) guardThread(folder, contract.guard, isProgram);
   if (internals === undefined) return;
 
+  reportSecrets(internals, folder);
   const inheritance = { scheduler: contract.scheduler, variables: { [schedulerVariable]: folder, [slotVariable]: folder } };
   const project = new Project(contract.root);
   const scripts = new Scripts(project, showOriginalNames(internals, contract.root, contract.debuggedRoot));
@@ -69,6 +71,7 @@ function joinRun(folder: string): void {
 function joinCluster(own: Membership): void {
   reportFailuresIn(dirname(own.socket));
   const internals = loadInternals();
+  reportSecrets(internals, dirname(own.socket));
   const project = new Project(own.root);
   const isInTool = isTool(project, true);
   // The simulation later replaces what these two watch.

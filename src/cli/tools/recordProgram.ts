@@ -57,6 +57,7 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
     ...variablesOf(input, options),
     ...(input.deep && { isDeep: true }),
     lifeline,
+    reportsSecrets: true,
     onOutput: (text) => {
       output = (output + text).slice(-keptCharacters);
     },

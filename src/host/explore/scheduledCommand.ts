@@ -22,6 +22,7 @@ import { unseenProgramsIn } from './findProgram.ts';
 import { canKeepRunner, KeptRunner } from './keptRunner.ts';
 import { killLeftovers } from './leftovers.ts';
 import { readRefusals } from './realActions.ts';
+import { followSecrets } from './reportedSecrets.ts';
 import { runLimited } from './runLimited.ts';
 import { prepareLogs, readLogs } from './runLogs.ts';
 import { runReset } from './runReset.ts';
@@ -188,6 +189,7 @@ export class ScheduledCommand {
       streams[stream] = (streams[stream] + text).slice(-keptCharacters);
       options.onOutput?.(text.replaceAll(root, this.#slots.cwd));
     };
+    const endSecrets = followSecrets(slot.logs);
     try {
       prepareLogs(
         slot.logs,
@@ -235,6 +237,7 @@ export class ScheduledCommand {
         waitingLines: [...waitingLines.values()].flat(),
       };
     } finally {
+      endSecrets();
       // A debugger has helper processes among them.
       if (debuggedThread === null && !this.#runners.get(slot)?.isPaused) killLeftovers(slot.logs);
       await this.#review(slot.logs, mode, attempt, hasFailedEarly);

@@ -19,6 +19,7 @@ import { isBelow } from './allowList.ts';
 import type { Attempt } from './consent.ts';
 import { killLeftovers } from './leftovers.ts';
 import { RealMachine } from './realMachine.ts';
+import { followSecrets } from './reportedSecrets.ts';
 import { rejectSchedulerFailure } from './runLogs.ts';
 import { readLimits, SeenLimits } from './seenLimits.ts';
 import { SimulatedDisk } from './simulatedDisk.ts';
@@ -121,6 +122,7 @@ export class SimulatedCluster {
         checksProcesses: this.#runs++ === 0 && debugged === undefined,
       });
       const poll = debugged && setInterval(() => debugged.onOutput(machine.readConsole()), debugPollMs);
+      const endSecrets = followSecrets(folder);
       try {
         const result = await simulate(machine).finally(async () => {
           clearInterval(poll);
@@ -130,6 +132,7 @@ export class SimulatedCluster {
         trace?.pack(result, machine.endsMs);
         return result;
       } finally {
+        endSecrets();
         if (debugged === undefined) killLeftovers(folder);
         disk.dispose();
         const limits = [...readLimits(folder), ...disk.limits];

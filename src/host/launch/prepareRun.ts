@@ -51,6 +51,8 @@ export interface RecordingOptions
   readonly startPaused?: boolean | undefined;
   /** Whether to record console, stdout and stderr lines. Default: true. */
   readonly recordsOutput?: boolean | undefined;
+  /** For a caller that quotes the output: `maskReported` then knows the secrets of all environments. Packing takes longer. */
+  readonly reportsSecrets?: boolean | undefined;
   /** Whether to record the names of messages, and annotations. Default: true, but never without the output. */
   readonly recordsNames?: boolean | undefined;
   /** Whether to record the values in the commands of other programs than Node.js. Default: false. */
@@ -98,6 +100,7 @@ export function prepareRun(
     level,
     nodeOptions: nodeOptions ?? null,
     recordsOutput: options.recordsOutput ?? true,
+    ...(options.reportsSecrets && { reportsSecrets: true }),
     recordsNames,
     ...(recordsNames ? chosenFieldsOf(options) : {}),
     ...(options.recordsArguments === true ? { recordsArguments: true } : {}),

@@ -14,7 +14,10 @@ interface Program {
 
 const maxFileBytes = 1024 * 1024;
 
-/** For captured output. A search runs without the tracer, so nothing reports what the program loads from its files of variables. */
+/**
+ * For captured output. A thread reports only the secrets of its real environment. The files cover what a test loads into the copy of
+ * `process.env` that Jest gives it, and what a program other than Node.js loads.
+ */
 export function learnSecretsOfOutput({ command, cwd, environment }: Program): void {
   learnSecrets(environment);
   const usual = (valueOrNull(() => readdirSync(cwd)) ?? []).filter((name) => /^\.env(?:\.(?!example$|sample$|template$)|$)/.test(name));

@@ -42,13 +42,20 @@ export class RunSecrets {
   addThread(thread: string, lines: string): void {
     for (const line of lines.split('\n').slice(0, -1)) {
       const [ownNumber, ...encoded] = line.split(' ');
-      const fingerprints = encoded.map(decodeFingerprint).filter((each) => each !== null);
-      for (const fingerprint of fingerprints) this.#add(fingerprint);
+      const fingerprints = this.addSecret(encoded);
       if (ownNumber === '0' || ownNumber!.startsWith(lateMark)) continue;
       const ownKey = `${thread} ${ownNumber}`;
       const [plain] = fingerprints;
       this.#numbers.set(ownKey, this.#numberOf(plain === undefined ? ownKey : keyOf(plain[0], plain[1])));
     }
+  }
+
+  /** `encoded`: the fingerprints of its spellings. Returns those that are not damaged. */
+  addSecret(encoded: readonly string[]): readonly Fingerprint[] {
+    const fingerprints = encoded.map(decodeFingerprint).filter((each) => each !== null);
+    for (const fingerprint of fingerprints) this.#add(fingerprint);
+    this.#maskedTexts.clear();
+    return fingerprints;
   }
 
   #add([length, whole, ...starts]: Fingerprint): void {

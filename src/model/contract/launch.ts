@@ -49,6 +49,8 @@ export interface LaunchContract extends ChosenFields {
   readonly nodeOptions: string | null;
   /** Whether to record console, stdout and stderr lines. They are truncated to {@link textLimit}. */
   readonly recordsOutput: boolean;
+  /** Whether each thread also reports the secrets that its environment has at its start. */
+  readonly reportsSecrets?: true;
   /** Whether to record the names of messages, and annotations. Absent means no. */
   readonly recordsNames?: boolean;
   /** Whether to record the values in the commands of other programs than Node.js. Absent means no. */

@@ -86,6 +86,9 @@ export const schedulerFailureFileName = 'scheduler-failure.txt';
 /** Exists if a thread has ended its process, because it would have run forever. */
 export const endlessFileName = 'endless';
 
+/** Each line is a JSON string with the fingerprints of a secret in the environment of a thread. */
+export const secretsFileName = 'secrets.jsonl';
+
 export const logExtension = '.log';
 
 /** A line of a thread's log, as JSON. Each is written before its step runs, so that a killed process loses none. */

@@ -32,6 +32,13 @@ export function hashOfPart(text: string, start: number, length: number): number 
   return sum >>> 2;
 }
 
+/** With spaces between them. */
+export function encodeFingerprints(spellings: readonly string[]): string {
+  let encoded = '';
+  for (const spelling of spellings) if (spelling.length >= minSecretLength) encoded += ` ${encodeFingerprint(spelling)}`;
+  return encoded.slice(1);
+}
+
 /** The numbers of its {@link Fingerprint}, with commas. */
 export function encodeFingerprint(text: string): string {
   let encoded = `${text.length},${hashOfPart(text, 0, text.length)}`;

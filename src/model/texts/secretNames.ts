@@ -6,6 +6,8 @@ import { patterns } from './secretPatterns.ts';
 
 /** A shorter line of a key or a certificate can be anything else as well. */
 const minLineLength = 16;
+// Captured at startup, because the traced program may replace it.
+const { parse } = JSON;
 
 /** For an option, or a parameter of a URL. */
 export function isSecret(name: string): boolean {
@@ -21,15 +23,33 @@ export function namesSecretValue(name: string): boolean {
   return patterns.secretWord.test(words) || (patterns.secretName.test(words) && !patterns.harmlessInCode.test(words));
 }
 
-/** The whole value if the name is that of a secret, and the credentials within it, such as the password in `DATABASE_URL`. */
+/** The whole value if the name is that of a secret, and the secrets within it, such as the password in `DATABASE_URL`. */
 export function secretsOfVariable(name: string, value: string): readonly string[] {
   if (value.length < minSecretLength) return [];
   const credentials = value.includes('@') || value.includes('=') ? credentialsIn(value) : [];
-  if (!isSecretVariable(name, value)) return credentials;
+  const inner = [...credentials, ...secretPartsOf(name, value)];
+  if (!isSecretVariable(name, value)) return inner;
 
   // Output is recorded by line, and a header such as `Bearer x` is often used without its scheme.
   const parts = [...value.split('\n'), value.slice(value.lastIndexOf(' ') + 1)].map((part) => part.trim());
-  return [value, value.trim(), ...credentials, ...parts.filter((part) => part.length >= minLineLength)];
+  return [value, value.trim(), ...inner, ...parts.filter((part) => part.length >= minLineLength)];
+}
+
+/** The secrets within JSON, or else the items of a list such as `API_KEYS=a,b`. */
+function secretPartsOf(name: string, value: string): readonly string[] {
+  const start = value.trimStart()[0];
+  const inJson = start === '{' || start === '[' ? attempt(() => secretsInJson(name, parse(value))) : undefined;
+  if (inJson !== undefined) return inJson;
+  if (!value.includes(',') && !value.includes(';')) return [];
+  const items = isSecret(name) ? value.replaceAll(';', ',').split(',') : [];
+  return items.map((item) => item.trim());
+}
+
+/** The items of an array have its name. As in code, a field such as `key` names no secret. */
+function secretsInJson(name: string, data: unknown): readonly string[] {
+  if (typeof data === 'string') return secretsOfVariable(name, data);
+  if (Array.isArray(data)) return data.flatMap((item) => secretsInJson(name, item));
+  return Object.entries(data ?? {}).flatMap(([field, item]) => secretsInJson(namesSecretValue(field) ? field : '', item));
 }
 
 function isSecretVariable(name: string, value: string): boolean {

@@ -32,6 +32,7 @@ type PatternName =
   | 'segment'
   | 'mailAddress'
   | 'randomText'
+  | 'dateWithTime'
   | 'openShape';
 
 const written: Record<PatternName, RegExp> = {
@@ -90,6 +91,9 @@ const written: Record<PatternName, RegExp> = {
   /** Hexadecimal digits, a UUID, letters mixed with digits, letters of mixed case that form no words, or too many letters for a word. */
   randomText:
     /(?=\d{0,11}[a-f])[\da-f]{12}|\d{16}|[\dA-F]{16}|[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}|^(?=[^.]{12})(?:.{0,40}?\d[A-Za-z]){2}|\b(?=[A-Za-z\d]{16})[A-Za-z\d]{0,40}\d[A-Za-z]|^(?=.{16})(?:.{0,40}?[a-z](?=[A-Z][a-z]?(?![a-z]))){3}|[a-z]{24}|[A-Z]{24}/,
+  /** As in ISO 8601, also encoded for a URL or written for the name of a file. */
+  dateWithTime:
+    /(?<![a-z\d])\d{4}-?[01]\d-?[0-3]\d(?:[T_+]|%20)[0-2]\d(?:(?:[:.-]|%3A)?[0-6]\d){0,2}(?:[.,-]\d{1,9})?(?:Z|(?:[+-]|%2B)\d\d(?::|%3A)?\d\d)?(?![a-z\d])/gi,
   /** The end of a text that may become a secret if more is appended. */
   openShape: new RegExp(String.raw`(?<=://[\w.%+~-]{0,100}:)(?!\d{1,5}$)[^\s@/]{1,200}$|\b(?:${tokenStart}|eyJ)[\w.-]{0,400}$`),
 };

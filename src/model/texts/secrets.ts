@@ -32,10 +32,17 @@ const variables = new Map<string, string>();
 /** A text often passes here twice: before it is cut, and when it is written. */
 let lastMasked = '';
 let refresh = (): void => {};
+let maskReported: ((text: string, kind: TextKind) => string) | undefined;
 
 /** `listener` is called before a free text is masked, and can learn further secrets. */
 export function beforeMasking(listener: () => void): void {
   refresh = listener;
+}
+
+/** For secrets of which this thread has only the fingerprints. Call it again when `masker` knows more of them. */
+export function maskAlso(masker: (text: string, kind: TextKind) => string): void {
+  maskReported = masker;
+  lastMasked = '';
 }
 
 /**
@@ -48,18 +55,24 @@ export function learnSecrets(environment: Readonly<Record<string, string | undef
     const value = environment[name];
     if (typeof value !== 'string' || variables.get(name) === value) continue;
     variables.set(name, value);
-    for (const secret of new Set(secretsOfVariable(name, value))) if (secret.length >= minSecretLength) learned.push(spellingsOf(secret));
+    for (const spellings of spellingsInVariable(name, value)) learned.push(spellings);
   }
   for (const spelling of learned.flat()) known.add(spelling);
   if (learned.length > 0) lastMasked = '';
   return learned;
 }
 
+/** For each secret of an environment variable, the forms in which it is masked. */
+export function spellingsInVariable(name: string, value: string): readonly (readonly string[])[] {
+  const secrets = [...new Set(secretsOfVariable(name, value))];
+  return secrets.filter((secret) => secret.length >= minSecretLength).map(spellingsOf);
+}
+
 /** `https://***@host/reset/***?page=***`. A text without a secret is unchanged. O(length). */
 export function maskSecrets(text: string, kind: TextKind = 'text'): string {
   if (text.length < minMaskedLength || text === lastMasked) return text;
   if (kind === 'text') refresh();
-  const withoutKnown = maskKnown(text, kind);
+  const withoutKnown = maskKnown(maskReported?.(text, kind) ?? text, kind);
   const masked = patterns.partOfShape.test(withoutKnown) ? maskShapes(withoutKnown, kind) : withoutKnown;
   if (kind === 'text') lastMasked = masked;
   return masked;
@@ -131,7 +144,9 @@ function maskPaths(text: string, kind: TextKind): string {
 }
 
 function maskSegment(segment: string): string {
-  return patterns.mailAddress.test(segment) || patterns.randomText.test(segment) ? mask : segment;
+  if (patterns.mailAddress.test(segment)) return mask;
+  const isRandom = patterns.randomText.test(segment) && patterns.randomText.test(segment.replaceAll(patterns.dateWithTime, ''));
+  return isRandom ? mask : segment;
 }
 
 function maskLabeledValue(all: string, start: string, label: string, value: string): string {

@@ -172,4 +172,34 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     expect(stdout).toContain('Error: *** *** http://***@db.test');
     expect(leaksIn(stdout + stderr + contentOf(join(folder, '.trace-concurrency')))).toEqual([]);
   });
+
+  describe('that only the process of the program has', () => {
+    const load = `process.loadEnvFile('test.env'); const text = 'got ' + process.env.API_TOKEN + ' ' + process.env.LOADED_SECRET;`;
+    const throwing = `${load} setTimeout(() => { throw new Error(text); });`;
+    const command = ['npm', 'start', '--silent'];
+
+    it.each([
+      ['a search', throwing, ['explore', '--json', '--runs', '2', '--', ...command]],
+      [
+        'a search whose run is killed',
+        `${load} console.log(text); process.kill(process.pid, 'SIGKILL');`,
+        ['explore', '--runs', '2', '--', ...command],
+      ],
+      ['a search for faults', throwing, ['explore', '--faults', 'crash', '--json', '--runs', '2', '--', ...command]],
+      ['the tool that records', throwing, ['tool', 'record', JSON.stringify({ command: ['sh', 'start.sh'] })]],
+    ])('are not in the report of %s @variant', async (_name, code, words) => {
+      const folder = makeFolder();
+      const script = `API_TOKEN=${secrets.variable} node app.mjs`;
+      const files = {
+        'app.mjs': code,
+        'start.sh': script,
+        'package.json': JSON.stringify({ scripts: { start: script } }),
+        'test.env': `LOADED_SECRET=${secrets.loaded}\n`,
+      };
+      for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+      const { stdout, stderr } = await start(folder, process.execPath, [commandLine, ...words]).ended;
+      expect(stdout + stderr).toContain('got *** ***');
+      expect(leaksIn(stdout + stderr)).toEqual([]);
+    });
+  });
 });

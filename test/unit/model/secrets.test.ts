@@ -169,6 +169,7 @@ describe('maskSecrets', () => {
     ['GET /users/ann%40example.test/app.js', 'GET /users/***/app.js'],
     ['POST /bot123456789:AAHfakeTelegramTok3nValue0123456789/sendMessage', 'POST /***/sendMessage'],
     ['https://hooks.test/services/T0000/HookSecretAbCdEfGhIjKlMnOp', 'https://hooks.test/services/T0000/***'],
+    ['GET /reports/2027-01-05T10:00:00Z_9f8e7d6c5b4a', 'GET /reports/***'],
     ['GET /verify/3f2504e0-4f89-41d3-9a0c-0305e82c3301', 'GET /verify/***'],
     ['Command failed: dump --password=swordfish --token k3Jx9Qw2 -v', 'Command failed: dump --password=*** --token *** -v'],
     [`{ apiKey: 'open sesame', user: 'ada' }`, `{ apiKey: '***', user: 'ada' }`],
@@ -188,6 +189,7 @@ describe('maskSecrets', () => {
     'GET /api/v2/getUserByIdAndName/my-first-post-2024/internationalization',
     'POST /grpc.health.v1.Health/Check',
     'GET /logo@2x.png /lodash@4.17.21/add /days/2024-01-05',
+    'GET /reports/2027-01-05T10:00:00Z/2027-01-05T10%3A00%3A00.123%2B01%3A00/sales-20270105T100000Z.csv',
     'at run (/tmp/9f8e7d6c5b4a3928/main.mjs:3:1) for ada@example.test',
     'npm_lifecycle_event ??= a ? b : c',
   ])('leaves %j readable', (text) => {
@@ -216,6 +218,9 @@ describe('the secrets of the environment', () => {
     PWD: '/home/ada',
     TOKEN_FILE: '/run/token',
     COOKIE_DOMAIN: 'localhost',
+    API_KEYS: 'first7item, second8item',
+    OLD_TOKENS: '["third9item"]',
+    GOOGLE_CREDENTIALS: '{"type":"service_account","web":{"client_secret":"inner6text","token_uri":"https://id.test/t"}}',
   });
 
   it.each(['kY7 "q/9z', 'kY7 \\"q/9z', 'kY7%20%22q%2F9z', 'p@ss4word', 'p%40ss4word', 'c0nnPw', 'mariadb'])(
@@ -224,6 +229,11 @@ describe('the secrets of the environment', () => {
       for (const before of ['', 'a', 'ab', 'abc']) expect(maskSecrets(`${before}${secret}!`)).toBe(`${before}***!`);
     },
   );
+
+  it('include the items of a list, and the strings of JSON that are named like secrets', () => {
+    expect(maskSecrets('first7item second8item third9item inner6text')).toBe('*** *** *** ***');
+    expect(maskSecrets('service_account https://id.test/t')).toBe('service_account https://id.test/t');
+  });
 
   it('are not the settings beside them, nor the name of a package', () => {
     expect(maskSecrets('/home/ada /run/token localhost')).toBe('/home/ada /run/token localhost');

@@ -3,7 +3,7 @@
 // Node.js reports no change of `process.env`, and reading all of it takes longer than recording a line. So it is read before a text while
 // a budget lasts, and when the thread idles or ends. The launcher masks a new secret in the earlier records and in the other threads.
 
-import { beforeMasking, learnSecrets } from '../../../model/texts/secrets.ts';
+import { beforeMasking, learnSecrets, spellingsInVariable } from '../../../model/texts/secrets.ts';
 import { guarded } from '../../base/guard.ts';
 import { isProxy } from '../../base/intrinsics.ts';
 import { dataProperty } from '../../base/properties.ts';
@@ -25,9 +25,10 @@ export const environmentSecrets: Feature = {
     let fullAtNs = 0;
     let isBehind = false;
 
-    const learn = (variables: NodeJS.ProcessEnv): void => {
-      for (const spellings of learnSecrets(variables)) fingerprintsOf(tracer).addLate(recorder.records, spellings);
+    const report = (secrets: readonly (readonly string[])[]): void => {
+      for (const spellings of secrets) fingerprintsOf(tracer).addLate(recorder.records, spellings);
     };
+    const learn = (variables: NodeJS.ProcessEnv): void => report(learnSecrets(variables));
     const read = (): void => {
       isBehind = false;
       const environment = dataProperty(process, 'env');
@@ -41,6 +42,8 @@ export const environmentSecrets: Feature = {
       guarded(name, read);
     };
 
+    if (tracer.contract.reportsSecrets)
+      report(Object.entries(ownEnvironment).flatMap(([key, value = '']) => spellingsInVariable(key, value)));
     beforeMasking(readWithinBudget);
     return {
       afterActivity: () => void (isBehind && readWithinBudget()),

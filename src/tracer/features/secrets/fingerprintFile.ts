@@ -1,6 +1,6 @@
 // Tells the launcher the fingerprints of this thread's secrets. Each is written at once, because the program can be killed.
 
-import { encodeFingerprint, fingerprintFileName, lateMark, minSecretLength } from '../../../model/texts/fingerprints.ts';
+import { encodeFingerprints, fingerprintFileName, lateMark } from '../../../model/texts/fingerprints.ts';
 import { guarded } from '../../base/guard.ts';
 import { join } from '../../base/joinPath.ts';
 import { workerThreads } from '../../base/nodeModules.ts';
@@ -26,15 +26,14 @@ class FingerprintFile {
     this.#add(`${number}`, spellings);
   }
 
-  /** For a secret that entered the environment late. The thread masks it itself after this number of records. */
+  /** For a secret of the environment. The thread masks it itself after this number of records. */
   addLate(records: number, spellings: readonly string[]): void {
     this.#add(`${lateMark}${records}`, spellings);
   }
 
   #add(head: string, spellings: readonly string[]): void {
     if (++this.#counts[spellings.length > 0 ? 'withSpellings' : 'numberOnly'] > maxSecrets) return;
-    let line = head;
-    for (const spelling of spellings) if (spelling.length >= minSecretLength) line += ` ${encodeFingerprint(spelling)}`;
-    guarded('secrets', appendLine, this.#path, line);
+    const fingerprints = encodeFingerprints(spellings);
+    guarded('secrets', appendLine, this.#path, fingerprints === '' ? head : `${head} ${fingerprints}`);
   }
 }
