@@ -40,7 +40,7 @@ export function encodeFingerprints(spellings: readonly string[]): string {
 }
 
 /** The numbers of its {@link Fingerprint}, with commas. */
-export function encodeFingerprint(text: string): string {
+function encodeFingerprint(text: string): string {
   let encoded = `${text.length},${hashOfPart(text, 0, text.length)}`;
   for (let at = 0; at < startLengths.length && startLengths[at]! <= text.length; at++)
     encoded += `,${hashOfPart(text, 0, startLengths[at]!)}`;
