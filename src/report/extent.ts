@@ -4,7 +4,7 @@ import { hasRunNoTest } from '../analysis/activities/tests.ts';
 import { hasReachedLimit } from '../analysis/cutSearches.ts';
 import { observationsOf } from '../analysis/observations.ts';
 import { assertUnreachable } from '../model/assertUnreachable.ts';
-import type { Trace } from '../model/trace/trace.ts';
+import type { Trace, TraceHeader } from '../model/trace/trace.ts';
 import { t } from '../text/translate.ts';
 
 /**
@@ -21,20 +21,29 @@ export function extentOf(trace: Trace, isDamaged = false): Extent {
   if (isDamaged || header.hasUnreadRecords) return 'incomplete';
   if (trace.threads.length === 0 && header.dropped === 0) return 'empty';
   if (lacksDetail(trace)) return 'incomplete';
-  return hasRunNoTest(trace) ? 'no test' : 'checked';
+  if (hasRunNoTest(trace)) return 'no test';
+  return header.isUninstrumented ? 'incomplete' : 'checked';
 }
 
 function lacksDetail(trace: Trace): boolean {
-  const { hasLostDetail, isUninstrumented, lostAtMost } = trace.header;
+  const { hasLostDetail, lostAtMost } = trace.header;
   const hasTracerFailed = observationsOf(trace, 'detailLost').length > 0;
-  return Boolean(hasLostDetail || isUninstrumented) || lostAtMost > 0 || hasTracerFailed || hasReachedLimit(trace);
+  return Boolean(hasLostDetail) || lostAtMost > 0 || hasTracerFailed || hasReachedLimit(trace);
+}
+
+/** Whether no file was instrumented, and the trace has no other reason for it than that the user's code may be among the packages. */
+export function mayNeedInclude(trace: Trace): boolean {
+  const { isUninstrumented, hasCoverage } = trace.header;
+  return isUninstrumented === true && !hasCoverage && !hasRunNoTest(trace);
 }
 
 /** The headline that takes the place of "No findings". */
-export function describeExtent(extent: Exclude<Extent, 'checked'>): string {
+export function describeExtent(extent: Exclude<Extent, 'checked'>, { hasCoverage }: Pick<TraceHeader, 'hasCoverage'>): string {
   switch (extent) {
     case 'incomplete':
-      return t('Incomplete: a part of the run could not be checked, so problems can be missing');
+      return hasCoverage
+        ? t('Incomplete: functions are not recorded under code coverage. Record the run without coverage')
+        : t('Incomplete: a part of the run could not be checked, so problems can be missing');
     case 'empty':
       return t('Not checked for problems, because nothing was recorded');
     case 'imported':

@@ -27,6 +27,7 @@ import { t, translateCount, translateText } from '../text/translate.ts';
 import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
 import { describeCpuShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
+import { mayNeedInclude } from './extent.ts';
 import { describeEnd, uncaughtError } from './outcome.ts';
 import { describeSimulation } from './simulatedRun.ts';
 
@@ -40,12 +41,12 @@ const minFailedShare = 0.2;
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
   const run = describeRun(trace, findings, parts);
   const headline = typeof run === 'string' ? run : explainDuration(trace, run.lead, run.durationNs, parts, findings);
-  return trace.header.isUninstrumented ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
+  return mayNeedInclude(trace) ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
 }
 
 /** Whether the headline only says how long the run took, and why. */
 export function isAboutDuration(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): boolean {
-  return !trace.header.isUninstrumented && typeof describeRun(trace, findings, parts) !== 'string';
+  return !mayNeedInclude(trace) && typeof describeRun(trace, findings, parts) !== 'string';
 }
 
 /** What is left to say if nothing matters more. `lead` starts the headline. */

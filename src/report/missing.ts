@@ -12,7 +12,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { formatCount, formatQuantity } from '../text/format.ts';
 import { t, translateCount } from '../text/translate.ts';
 import { endingOf } from './ending.ts';
-import { describeExtent, extentOf } from './extent.ts';
+import { describeExtent, extentOf, mayNeedInclude } from './extent.ts';
 import { describeLostSamples } from './lostSamples.ts';
 
 type Run = Pick<RunTotals, 'header' | 'lanes' | 'threads'>;
@@ -35,11 +35,11 @@ const maxNamedThreads = 5;
 
 /** What was not recorded, one text each. */
 export function missingTexts(run: Run): readonly string[] {
-  const { level, gaps, lost, lostAtMost, isUninstrumented } = run.header;
+  const { level, gaps, lost, lostAtMost, isUninstrumented, hasCoverage } = run.header;
   // If the number is exact, the gaps contain it.
   const losses = lost === lostAtMost ? [] : [`up to ${formatQuantity(lostAtMost, 'record')} lost`];
   return [
-    ...(isUninstrumented ? [uninstrumentedText] : []),
+    ...(isUninstrumented && !hasCoverage ? [uninstrumentedText] : []),
     ...gaps,
     ...losses,
     ...levelTexts[level].map((text) => withThreadNames(text, run)),
@@ -56,7 +56,7 @@ export function missingFromAnalysis(trace: Trace, damage: string | null, skipped
   return [
     ...(damage === null ? [] : [`The trace is damaged. Only the part before the damage was read: ${damage}`]),
     ...skipped,
-    ...missingTexts(trace),
+    ...missingTexts(trace).filter((text) => text !== uninstrumentedText || mayNeedInclude(trace)),
     ...describeCutSearches(trace),
     ...describeLostSamples(trace),
     ...describeUnseenMessages(trace),
@@ -98,7 +98,7 @@ export function isWhole(trace: Trace): boolean {
 export function describeNoFindings(trace: Trace): string {
   const { header, tasks } = trace;
   const extent = extentOf(trace);
-  if (extent !== 'checked') return describeExtent(extent);
+  if (extent !== 'checked') return describeExtent(extent, header);
   if (header.excerpt !== null || header.dropped > 0) return t('No problems found in this part of the run');
   if (!traceHas(trace, 'level full'))
     return withThreadNames(t('No problems found. Some can be found only at the recording level "full".'), trace);

@@ -86,7 +86,7 @@ export function overviewOf(trace: Trace, { numbering, damage, isPartial }: Trace
     failed: ending === 'failed',
     stopped: ending === 'stopped' || ending === 'detached',
     ...(replacedThreads > 0 && { replacedThreads }),
-    ...(extent !== 'checked' && { whyUnchecked: describeExtent(extent) }),
+    ...(extent !== 'checked' && { whyUnchecked: describeExtent(extent, header) }),
     gaps: [...(damage === null ? [] : [t('The file is damaged: {0}.', damage)]), ...header.gaps.map(reword)],
     ...(header.unmatchedOptions !== undefined && { unmatchedOptions: header.unmatchedOptions }),
   };

@@ -87,7 +87,7 @@ const inOtherTests = {
   'e2e/values/why.test.ts': ['variablesRecorded', 'valueFile', 'spot', 'value'],
   'e2e/projects/deep.test.ts': ['packagesRecorded', 'packagePartlyRecorded', 'liveAllocation'],
   'e2e/spelledStates.test.ts': ['spelledState', 'changingData', 'messageData'],
-  'e2e/cli/verdicts.test.ts': ['detailLost', 'testDefined'],
+  'e2e/cli/verdicts.test.ts': ['detailLost', 'testDefined', 'coverageCollected'],
   'e2e/beneath.test.ts': ['timerSet'],
   'e2e/dataRaces.test.ts': ['memoryStep', 'memoryRange', 'memoryDoubt'],
   'e2e/tracer/crowds.test.ts': ['limitReached'],

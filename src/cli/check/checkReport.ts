@@ -53,6 +53,8 @@ export interface CheckReport extends ComputedReport {
   readonly imported?: true;
   /** Set if none of the user's files was instrumented. */
   readonly uninstrumented?: true;
+  /** Set if a file of the user ran without probes because code coverage was collected. */
+  readonly hasCoverage?: true;
   /** Both are set if the run was recorded with `--variables`. The note says whether the trace has any values. */
   readonly hasVariables?: true;
   readonly valuesNote?: string;
@@ -157,7 +159,7 @@ export function isUndecided({ verdict }: Pick<CheckReport, 'verdict'>): boolean 
 
 /** The sentences that start a report, because its findings say less than they seem to. */
 export function caveatsOf(report: CheckReport): readonly string[] {
-  return [...(isUndecided(report) ? [`${report.headline}.`] : []), ...(report.uninstrumented ? [uninstrumentedText] : [])];
+  return [...(isUndecided(report) ? [`${report.headline}.`] : []), ...report.missing.filter((text) => text === uninstrumentedText)];
 }
 
 /** For a report without findings that has passed. A trace with missing parts does not prove that there are no problems. */
@@ -218,12 +220,14 @@ export function createCheckReport(trace: Trace, damage: string | null, { checked
   }));
   // An imported trace has states of nodes, so its invariants can be checked.
   const extent = trace.header.imported && invariants.length > 0 ? 'checked' : extentOf(trace, damage !== null);
+  const coverage = trace.header.hasCoverage && { hasCoverage: trace.header.hasCoverage };
   return {
     version: 1,
-    ...judge({ extent, outcome }, findings, 'error'),
+    ...judge({ extent, outcome, ...coverage }, findings, 'error'),
     extent,
     ...(valuesNote !== null && { hasVariables: true, valuesNote }),
     ...(trace.header.isUninstrumented && { uninstrumented: true }),
+    ...coverage,
     outcome,
     ...(stop !== null && { handledStop: stop.signal }),
     findings,
@@ -264,12 +268,13 @@ export function withFindings(report: CheckReport, findings: readonly ReportedFin
 }
 
 function judge(
-  { extent, outcome }: Pick<CheckReport, 'extent' | 'outcome'>,
+  report: Pick<CheckReport, 'extent' | 'outcome' | 'hasCoverage'>,
   findings: readonly ReportedFinding[],
   failOn: FailingSeverity,
 ): Pick<CheckReport, 'verdict' | 'headline'> {
+  const { extent, outcome } = report;
   const verdict = verdictOf(extent, findings, failOn);
-  if (verdict !== 'failed' && extent !== 'checked') return { verdict, headline: describeExtent(extent) };
+  if (verdict !== 'failed' && extent !== 'checked') return { verdict, headline: describeExtent(extent, report) };
   return { verdict, headline: findings[0]?.message ?? outcome };
 }
 

@@ -231,7 +231,13 @@ const rows = {
   /** The test with this name, which has failed, is defined at the site. */
   failedTestDefined: { name: 'text' },
   /** The process runs the command of the test runner with this name. */
-  runnerStarted: { name: 'text' },
+  runnerStarted: {
+    name: 'text',
+    /** Whether the tracer was there before the runner could load or start anything. */
+    isFromStart: 'flag',
+    /** Whether it runs each test file in a process of its own. */
+    isIsolating: 'flag',
+  },
   /** In a thread with tests: the next unhandled rejection gets this `id`, or the promise of that rejection has now got a handler. */
   rejection: { id: 'number', isHandled: 'flag' },
   /** The running task works for the activity with this id, which may have no records yet. Replay turns it into a `Claim`. */
@@ -554,6 +560,8 @@ const rows = {
   detailLost: {},
   /** The thread has defined its first test of `node:test`. A filter can keep that test from running. */
   testDefined: {},
+  /** The thread loads its first file of the user while code coverage is collected, so the file gets no probes. */
+  coverageCollected: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -111,6 +111,8 @@ export interface TraceHeader {
   readonly isDeep?: true;
   /** Set if the run has loaded files, and none of them was instrumented. */
   readonly isUninstrumented?: true;
+  /** Set if a file of the user ran without probes because code coverage was collected. */
+  readonly hasCoverage?: true;
   /** Set if the run was recorded with `--variables`. */
   readonly hasVariables?: true;
   /** The fields of messages and the variables whose values the trace holds, by `--message-fields` and `--node-state`. Absent if there are none. */
@@ -234,6 +236,8 @@ export interface Thread {
   readonly hasSentSharedMemory?: boolean;
   /** Set if it has loaded files, and none of them was instrumented. */
   readonly hasOnlyPackages?: boolean;
+  /** Set if it is known to have instrumented a file of the user. */
+  readonly hasInstrumentedFile?: boolean;
   readonly lost: number;
   /** This and the next two are read through `analysis/coverage.ts`. */
   readonly level: TraceLevel;

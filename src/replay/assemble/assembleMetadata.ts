@@ -262,6 +262,7 @@ function describeThreads(
     ...(lastLoopOf(replay) > 0 && { lastLoop: lastLoopOf(replay) }),
     ...(replay.sharing.hasSent && { hasSentSharedMemory: true }),
     ...(replay.node.hasInstrumentedFile === false && !replay.gaps.hasAny && { hasOnlyPackages: true }),
+    ...(replay.node.hasInstrumentedFile && { hasInstrumentedFile: true }),
     lost: replay.ended?.lost ?? 0,
     level: replay.levels.level,
     complete: parts[thread].complete,

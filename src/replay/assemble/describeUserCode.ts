@@ -10,12 +10,18 @@ export function describeUserCode(
   { excerpt, expired }: RunManifest,
   threads: readonly KnownThread[],
   isGrowing: boolean,
-): Pick<TraceHeader, 'includedPaths' | 'isDeep' | 'isUninstrumented'> {
+): Pick<TraceHeader, 'includedPaths' | 'isDeep' | 'hasCoverage' | 'isUninstrumented'> {
   const includedPaths = [...new Set(threads.flatMap(({ replay }) => [...replay.node.includedPaths]))].slice(0, maxIncludedPaths);
   const hasAllRecords =
     excerpt === undefined && expired === undefined && threads.every(({ replay, damage }) => damage === null && !replay.gaps.hasAny);
   const facts = threads.map(({ replay }) => replay.node.hasInstrumentedFile);
   const isUninstrumented = !isGrowing && hasAllRecords && facts.includes(false) && !facts.includes(true);
   const isDeep = threads.some(({ replay }) => replay.node.isDeep);
-  return { ...(isDeep && { isDeep }), ...(includedPaths.length > 0 && { includedPaths }), ...(isUninstrumented && { isUninstrumented }) };
+  const hasCoverage = threads.some(({ replay }) => replay.node.hasCoverage);
+  return {
+    ...(isDeep && { isDeep }),
+    ...(hasCoverage && { hasCoverage }),
+    ...(includedPaths.length > 0 && { includedPaths }),
+    ...(isUninstrumented && { isUninstrumented }),
+  };
 }

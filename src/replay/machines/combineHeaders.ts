@@ -49,6 +49,7 @@ export function combineHeaders(whole: RunManifest, merged: MergedHeader): TraceH
     ...union('changedFields'),
     ...union('includedPaths'),
     ...(recorded.length > 0 && recorded.every(({ isUninstrumented }) => isUninstrumented) && { isUninstrumented: true }),
+    ...(recorded.some(({ hasCoverage }) => hasCoverage) && { hasCoverage: true }),
     ended,
     ...(ended === null && isKnown && { isRunning: true }),
     ...(trigger !== undefined && { trigger }),

@@ -67,6 +67,7 @@ export class NodeFacts {
   /** The paths of `--include`. */
   readonly includedPaths: Set<string> = new Set();
   isDeep = false;
+  hasCoverage = false;
   /** Undefined if it has loaded no file, and in older traces. */
   hasInstrumentedFile: boolean | undefined;
   /** Empty in the traces of versions before 0.8.0. */
@@ -123,6 +124,7 @@ export class NodeFacts {
     }
     if (observation.kind === 'fileLoaded') this.hasInstrumentedFile ||= observation.isInstrumented;
     else if (observation.kind === 'childOfOtherRun') this.childrenOfOtherRuns.add(observation.pid);
+    else if (observation.kind === 'coverageCollected') this.hasCoverage = true;
     else if (observation.kind === 'packagesRecorded') this.isDeep = true;
     else if (observation.kind === 'tracerVersion') this.tracerVersion = this.#clean(observation.version.slice(0, maxNameLength));
     else if (observation.kind === 'limitReached') this.refusals[observation.limit] = observation.count;

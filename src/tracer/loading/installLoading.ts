@@ -36,6 +36,8 @@ export interface LoadingDependencies extends SourceDependencies {
   readonly onSource?: (source: string, path: string) => void;
   /** Gets the source of each module that Node.js has read itself, also of packages. */
   readonly onRead?: (path: string, source: string | Uint8Array) => void;
+  /** Called for the first file of the user that gets no probes because code coverage is collected. */
+  readonly onCoverage?: () => void;
   /** Whether the program was running before the tracer was loaded. */
   readonly isAttached?: boolean;
   /** See `LaunchContract.replacesOldNode`. */
@@ -79,7 +81,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   const triggers = new LoadTriggers();
   const hasOwnLoader = (): boolean => compileHook.hasLoaderFor('file.ts');
   const hidesProbes = guarded('functions', () => installFunctionText(files)) === true;
-  const findObstacle = hidesProbes ? watchCoverage(triggers) : (): string => visibleProbesNote;
+  const findObstacle = hidesProbes ? watchCoverage(triggers, () => dependencies.onCoverage?.()) : (): string => visibleProbesNote;
   const pipeline = new SourcePipeline({ ...dependencies, hasOwnLoader }, files, triggers, findObstacle);
   if (dependencies.isAttached !== true) guarded('functions', () => noteEarlierCode(dependencies.bundles, pipeline.noteUninstrumented));
   const unsettled = new UnsettledAwaits(files, dependencies.suppressRecording, dependencies.scope);

@@ -12,8 +12,11 @@ export type FindObstacle = () => string | undefined;
 const coverageNote = 'Functions are not recorded while code coverage is collected, because probes would change its results.';
 export const visibleProbesNote: string = 'Functions are not recorded, because their probes could not be hidden from the program.';
 
-/** Test runners start V8's coverage through the inspector. */
-export function watchCoverage(triggers: LoadTriggers): FindObstacle {
+/**
+ * Test runners start V8's coverage through the inspector.
+ * @param noteCoverage - called once, when coverage first is the obstacle
+ */
+export function watchCoverage(triggers: LoadTriggers, noteCoverage: () => void): FindObstacle {
   let isCollected = Boolean(process.env['NODE_V8_COVERAGE']) || isStartedWith('--experimental-test-coverage');
   triggers.add('functions', /^node:inspector/, () => {
     observe('functions', process.getBuiltinModule('node:inspector').Session.prototype, 'post', {
@@ -22,7 +25,13 @@ export function watchCoverage(triggers: LoadTriggers): FindObstacle {
       },
     });
   });
-  return () => (isCollected ? coverageNote : undefined);
+  let isNoted = false;
+  return () => {
+    if (!isCollected) return undefined;
+    if (!isNoted) noteCoverage();
+    isNoted = true;
+    return coverageNote;
+  };
 }
 
 /**

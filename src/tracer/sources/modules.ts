@@ -41,6 +41,7 @@ export function startLoading(recorder: Recorder, contract: LaunchContract, scope
     onModule: (name) => topicOf('moduleLoaded').publish(name),
     onRead: (path, source) => topicOf('moduleRead').publish(path, source),
     onFile: (isInstrumented) => topicOf('fileLoaded').publish(isInstrumented),
+    onCoverage: () => recorder.observe('coverageCollected', 0, {}),
     defineSourceFile: (path, sites) => {
       const marked = skipFiles.has(path) ? sites.map((site) => ({ ...site, isSkipped: true })) : sites;
       // A process that was already running may have loaded an earlier version of the file.

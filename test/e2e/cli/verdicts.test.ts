@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { readTrace } from '../../../src/cli/library/readTrace.ts';
 import { storedPathOf } from '../../support/storedRuleTraces.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { writeFiles } from '../projects/project.ts';
 import { launchHere } from '../support/launchHere.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
@@ -17,7 +18,7 @@ async function exitCodesOf(path: string): Promise<readonly number[]> {
 }
 
 async function record(files: Record<string, string>, ...args: string[]): Promise<{ readonly path: string; readonly stderr: string }> {
-  const cwd = makeFolder(files);
+  const cwd = writeFiles(makeFolder(), files);
   const { stderr } = await runCliHere(cwd, 'run', '--out=a.ctrace', ...args);
   return { path: join(cwd, 'a.ctrace'), stderr };
 }
@@ -61,6 +62,28 @@ const withTypo = ['--', process.execPath, '--test', '--test-reporter=dot', '--te
 it('a run whose filter matches no test has not been checked', async () => {
   const { path } = await record(tests, ...withTypo);
   await expectHeadline(path, 'nothing checked', /^No test ran/m);
+});
+
+it('a run of node --test without files has not been checked, but one with a plain script has', async () => {
+  const runner = ['--', process.execPath, '--test', '--test-reporter=dot'];
+  await expectHeadline((await record({}, ...runner)).path, 'nothing checked', /^No test ran/m);
+  for (const isolation of [[], ['--test-isolation=none']]) {
+    const { path } = await record({ 'plain.test.mjs': 'await 1;' }, ...runner, ...isolation);
+    expect(readTrace(path).verdict()).toBe('passed');
+  }
+});
+
+it('the runner of a package that finds no test file has not been checked, and --include is not advised', async () => {
+  const files = { 'node_modules/vitest/vitest.mjs': '' };
+  const { path, stderr } = await record(files, '--', process.execPath, 'node_modules/vitest/vitest.mjs');
+  await expectHeadline(path, 'nothing checked', /^No test ran/m);
+  expect(stderr + (await runCliHere(makeFolder(), 'check', path, '--json')).stdout).not.toContain('--include');
+});
+
+it('a check that is incomplete because of code coverage says so first, and --include is not advised', async () => {
+  const { path, stderr } = await record({ 'app.mjs': 'await 1;' }, '--', process.execPath, '--experimental-test-coverage', 'app.mjs');
+  await expectHeadline(path, 'incomplete', /^Incomplete: .*code coverage.*without coverage/ms);
+  expect(stderr + (await runCliHere(makeFolder(), 'check', path, '--json')).stdout).not.toContain('--include');
 });
 
 it('a search whose filter matches no test exits with 2', async () => {

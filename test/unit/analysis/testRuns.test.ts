@@ -36,7 +36,13 @@ function judge(program: Process, manifest: Partial<RunManifest> = {}): readonly 
         if (typeof step !== 'string') {
           records.spawnProcess(atNs, child, 'node');
           records.processExited(endNs, child, step[0], '');
-        } else if (word === 'runner') records.observation(atNs, runnerStarted.code, 0, runnerStarted.fields.encode({ name: 'runner' }));
+        } else if (word === 'runner')
+          records.observation(
+            atNs,
+            runnerStarted.code,
+            0,
+            runnerStarted.fields.encode({ name: 'runner', isFromStart: true, isIsolating: false }),
+          );
         else if (word === 'hook')
           records.observation(atNs, suiteFailed.code, 0, suiteFailed.fields.encode({ name: 'hook', isHook: true, error: '' }));
         else if (word === 'crash') records.mark(atNs, codeOf(markKinds, 'uncaughtException'), 'Error: boom');

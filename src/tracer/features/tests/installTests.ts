@@ -26,7 +26,7 @@ function installTests(tracer: Tracer): Listening {
   };
 }
 
-function watchRunners({ recorder, resources }: Tracer, loading: Loading, tests: TestRecorder): void {
+function watchRunners({ recorder, resources, isAttached }: Tracer, loading: Loading, tests: TestRecorder): void {
   const { triggers } = loading;
   triggers.add('tests', inPackages(runnerNamed('vitest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode('tests', (globals) => watchVitest(globals, tests)),
@@ -34,7 +34,7 @@ function watchRunners({ recorder, resources }: Tracer, loading: Loading, tests: 
   triggers.add('tests', inPackages(runnerNamed('jest').evaluators.slice(0, 1)), () =>
     triggers.onUserCode('tests', (globals) => watchJest(globals, tests)),
   );
-  watchRunnerCommands(loading, recorder);
+  watchRunnerCommands(loading, recorder, !isAttached);
   watchNodeTest(resources, tests);
   watchMocha(loading, tests);
   watchPlaywright(loading, tests);

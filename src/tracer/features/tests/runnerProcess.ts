@@ -31,6 +31,11 @@ export const runnerProcess: Feature = {
 function onlyStartsTests({ contract }: Tracer): boolean {
   const isOrdinary =
     contract.level === 'auto' && !contract.isDebugged && contract.attached === undefined && contract.scheduler === undefined;
+  return isOrdinary && isIsolatingRunner();
+}
+
+/** Whether this is the thread of `node --test` that starts a process for each test file. */
+export function isIsolatingRunner(): boolean {
   const mayRunTests = isStartedWith('--test-isolation') || isStartedWith('--experimental-test-isolation');
-  return isOrdinary && isMainThread && process.execArgv.includes('--test') && !mayRunTests;
+  return isMainThread && process.execArgv.includes('--test') && !mayRunTests;
 }
