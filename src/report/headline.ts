@@ -192,9 +192,11 @@ function describeHandled(trace: Trace, requests: string): string {
     : t('Handled at least {0} in {1}', requests, counted.time);
 }
 
-/** A launcher handles the signal to stop, and exits with the code that a shell would report for it. */
+/** A launcher exits with the code that a shell would report for the signal to stop. It can see its child's end before that signal. */
 function hasPassedOnStop(trace: Trace): boolean {
-  return trace.header.ended !== null && isStop(trace.header.ended) && typeof trace.header.ended.code === 'number' && wasInterrupted(trace);
+  const { ended, stoppedNs } = trace.header;
+  if (ended === null || typeof ended.code !== 'number' || !isStop(ended)) return false;
+  return stoppedNs !== undefined || wasInterrupted(trace);
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */

@@ -7,6 +7,7 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { markCode } from '../../../src/model/codes.ts';
 import { observationTypes } from '../../../src/model/facts/observations.ts';
 import { replay } from '../../../src/replay/replay.ts';
+import { hasFailed } from '../../../src/report/headline.ts';
 import { segmentOf, site, testManifest } from '../../support/recordStream.ts';
 
 it('the handles of a stopped child are reported although its wrapper ends much later', () => {
@@ -58,4 +59,10 @@ it('a child that was killed during that snapshot has used all of its time, also 
 it('the report says that such a snapshot is missing', () => {
   expect(describeMissingSnapshots(launcherWith(1e6, 'stopSignalled'))).toHaveLength(1);
   expect(describeMissingSnapshots(launcherWith('stopSignalled', 1e6))).toEqual([]);
+});
+
+it('a wrapper that exits with 143 after a stop has not failed, also if it never saw the signal', () => {
+  const wrapper = segmentOf({}, (records) => records.watchStart(1000));
+  const fails = (stop) => hasFailed(replay({ ...testManifest, ended: { code: 143, signal: null, atNs: 9e9, ...stop } }, [wrapper]));
+  expect([fails({ stoppedNs: 3e9 }), fails({})]).toEqual([false, true]);
 });
