@@ -27,6 +27,7 @@ import { t, translateCount, translateText } from '../text/translate.ts';
 import { countActivities, countRequests, describeCountedTime, describeFailedRequests } from './activityCounts.ts';
 import { describeCpuShortage } from './cpuShortage.ts';
 import { endingOf } from './ending.ts';
+import { mayNeedInclude } from './extent.ts';
 import { describeEnd, uncaughtError } from './outcome.ts';
 import { describeSimulation } from './simulatedRun.ts';
 
@@ -40,12 +41,12 @@ const minFailedShare = 0.2;
 export function headlineOf(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): string {
   const run = describeRun(trace, findings, parts);
   const headline = typeof run === 'string' ? run : explainDuration(trace, run.lead, run.durationNs, parts, findings);
-  return trace.header.isUninstrumented ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
+  return mayNeedInclude(trace) ? t('None of your files was instrumented (see --include). {0}', headline) : headline;
 }
 
 /** Whether the headline only says how long the run took, and why. */
 export function isAboutDuration(trace: Trace, findings: readonly Finding[], parts: readonly ActionTotal[]): boolean {
-  return !trace.header.isUninstrumented && typeof describeRun(trace, findings, parts) !== 'string';
+  return !mayNeedInclude(trace) && typeof describeRun(trace, findings, parts) !== 'string';
 }
 
 /** What is left to say if nothing matters more. `lead` starts the headline. */
@@ -191,9 +192,11 @@ function describeHandled(trace: Trace, requests: string): string {
     : t('Handled at least {0} in {1}', requests, counted.time);
 }
 
-/** A launcher handles the signal to stop, and exits with the code that a shell would report for it. */
+/** A launcher exits with the code that a shell would report for the signal to stop. It can see its child's end before that signal. */
 function hasPassedOnStop(trace: Trace): boolean {
-  return trace.header.ended !== null && isStop(trace.header.ended) && typeof trace.header.ended.code === 'number' && wasInterrupted(trace);
+  const { ended, stoppedNs } = trace.header;
+  if (ended === null || typeof ended.code !== 'number' || !isStop(ended)) return false;
+  return stoppedNs !== undefined || wasInterrupted(trace);
 }
 
 /** Whether the tracer was detached, or the program handled a signal, as servers do to shut down. */
