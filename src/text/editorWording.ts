@@ -66,7 +66,7 @@ const phrases: EditorWording['phrases'] = [
   ['--expect and --node-state name', 'The invariants and the states name'],
   ['--node-state ', 'The state '],
   ['try "explore" without --faults', 'search its schedules instead'],
-  ['Try --faults all', 'Leave the choice of faults empty to try the usual ones'],
+  ['Try --faults all', 'Leave the choice of faults empty to try the default faults'],
   ['--expect: ', 'The invariant is not valid: '],
   ['--with: ', "The fault can't be added: "],
   ['Give each its own --start', 'Make each a command of the cluster'],

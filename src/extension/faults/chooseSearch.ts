@@ -25,7 +25,7 @@ interface Subject {
   readonly program: Program;
   /** What its run has recorded or suggests, and the program does not have yet. */
   readonly added: readonly Choice[];
-  /** The names of the states that its nodes are known or presumed to have. */
+  /** The names of the states that its nodes are known to have. */
   readonly states: readonly string[];
 }
 
@@ -73,8 +73,8 @@ async function subjectOfRun({ traces, context }: RunDependencies, trace: vscode.
   const overview = await readOverview(traces, trace);
   const chosen = choicesOf(program, context.workspaceState);
   const added = withRealPaths(choicesOfRun(overview, chosen), program.cwd).filter((choice) => !isAmong(chosen, choice));
-  const { states = [], changed = [], presumed = [] } = overview?.fields ?? {};
-  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed, ...presumed])] };
+  const { states = [], changed = [] } = overview?.fields ?? {};
+  return { program, added, states: [...new Set([...valuesOf([...added, ...chosen], 'node-state'), ...states, ...changed])] };
 }
 
 /** `memory` keeps the answer for the next time. */

@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { valueOrNull } from '../../host/valueOrNull.ts';
+import { wordsOf } from '../../model/texts/copyNames.ts';
 import { parseJsonFile } from '../../model/texts/jsonFile.ts';
 
 interface KnownPackage {
@@ -39,8 +40,7 @@ function readPackage(path: string): Readonly<Record<string, unknown>> {
 }
 
 function sourceFilesIn({ main, bin, scripts }: Readonly<Record<string, unknown>>): readonly string[] {
-  const words = stringsIn(scripts).flatMap((line) => line.match(/"[^"]+"|'[^']+'|\S+/g) ?? []);
-  const named = [...stringsIn(main), ...stringsIn(bin), ...words.map((word) => word.replace(/^(["'])(.*)\1$/, '$2'))];
+  const named = [...stringsIn(main), ...stringsIn(bin), ...stringsIn(scripts).flatMap(wordsOf)];
   return named.filter((name) => sourceName.test(name));
 }
 

@@ -1,6 +1,7 @@
 // The findings of a run as text for its terminal: short, so that the program's last output stays in view.
 
 import { isAbsolute, relative } from 'node:path';
+import { styleText } from 'node:util';
 import type { Finding, Severity } from '../../analysis/findings/finding.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -8,7 +9,7 @@ import { formatCount } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 
 const maxFindings = 3;
-const colors: Readonly<Record<Severity, number>> = { error: 31, warning: 33, information: 36 };
+const colors = { error: 'red', warning: 'yellow', information: 'cyan' } as const;
 
 /** Empty if there are no findings. Paths are relative to `cwd`, which makes them links in the terminal. */
 export function findingsText(findings: readonly Finding[], cwd: string): string {
@@ -16,7 +17,7 @@ export function findingsText(findings: readonly Finding[], cwd: string): string 
   const lines = findings
     .slice(0, maxFindings)
     .flatMap(({ severity, message, location, rule }) => [
-      `\u001b[${colors[severity]}m${labels[severity]}\u001b[39m: ${oneLine(translateText(message))}`,
+      `${styleText(colors[severity], labels[severity], { validateStream: false })}: ${oneLine(translateText(message))}`,
       `  ${location === null ? '' : `${oneLine(locationText(location, cwd))} `}(${rule})`,
     ]);
   const rest = findings.length - maxFindings;

@@ -6,7 +6,6 @@ import * as vscode from 'vscode';
 import { attempt } from '../../model/attempt.ts';
 import { canChoose } from '../../model/contract/chosenFields.ts';
 import { recordingOptions } from '../../model/contract/runOptions.ts';
-import { isPackageFolder } from '../../model/trace/sourceHints.ts';
 import { autoInstances, isAuto } from '../../model/trace/survey.ts';
 import type { Suggestion } from '../../protocol/editorMessages.ts';
 import type { Overview } from '../../protocol/timelineSource.ts';
@@ -107,7 +106,7 @@ function changeOf(chosen: readonly Choice[], offered: readonly Choice[], picked:
 }
 
 function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overview | null): readonly Choice[] {
-  const { seen = [], changed = [], presumed = [] } = overview?.fields ?? {};
+  const { seen = [], changed = [] } = overview?.fields ?? {};
   const isFollowed = ({ option, value }: Choice): boolean =>
     option === 'node-state' && valuesOf(chosen, option).some((each) => each.endsWith(`.${value}`));
   const dependencies = attempt(() => Object.keys(JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')).dependencies)) ?? [];
@@ -118,10 +117,14 @@ function listOffers({ cwd }: Program, chosen: readonly Choice[], overview: Overv
     fullDetail,
     foundInstances,
     ...choicesOfRun(overview, chosen),
-    ...choose('node-state', [...changed, ...presumed]),
+    ...choose('node-state', changed),
     ...choose('message-fields', seen),
     ...choose('include', dependencies.map((name) => `node_modules/${name}`).filter(isPackageFolder)),
   ].filter((choice) => isValid(choice) && !isFollowed(choice));
+}
+
+function isPackageFolder(path: string): boolean {
+  return /^node_modules\/(?:@[\w.-]+\/)?\w[\w.-]*$/.test(path);
 }
 
 /** The names come from a trace, which can come from anywhere. */
@@ -131,10 +134,9 @@ function isValid({ option, value }: Choice): boolean {
 }
 
 function withOrigin(item: ChoiceItem, overview: Overview | null): ChoiceItem {
-  const { changed = [], presumed = [] } = overview?.fields ?? {};
+  const { changed = [] } = overview?.fields ?? {};
   if (item.picked || item.choice.option !== 'node-state') return item;
-  if (changed.includes(item.label)) return { ...item, description: vscode.l10n.t('state of a node, changed in this run') };
-  return presumed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, guessed from the source code') } : item;
+  return changed.includes(item.label) ? { ...item, description: vscode.l10n.t('state of a node, changed in this run') } : item;
 }
 
 /** The nodes, states and values that a run has recorded, also if the command line has started it. */

@@ -159,5 +159,5 @@ export interface Invariant {
 /** The names of fields. `values`: of messages, by `--message-fields`. `states`: of nodes, followed or published. `seen`: in messages, without values. `changed`: in an instance, during the run. `instances`, `followed`: the names of `--instances` and `--node-state`. */
 export type TraceFields = Readonly<
   Record<'values' | 'states' | 'seen', readonly string[]> &
-    Partial<Record<'changed' | 'presumed' | 'instances' | 'included' | 'followed', readonly string[]>>
+    Partial<Record<'changed' | 'instances' | 'included' | 'followed', readonly string[]>>
 >;
