@@ -23,7 +23,7 @@ export interface RefusedConnection {
 }
 
 /** An addon counts as a program if it can create sockets, because these don't pass through the guard. */
-export interface RefusedProgram {
+interface RefusedProgram {
   readonly kind: 'program' | 'addon';
   readonly name: string;
 }

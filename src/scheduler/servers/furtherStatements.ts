@@ -27,7 +27,7 @@ export function mayHaveFurtherWrite(bytes: Buffer, length: number): boolean {
 }
 
 function callsFunction(text: string): boolean {
-  return text.matchAll(beforeParenthesis).some(([, word]) => !standardWords.has(word!.toLowerCase()));
+  return [...text.matchAll(beforeParenthesis)].some(([, word]) => !standardWords.has(word!.toLowerCase()));
 }
 
 function hasFurtherStatement(bytes: Buffer, length: number): boolean {

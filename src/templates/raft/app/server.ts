@@ -1,4 +1,5 @@
-// One server of your cluster. Its flags are --id, --members, --first-start, --listen, --http and --folder.
+// One server of your cluster.
+// Its flags are --id, --members, --first-start, --listen, --http and --folder.
 
 import { runServer } from '../src/runServer.ts';
 import { Machine } from './machine.ts';
