@@ -7,7 +7,7 @@ const sourceSetting =
   /^npm_config_(?:[/@_].*|registry|(?:https_|no)?proxy|cache|(?:user|global)config|ca|cafile|cert|key|strict_ssl|(?:prefer_)?offline)$/i;
 
 /** Drops the other variables of the outer `npm run`, which would override the inner npm's configuration. */
-export function npmEnvironment() {
+function npmEnvironment() {
   const kept = Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|config_)/i.test(name) || sourceSetting.test(name));
   return Object.fromEntries(kept);
 }

@@ -20,7 +20,7 @@ import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs
  * has many processes.
  * @type {Record<'test' | 'integration', Suite[][]>}
  */
-export const tiers = {
+const tiers = {
   test: [
     [
       { name: 'architecture', workers: 2, needs: [] },
