@@ -122,6 +122,12 @@ function failed(error) {
   return { passed: 0, failed: 1, failures: [String(error)] };
 }
 
+/** The slowest comes last. @type {(results: { slow?: { name: string, duration: number }[] }[]) => void} */
+function listSlowTests(results) {
+  const tests = results.flatMap(({ slow = [] }) => slow).sort((a, b) => a.duration - b.duration);
+  for (const { name, duration } of tests) console.log(`slow: ${(duration / 1000).toFixed(1)} s, ${name}`);
+}
+
 async function runAll() {
   const { positionals, values } = parseArgs({ allowPositionals: true, options: { 'own-suites': { type: 'boolean' } } });
   const rows = selectSuites(positionals).map((row) => row.filter(({ name }) => !isPathLeftOut(`${name}/`)));
@@ -133,7 +139,9 @@ async function runAll() {
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
   const needing = rows.map((row) => row.map(withNeedsOfNode));
   const provided = provideAll(needing.flat().flatMap(({ needs }) => needs));
-  return (await Promise.all(needing.map((row) => runRow(node, row, env, provided)))).flat();
+  const results = (await Promise.all(needing.map((row) => runRow(node, row, env, provided)))).flat();
+  if (positionals.length === 0) listSlowTests(results);
+  return results;
 }
 
 const results = await runAll().catch((error) => [failed(error)]);

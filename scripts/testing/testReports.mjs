@@ -5,6 +5,7 @@ import { relative } from 'node:path';
 import { isPathLeftOut, maySkip } from './skips.mjs';
 
 const folder = 'build/tests';
+const slowMs = 2000;
 
 export function reportOf(suite) {
   return `${folder}/${suite}.json`;
@@ -32,9 +33,10 @@ function testFilesOf(name) {
 function testsOf(report) {
   return report.testResults.flatMap((file) =>
     file.assertionResults.length > 0
-      ? file.assertionResults.map(({ fullName, status, failureMessages }) => ({
+      ? file.assertionResults.map(({ fullName, status, duration, failureMessages }) => ({
           name: `${relative('test', file.name)}: ${fullName}`,
           fullName,
+          duration,
           status,
           error: indent(failureMessages.join('\n')),
         }))
@@ -51,7 +53,7 @@ function indent(text) {
 }
 
 /**
- * Returns the counts of a suite, and a text for each failed test.
+ * Returns the counts of a suite, a text for each failed test, and the tests that passed slowly.
  * Tests of the other tier don't count. `exitCode`: of vitest, which also reports errors outside of tests.
  */
 export function readResults({ label: suite, paths: names, titles }, exitCode) {
@@ -78,5 +80,6 @@ export function readResults({ label: suite, paths: names, titles }, exitCode) {
     skipped: skipped.length,
     failed: failures.length,
     failures,
+    slow: passed.filter(({ duration }) => duration > slowMs),
   };
 }
