@@ -2,7 +2,7 @@
 
 import { quoteForShell } from '../host/system/quoteForShell.ts';
 import type { RealAction } from '../model/schedule/consent.ts';
-import { maskName } from '../model/texts/secrets.ts';
+import { mask, maskName } from '../model/texts/secrets.ts';
 import { describeActions } from '../report/realActions.ts';
 import { printable } from './terminal/printable.ts';
 
@@ -12,7 +12,10 @@ const maxOptions = 12;
 export function refusalMessage(actions: readonly RealAction[], subcommand: string | null): string {
   const options = actions.slice(0, maxOptions).map(({ name }) => `--allow ${quoteForShell(maskName(name))}`);
   const listed = actions.length > maxOptions ? `${options.join(' ')} …, or allow a whole folder` : options.join(' ');
-  return printable(['Stopped, so that no real action is repeated.', ...describeActions(actions), adviceFor(subcommand, listed)].join(' '));
+  const completed = listed.includes(mask) ? `${listed}, with the secret in place of ${mask}` : listed;
+  return printable(
+    ['Stopped, so that no real action is repeated.', ...describeActions(actions), adviceFor(subcommand, completed)].join(' '),
+  );
 }
 
 function adviceFor(subcommand: string | null, options: string): string {

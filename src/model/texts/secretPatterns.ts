@@ -51,6 +51,7 @@ const written: Record<PatternName, RegExp> = {
   partOfName: /pass|token|secret|key|cred|pwd|auth|cookie|sig|jwt|bearer|pat(?!h)|otp|sid|jsession/i,
   /** What a variable such as `TOKEN_FILE`, `TOKEN_URL`, `COOKIE_DOMAIN` or `JWT_LIFETIME` holds. */
   setting: /^(?:[/.~]|[A-Z]:\\|https?:|[a-z.-]+$|\d+[a-z]*$)/,
+  tokenInHostName: /^(?=\D*\d)[\w-]{1,63}$/,
   plainWord: /^[a-z]+$/i,
 
   /** Every text with a secret of a known shape matches. Most texts need no other pattern. */

@@ -65,7 +65,13 @@ export function learnSecrets(environment: Readonly<Record<string, string | undef
 /** For each secret of an environment variable, the forms in which it is masked. */
 export function spellingsInVariable(name: string, value: string): readonly (readonly string[])[] {
   const secrets = [...new Set(secretsOfVariable(name, value))];
-  return secrets.filter((secret) => secret.length >= minSecretLength).map(spellingsOf);
+  return secrets.filter((secret) => secret.length >= minSecretLength).map((secret) => [...spellingsOf(secret), ...inHostName(secret)]);
+}
+
+/** A URL has its host in lowercase. A secret without a digit could become an ordinary word that way. */
+function inHostName(secret: string): readonly string[] {
+  const lowercase = secret.toLowerCase();
+  return lowercase !== secret && patterns.tokenInHostName.test(secret) ? [lowercase] : [];
 }
 
 /** `https://***@host/reset/***?page=***`. A text without a secret is unchanged. O(length). */

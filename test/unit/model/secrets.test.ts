@@ -223,7 +223,7 @@ describe('the secrets of the environment', () => {
     GOOGLE_CREDENTIALS: '{"type":"service_account","web":{"client_secret":"inner6text","token_uri":"https://id.test/t"}}',
   });
 
-  it.each(['kY7 "q/9z', 'kY7 \\"q/9z', 'kY7%20%22q%2F9z', 'p@ss4word', 'p%40ss4word', 'c0nnPw', 'mariadb'])(
+  it.each(['kY7 "q/9z', 'kY7 \\"q/9z', 'kY7%20%22q%2F9z', 'p@ss4word', 'p%40ss4word', 'c0nnPw', 'c0nnpw', 'mariadb'])(
     '%j is masked at any position',
     (secret) => {
       for (const before of ['', 'a', 'ab', 'abc']) expect(maskSecrets(`${before}${secret}!`)).toBe(`${before}***!`);
