@@ -53,7 +53,7 @@ function describeRanking({ chosen, runnersUp, isPresumed, extent }: Survey): str
         ? 'If you know the nodes, use --instances NAME'
         : `Some of them call each other as in any program. If they are the nodes, use ${others}`)
     );
-  const included = chosen.include.length === 0 ? '' : ` The run includes ${chosen.include.join(' and ')} for that.`;
+  const included = chosen.include.length === 0 ? '' : ` To see these nodes, ${chosen.include.join(' and ')} is traced like your own code.`;
   const doubt = isPresumed ? ' This is a guess, because objects can also call each other like this in a program that is no cluster.' : '';
   return `The first run chose ${chosen.instances.join(' and ')}.${doubt}${included}${others && ` Runners-up: ${others}`}`;
 }

@@ -48,7 +48,7 @@ function realServerLines({ servers, hasReset }: DuplicationReport): Paragraph {
 
 function refusedProgramLines(names: readonly string[]): Paragraph {
   if (names.length === 0) return [];
-  const text = t('These programs and addons were blocked, because they can’t be guarded.');
+  const text = t('These programs and addons were blocked, because the search can’t see which hosts they connect to.');
   const items = names.map((name): Line => ({ text: name, kind: 'item' }));
   return [{ text: `${text} To let one run for each copy of a request, add --allow NAME:`, editorText: text, emphasis: 'bad' }, ...items];
 }

@@ -23,9 +23,9 @@ function describeAction(action: RealAction): string {
     case 'host':
       return t('The program tried to reach another machine, which was blocked: {0}.', action.name);
     case 'program':
-      return t('The program {0} was not started, because it can’t be guarded.', action.name);
+      return t('The program {0} was not started, because the search can’t see which hosts and files it uses.', action.name);
     case 'addon':
-      return t('The addon {0} was not loaded, because its connections can’t be guarded.', action.name);
+      return t('The addon {0} was not loaded, because the search can’t see which hosts it connects to.', action.name);
     case 'server':
       return describeServers([action.server])[0]!;
     case 'file':

@@ -32,7 +32,7 @@ export interface Rule {
   readonly flagsAllEvidence?: true;
   /** Set if the order of the calls in its evidence explains a finding. The timeline then shows their steps. */
   readonly isAboutOrder?: true;
-  /** Set if its errors are wrong results, with which the program continues. Those of other rules say why it has failed or hangs. */
+  /** Set if its errors are wrong results, with which the program continues. The errors of other rules say why it has failed or hangs. */
   readonly isAboutResult?: true;
   /** Set if its findings say where time was lost. Steps do not show durations, so the timeline then opens on the time axis. */
   readonly isAboutTime?: true;

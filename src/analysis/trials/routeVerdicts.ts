@@ -69,7 +69,7 @@ export function judgeRoutes(trace: Trace, races: readonly Finding[]): readonly R
   );
 }
 
-/** Those of the trials that have started the calls of a finding. */
+/** The routes of the trials that started the calls of a finding. */
 function routesOf(trace: Trace, { evidence }: Finding): readonly string[] {
   return evidence.flatMap(({ kind, index }) => {
     if (kind !== 'task') return [];

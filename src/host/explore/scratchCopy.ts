@@ -51,7 +51,10 @@ export class ScratchCopy {
   /** Undoes what the last run has changed. @throws HostError COPY_UNUSABLE */
   reset(): void {
     try {
-      if (realpathSync(dirname(this.root)) !== this.#parent) throw new Error('a run has replaced a folder above the copy by a link');
+      if (realpathSync(dirname(this.root)) !== this.#parent)
+        throw new Error(
+          'the program replaced the temporary folder of the search with a symbolic link. Change it so that it leaves the parent of its working directory alone',
+        );
       makeFolder(this.temporary);
       for (const name of readdirSync(this.temporary)) if (!caches.test(name)) removeOwn(join(this.temporary, name));
       this.#total = { files: 0, bytes: 0 };

@@ -107,7 +107,7 @@ const wordings: Readonly<Record<ActionKind, Wording>> = {
     state: 'waiting',
     label: translatable('the process of {0} was stopped'),
     short: translatable('stopped'),
-    cost: translatable('a stop of the process of {0}'),
+    cost: translatable('a suspension (Ctrl+Z or SIGSTOP) of the process with {0}'),
   },
   exit: { state: 'waiting', label: translatable('{0} was exiting'), cost: translatable('waiting for {0} to exit') },
   message: {

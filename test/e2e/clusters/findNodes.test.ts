@@ -72,7 +72,7 @@ it('finds the actors of a package whose class has no name, and says that it incl
       const right = new Performer('right', () => { left.cue({ type: 'answer' }); });
       left.cue({ type: 'begin' });`,
   });
-  expect(notices[1]).toContain(`chosen Performer. The run includes ${join('node_modules', 'troupe')}`);
+  expect(notices[1]).toContain(`chose Performer. To see these nodes, ${join('node_modules', 'troupe')}`);
   expect([report.gaps, arrows]).toEqual([[], ['left -> right: call', 'right -> left: answer']]);
 });
 

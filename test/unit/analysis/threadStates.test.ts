@@ -209,7 +209,7 @@ describe('a stop of the process', () => {
     const trace = runOf(stalled(990));
     expect([spansOf(trace, spanCode.stall), statesOf(trace, 0, 1000)]).toEqual([[], { running: 10, stopped: 990 }]);
     expect(createCheckReport(trace, null).outcome).toMatch(/of which the process of .+ was stopped for 990 ms\.$/);
-    expect(headlineOf(trace)).toMatch(/990 ms went into a stop of the process/);
+    expect(headlineOf(trace)).toMatch(/990 ms went into a suspension .* of the process/);
   });
 
   it('rules out predictions, which would count it as a part of a wait', () => {

@@ -30,7 +30,7 @@ interface Proof {
   readonly type: Extract<AnomalyType, 'lostUpdate' | 'staleCheck' | 'overwritten'>;
   readonly read: ValueIndex;
   readonly mayBeIntended?: boolean;
-  /** Of a stale check: whether the values show its harm. */
+  /** Whether the values show that a stale check did harm. */
   readonly isHarmful?: boolean;
 }
 
@@ -119,7 +119,7 @@ function hasOtherPassed(log: ValueLog, { other, end }: Overlap, test: ValueIndex
   return guardsOf(log, other.row, branch).some((each) => log.rows.spot[each] === log.rows.spot[test]);
 }
 
-/** Whether the value is neither the one that was read nor that of the other call, as a stock of −1 is. That is never intended. */
+/** Whether the value is neither the one that was read nor the one that the other call wrote, such as a stock of −1. */
 function writesThirdValue(log: ValueLog, { own, other }: Overlap, read: ValueIndex): boolean {
   if (own === null || own.kind === 'delete') return false;
   return !log.isSame(own.value, other.value) && !log.isSame(own.value, read);

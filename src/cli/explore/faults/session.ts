@@ -42,7 +42,7 @@ export class Session {
   readonly nameOf: NameOf = ({ id, name, host }) =>
     this.#names.get(id) ?? (name === host.name ? this.#names.get(host.id) : undefined) ?? name;
   readonly #names: Map<string, string>;
-  /** Those of all nodes of a whole run, also of the nodes that only annotations declare. Empty until {@link #learnNames}. */
+  /** The names of all nodes of a whole run, including nodes that only annotations declare. Empty until {@link #learnNames}. */
   #allNames: readonly string[] = [];
 
   /** @throws UsageError, HostError, NotSimulatedError */

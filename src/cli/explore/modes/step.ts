@@ -10,10 +10,11 @@ import { clusterOptions, readChecks, readFailOn, readRules, withFoundNodes } fro
 import { stepCluster } from '../faults/stepCluster.ts';
 import { commonOptions, readSearch } from '../searchOptions.ts';
 
-const help = `Usage: trace-concurrency explore --step [options] [client]
+const help = `Usage: trace-concurrency explore --step [options] [program]
 
 Simulates a cluster and holds each of its messages. Reads one action from each
 line of the standard input, and then prints the states and pending messages.
+The program forks the nodes, or is a client of the nodes of --start.
 
 Actions
   deliver N|all    Deliver a message, or all that are pending
