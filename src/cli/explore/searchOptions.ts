@@ -6,6 +6,7 @@ import { UsageError } from '../../host/options/usageError.ts';
 import { defaultRuns } from '../../model/schedule/report.ts';
 import { readProgramOrCluster } from '../arguments/readProgram.ts';
 import { readConsent } from './consentOptions.ts';
+import { readFailOn } from './faults/options.ts';
 import { readCount, readMs, readReset } from './optionValues.ts';
 import type { ExploreRequest } from './session.ts';
 
@@ -57,9 +58,10 @@ export function readSearch(parsed: ParsedOptions, defaultSearchMs: number | null
   };
 }
 
-/** For the modes whose `--fail-on` has only this value. @throws UsageError */
-export function readFailsOnDoubt({ values }: ParsedOptions): boolean {
-  const value = values.get('fail-on');
-  if (value === undefined || value === 'doubt') return value === 'doubt';
+/** For the modes that always fail on an error, so that only `doubt` changes anything. @throws UsageError */
+export function readFailsOnDoubt(parsed: ParsedOptions): boolean {
+  const value = parsed.values.get('fail-on');
+  if (value === undefined) return false;
+  if (readFailOn(parsed).includes('doubt')) return true;
   throw new UsageError(`--fail-on: expected doubt, found ${JSON.stringify(value)}. The other values need --faults`);
 }

@@ -150,7 +150,7 @@ it('an agent records values and asks why', async () => {
 
 it('a replay records values, and the trace for the page of explore has none', async () => {
   await here('explore --runs 1 --out fine.schedule.json fine.mjs');
-  await here('replay fine.schedule.json --variables --trace again.ctrace');
+  await here('replay fine-passing.schedule.json --variables --trace again.ctrace');
   expect((await here('why again.ctrace fine.mjs:1')).stdout).toContain(marker);
   const run = readRun(readFileSync(join(cwd, 'again.ctrace')));
   const hasMarker = ({ threads }) => threads.some(({ frames }) => frames.some(({ payload }) => Buffer.from(payload).includes(marker)));

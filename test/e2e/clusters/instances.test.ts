@@ -155,7 +155,7 @@ it('the report says why nodes that are only data have no messages', async () => 
     '--instances',
     'make',
   ]);
-  expect(loadTrace(trace).trace.header.gaps).toEqual([expect.stringContaining('only data')]);
+  expect(loadTrace(trace).trace.header.gaps).toEqual([expect.stringContaining('plain data')]);
 });
 
 it('the instances beyond the limit are refused in one sentence, and are no wrong senders @variant', async () => {

@@ -104,7 +104,7 @@ describe('a breakpoint', () => {
   });
 
   it('tells of the hits that are undecided or have no records', async () => {
-    expect((await inOrder(10, 'missing === 1')).stopped.text).toContain('unknown: 4');
+    expect((await inOrder(10, 'missing === 1')).stopped.text).toContain('were not recorded: 4');
     expect((await inValues('sum += 1', 'i === 4000')).stopped.text).toContain('was not recorded');
     expect((await inValues('sum += 1', 'i === 40')).stopped.text).toBeUndefined();
   });

@@ -104,7 +104,7 @@ describe('threads that wait for each other', () => {
   });
 
   it('a holder that has exited is named, with the line that took the lock', () => {
-    expect(run.errors.find(({ at }) => at === 'exited').text).toMatch(/^The thread heldLocks 1 has exited without releasing/);
+    expect(run.errors.find(({ at }) => at === 'exited').text).toMatch(/^The thread heldLocks 1 exited without releasing/);
     expect(rows(run.trace.waits.count).map(run.describeWait)).toContain('for a lock held by heldLocks 1');
   });
 });
@@ -135,6 +135,6 @@ it('the time in the queue of a pool is called that', async () => {
 
 it('a terminated holder of a Web Lock has exited, and no finally block would have helped', async () => {
   const { errors } = await open('terminatedHolder.mjs');
-  expect(errors.map(({ at, text }) => [at, text])).toEqual([['holder', expect.stringContaining('has exited without releasing')]]);
+  expect(errors.map(({ at, text }) => [at, text])).toEqual([['holder', expect.stringContaining('exited without releasing')]]);
   expect(translateText(errors[0].suggestion)).toContain('terminate()');
 });

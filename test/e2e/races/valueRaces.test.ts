@@ -33,8 +33,18 @@ const startsItself = (start, meanwhile) =>
 
 /** The first value, the body of two overlapping calls, and the finding. */
 const examples = [
-  ['a check of a text', "'free'", "if (look() === 'taken') return; await wait(); place('taken');", 'warning: Several calls passed'],
-  ['a check of a length', '[]', 'const all = look(); if (all.length < 1) { await wait(); all.push(n); }', 'error: Several calls passed'],
+  [
+    'a check of a text',
+    "'free'",
+    "if (look() === 'taken') return; await wait(); place('taken');",
+    'warning: Several concurrent calls passed',
+  ],
+  [
+    'a check of a length',
+    '[]',
+    'const all = look(); if (all.length < 1) { await wait(); all.push(n); }',
+    'error: Several concurrent calls passed',
+  ],
   ['a copied list', '[]', 'const old = look(); await wait(); place([...old, n]);', 'error: An update'],
   ['a resolved promise', '1', 'const old = await Promise.resolve(look()); await wait(); place(old + n);', 'error: An update'],
   ['an undeclared counter', '0', 'for (k = 0; k < 2; k++) await wait();', 'warning: Several calls share'],
@@ -42,7 +52,7 @@ const examples = [
     'a second call that fails',
     '{ until: 0 }',
     "const box = look(); if (box.until < 5) { await wait(); if (n === 2) throw new Error('used'); box.until = 9; }",
-    'information: Several calls passed',
+    'information: Several concurrent calls passed',
   ],
   ['a call that it has started', '1', startsItself('job(0);', 'await wait(); await wait();'), 'error: An update'],
   [
@@ -64,10 +74,30 @@ const examples = [
   ['a second check', '1', 'if (look() > 0) { await wait(); if (look() < 1) return; place(0); }', undefined],
   ['a test that guards nothing', '0', 'if (look() === 0) n++; await wait(); place(look() + 1);', undefined],
   ['a flag of failure', 'false', "if (look()) return; try { await wait(); JSON.parse(''); } catch { place(true); }", undefined],
-  ['a flag of success', 'false', 'if (look()) return; await wait(); if (n > 0) place(true);', 'information: Several calls passed'],
-  ['a flag of a result', 'false', 'if (look()) return; place(await wait().then(() => true));', 'information: Several calls passed'],
-  ['a flag in a callback', 'false', 'if (look()) return; await wait().then(() => place(true));', 'information: Several calls passed'],
-  ['an approved sale', '1', 'if (look() < 1) return; await wait(); if (n > 0) place(look() - 1);', 'error: Several calls passed'],
+  [
+    'a flag of success',
+    'false',
+    'if (look()) return; await wait(); if (n > 0) place(true);',
+    'information: Several concurrent calls passed',
+  ],
+  [
+    'a flag of a result',
+    'false',
+    'if (look()) return; place(await wait().then(() => true));',
+    'information: Several concurrent calls passed',
+  ],
+  [
+    'a flag in a callback',
+    'false',
+    'if (look()) return; await wait().then(() => place(true));',
+    'information: Several concurrent calls passed',
+  ],
+  [
+    'an approved sale',
+    '1',
+    'if (look() < 1) return; await wait(); if (n > 0) place(look() - 1);',
+    'error: Several concurrent calls passed',
+  ],
   ['a limiter', '0', 'if (look() >= 2) return; place(look() + 1); await wait(); place(look() - 1);', undefined],
   ['a retry', '1', 'for (;;) { const old = look(); await wait(); if (look() === old) return place(old + n); }', undefined],
   ['a maximum', '1', 'const bid = look() + n; await wait(); if (bid > look()) place(bid);', undefined],

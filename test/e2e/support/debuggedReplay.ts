@@ -45,12 +45,7 @@ export async function expectBreakpoints(exploring: readonly string[], replaying:
   const cwd = realpathSync(makeFolder({ ...scripts, data: 'original' }));
   await launchHere(cwd, ['explore', '--runs=1', '--no-timeline', '--out=run.json', ...exploring, 'app.mjs']);
   const environment = { ...process.env, NODE_OPTIONS: withNodeOptions('--inspect-port=0') };
-  const { child, ended } = start(
-    cwd,
-    process.execPath,
-    [commandLine, 'replay', 'run-passing.schedule.json', '--debug', ...replaying],
-    environment,
-  );
+  const { child, ended } = start(cwd, process.execPath, [commandLine, 'replay', 'run.json', '--debug', ...replaying], environment);
   onTestFinished(() => void child.kill());
   const address = await new Promise<string>((resolve) => {
     let output = '';

@@ -47,7 +47,7 @@ beforeAll(async () => {
 });
 
 it('says that the pass which has printed has no records, and explains no other pass', () => {
-  expect(why({ output: 'odd size' })).toMatchObject({ title: expect.stringContaining('at main.mjs:16 has no records'), origins: [] });
+  expect(why({ output: 'odd size' })).toMatchObject({ title: expect.stringContaining('of main.mjs:16 was not recorded'), origins: [] });
 });
 
 it('starts at the caller of a call that has printed without records', () => {

@@ -17,18 +17,18 @@ const clients = new Set([new EventEmitter()]);
 const jobs = [];
 const database = createDatabase();
 const calls = [
-  async () => await limit(() => {}), // wait: … What … the wait: the field queue of limit (library, holders.mjs:11).
-  async () => await once(feed, 'alert'), // wait: … What … the wait: a listener for "alert" on feed.
-  async () => await pool.take(), // wait: … What … the wait: pool.#waiters (holders.mjs:12).
-  async () => await new Promise((resolve) => (byToken[process.env.SECRET] = resolve)), // wait: … What … the wait: byToken (holders.mjs:13).
-  async () => await new Promise((resolve) => stop.signal.addEventListener('abort', resolve)), // wait: … What … the wait: a listener on stop…
-  async () => await once([...clients][0], 'alert'), // wait: … What … the wait: a listener for "alert" on clients[…] (holders.mjs:16).
-  async () => await new Promise((resolve) => jobs.push({ resolve })), // wait: … What … the wait: jobs (holders.mjs:17).
-  async () => await waitInside(), // wait: … What … the wait: the package library.
-  async () => await waitInExported(), // wait: … What … the wait: the field queue of an instance of Waiters (library).
-  async () => await database.query(), // wait: … What … the wait: the field client.waiting of database (library, holders.mjs:18), or a timer.
-  async () => await new Promise((resolve) => (globalThis.fired = setTimeout(() => resolve.length, 1))), // wait: … What … the wait: fired…
-  async () => await new Promise((resolve) => jobs.push({ resolve }, setTimeout(resolve, 1e6).unref() && 0)), // wait: … What … the wait: jobs (holders.mjs:17), or a timer.
+  async () => await limit(() => {}), // wait: … Its promise … settled through: the field queue of limit (library, holders.mjs:11).
+  async () => await once(feed, 'alert'), // wait: … Its promise … settled through: a listener for "alert" on feed.
+  async () => await pool.take(), // wait: … Its promise … settled through: pool.#waiters (holders.mjs:12).
+  async () => await new Promise((resolve) => (byToken[process.env.SECRET] = resolve)), // wait: … Its promise … settled through: byToken (holders.mjs:13).
+  async () => await new Promise((resolve) => stop.signal.addEventListener('abort', resolve)), // wait: … Its promise … settled through: a listener on stop…
+  async () => await once([...clients][0], 'alert'), // wait: … Its promise … settled through: a listener for "alert" on clients[…] (holders.mjs:16).
+  async () => await new Promise((resolve) => jobs.push({ resolve })), // wait: … Its promise … settled through: jobs (holders.mjs:17).
+  async () => await waitInside(), // wait: … Its promise … settled through: the package library.
+  async () => await waitInExported(), // wait: … Its promise … settled through: the field queue of an instance of Waiters (library).
+  async () => await database.query(), // wait: … Its promise … settled through: the field client.waiting of database (library, holders.mjs:18), or a timer.
+  async () => await new Promise((resolve) => (globalThis.fired = setTimeout(() => resolve.length, 1))), // wait: … Its promise … settled through: fired…
+  async () => await new Promise((resolve) => jobs.push({ resolve }, setTimeout(resolve, 1e6).unref() && 0)), // wait: … Its promise … settled through: jobs (holders.mjs:17), or a timer.
   async () => await new Promise(() => {}), // wait: … Nothing can settle its promise any more.
   async () => await gate, // wait: … Nothing can settle its promise any more.
 ];

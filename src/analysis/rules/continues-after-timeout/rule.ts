@@ -102,7 +102,7 @@ function describe(trace: Trace, id: string, alike: readonly Overlap[]): Found {
     related: [
       ...(wait === undefined ? [] : relatedAt(trace, waits.source[wait], translatableText('The first call was still waiting here'))),
       ...relatedAt(trace, tasks.source[timeout.timer], translatableText('This timer ended the wait, but did not cancel the work')),
-      ...(location === null ? [] : [{ location, message: translatableText('The client sent the request again here') }]),
+      ...(location === null ? [] : [{ location, message: translatableText('The call was repeated here') }]),
     ],
   };
 }
