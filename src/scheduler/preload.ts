@@ -116,15 +116,16 @@ function prepareThread(watched: WatchedThread, user: UserCode): void {
     else schedule(thread, entry, isInTool);
     syncBuiltinESMExports();
   };
+  const watchesScripts = isInTool || contract.usesSourceMaps;
   let hasUserCode = false;
-  programs.guardAddons(() => hasUserCode);
+  programs.guardAddons(() => hasUserCode || !watchesScripts);
   const onScript = (path: string): void => {
     if (hasUserCode || !isEntryToUserCode(path)) return;
     hasUserCode = true;
     if (!user.isStarted) orExit(() => start(path));
     if (!isScheduled || !contract.usesSourceMaps) process.nextTick(() => scripts.stopWatching());
   };
-  if (isInTool || contract.usesSourceMaps) scripts.watch(onScript);
+  if (watchesScripts) scripts.watch(onScript);
   if (!isInTool) start(parent === undefined ? process.argv.slice(1).join(' ') : '');
 }
 

@@ -2,7 +2,7 @@
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { canRunWithoutNetwork, withoutNetwork } from '../../support/withoutNetwork.ts';
@@ -96,4 +96,15 @@ describe.skipIf(process.platform === 'win32')('a program other than Node.js', ()
     expect(await once(terminal, 'exit')).toEqual([code, null]);
     expect(existsSync(log) ? readFileSync(log, 'utf8') : '').toBe(logged);
   });
+});
+
+it.skipIf(process.platform !== 'linux')('an addon that can open sockets is not loaded without consent @variant', async () => {
+  const cwd = writeFiles(makeFolder(), {
+    'app.js': "try { process.dlopen({ exports: {} }, require('node:path').resolve('node_modules/queue/addon.node')); } catch {}",
+    'node_modules/queue/package.json': '{}',
+  });
+  // Bash imports `socket`, as such an addon does.
+  symlinkSync('/bin/bash', join(cwd, 'node_modules/queue/addon.node'));
+  const { code, stderr } = await launchHere(cwd, ['explore', '--runs=2', 'app.js']);
+  expect([code, stderr]).toEqual([2, expect.stringContaining('add --allow queue\n')]);
 });
