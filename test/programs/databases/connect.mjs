@@ -2,7 +2,7 @@
 
 import { createRequire } from 'node:module';
 
-const require = createRequire(new URL('../../../tools/libraries/', import.meta.url));
+const require = createRequire(new URL('../../packages/libraries/', import.meta.url));
 const options = () => JSON.parse(process.env.SERVICES)[process.argv[2]];
 
 let sqlite;
