@@ -37,7 +37,7 @@ it.each<[string, string, Fault, string]>([
 
 it.each([
   ['direct', 'delivered synchronously: count'],
-  ['acknowledged', 'handled at once: count'],
+  ['acknowledged', 'handled immediately: count'],
 ])(
   'no fault hits a message of the %s transport, and a doubt says why instead of calling the nodes silent @variant %#',
   async (transport, reason) => {

@@ -116,7 +116,10 @@ it('an npm script is a node, unless it starts several programs at once @variant'
     'app.js': "require('node:net').createServer().listen(require('node:fs').readFileSync('port', 'utf8')).on('error', () => {});",
   };
   const single = await exploreFiles(files, '--runs=1', '--start', 'npm start');
-  expect([single.code, single.stdout]).toEqual([0, expect.stringContaining('sent no message, so nothing is known')]);
+  expect([single.code, single.stdout]).toEqual([
+    0,
+    expect.stringContaining('sent no message, so their behavior as a cluster was not tested'),
+  ]);
   const several = await exploreFiles(files, '--runs=1', '--start', scripts.both);
   expect([several.code, several.stderr]).toEqual([2, expect.stringContaining('starts several programs at once')]);
 });
