@@ -14,6 +14,7 @@ type PatternName =
   | 'secretWord'
   | 'partOfName'
   | 'setting'
+  | 'tokenInHostName'
   | 'plainWord'
   | 'partOfShape'
   | 'token'
