@@ -6,7 +6,7 @@ import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import type { StepRequest, Variation } from '../protocol/simulatedRuns.ts';
 import type { RunNode } from './readRun.ts';
 
-/** `group` is that of VS Code's menus, such as `navigation@1`. */
+/** `group` is a group of a VS Code menu, such as `navigation@1`. */
 type MenuItem = { readonly menu: string; readonly when: string; readonly group?: string };
 type Keybinding = { readonly key: string; readonly mac?: string; readonly when: string };
 

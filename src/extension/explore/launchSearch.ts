@@ -146,7 +146,7 @@ export function launchCommand(
   ];
   const started = startCommandLine(node, args, program.cwd, environment, 'pipe');
   started.child.stdin!.on('error', () => undefined);
-  // With --duplicate, the lines are those of the program.
+  // With --duplicate, the lines come from the program.
   const asksUser = rest[0] === '--ask';
   let isDeclined = false;
   const answer = async ({ actions }: ConsentQuestion): Promise<void> => {

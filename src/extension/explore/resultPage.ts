@@ -69,7 +69,8 @@ function editorTextOf({ kind, text, editorText }: Line): string {
 }
 
 function withLinks(text: string, links: readonly Link[], uriOf: UriOf): string {
-  let [html, rest] = ['', text];
+  let html = '';
+  let rest = text;
   for (const link of links) {
     const start = rest.indexOf(link.label);
     if (start < 0) continue;

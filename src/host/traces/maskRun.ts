@@ -71,7 +71,7 @@ function maskManifest(manifest: RunManifest): RunManifest {
   return { ...manifest, command: maskCommand(command), ...(trigger && { trigger: { ...trigger, detail: maskSecrets(trigger.detail) } }) };
 }
 
-/** Of the only thread that has reported secrets: how many of its records it wrote before it knew all of them. */
+/** How many records a thread wrote before it knew all its secrets. Valid only if no other thread reported any. */
 function countUnmaskedRecords(report: string): number {
   const lines = report.split('\n').slice(0, -1);
   const areAllLate = lines.length > 0 && lines.every((line) => line.startsWith(lateMark));

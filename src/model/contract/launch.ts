@@ -240,7 +240,7 @@ interface SingleManifest {
   readonly imported?: ImportOrigin;
   /** Set if the run was fetched from a store: one line for each part that the store could not give. */
   readonly pullProblems?: readonly string[];
-  /** Set if the records were masked while they were written. A reader masks those of any other run. */
+  /** Set if the records were masked while they were written. Otherwise a reader masks them. */
   readonly isMasked?: true;
   /** Set by a reader if the run is stored in an older layout. It is stored only for the runs of a merged trace. */
   readonly convertedFrom?: OlderLayout;

@@ -23,7 +23,7 @@ export function namesSecretValue(name: string): boolean {
   return patterns.secretWord.test(words) || (patterns.secretName.test(words) && !patterns.harmlessInCode.test(words));
 }
 
-/** The whole value if the name is that of a secret, and the secrets within it, such as the password in `DATABASE_URL`. */
+/** The whole value if the name marks a secret, and the secrets within it, such as the password in `DATABASE_URL`. */
 export function secretsOfVariable(name: string, value: string): readonly string[] {
   if (value.length < minSecretLength) return [];
   const credentials = value.includes('@') || value.includes('=') ? credentialsIn(value) : [];

@@ -43,7 +43,7 @@ const written: Record<PatternName, RegExp> = {
   /** Options of language models, such as `--max-tokens`. */
   tokenCount: /^(?:max|min|num)[-_].*tokens$/i,
   wordStart: /([a-z\d])([A-Z])/g,
-  /** In code, a `key` is mostly that of a map or a cache, unless its name is in capitals as that of an environment variable is. */
+  /** In code, a `key` usually belongs to a map or a cache, unless its name is in capitals like an environment variable. */
   harmlessInCode: /(?<!(?:[aA]pi|API|[aA]ccess|[sS]ecret|[pP]rivate|[sS]igning|[eE]ncryption|[mM]aster|[lL]icense)[-_.]?)[kK]ey\d*$/,
   /** In code, other words can follow that of a secret, as in `passwordHash`. The type or kind of a token is no secret. */
   secretWord:

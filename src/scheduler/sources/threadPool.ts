@@ -33,7 +33,9 @@ export class ThreadPool {
 
   install(): void {
     const { binding } = this.#internals;
-    const [files, folders, names] = [binding('fs'), binding('fs_dir'), binding('cares_wrap')];
+    const files = binding('fs');
+    const folders = binding('fs_dir');
+    const names = binding('cares_wrap');
     const prototypeOf = (type: unknown): Methods => (type as Methods).prototype as Methods;
     for (const owner of [files, folders, prototypeOf(folders.DirHandle)]) {
       const methods = Object.getOwnPropertyNames(owner).filter((name) => /^[a-z]/.test(name) && name !== 'constructor');

@@ -70,7 +70,7 @@ export async function startServer(givenOptions: ServerOptions): Promise<Server> 
   if (problem !== undefined) throw new TypeError(problem);
   const storage = new Storage(options.disk, options.folder, options.diskFailed);
   const saved = await storage.open(() => createState(options));
-  // A log without identities is from an earlier version of this program.
+  // A stored log can lack identities. Its member gets one now.
   const identities = saved.identities ?? { [options.id]: createIdentity(false) };
   if (saved.identities === undefined) await new Promise<void>((done) => storage.write([{ kind: 'identities', identities }], done));
   return new Server(options, storage, saved, identities);
