@@ -26,7 +26,7 @@ const bundles = {
   tracer: 'src/tracer/startTracing.ts',
   transform: 'src/transform/transform.ts',
   resolve: 'src/resolve/resolve.ts',
-  globs: 'src/resolve/globs.ts',
+  libraries: 'src/resolve/libraries.ts',
   compile: 'src/compile/compile.ts',
   enter: 'src/host/auto/enter.ts',
   startOwnRun: 'src/host/auto/startOwnRun.ts',
@@ -89,12 +89,14 @@ async function buildForNode(name, input) {
     legalComments: 'inline',
     metafile: true,
     logLevel: 'warning',
+    // The main file of this package is UMD, which can't be bundled.
+    alias: { 'jsonc-parser': 'jsonc-parser/lib/esm/main.js' },
     // A script from the code cache has no `import()`.
     ...(name === 'commandLine' && { supported: { 'dynamic-import': false } }),
     ...(name === 'tracer' && { define: { packageVersion: JSON.stringify(version) }, plugins: [ownBuiltIns] }),
     ...(name === 'compile' && compilerOptions),
-    // The library salts its markers, and must not take a replay's seeded numbers for that.
-    ...(name === 'globs' && { define: { 'Math.random': 'Number' } }),
+    // minimatch salts its markers, and must not take a replay's seeded numbers for that.
+    ...(name === 'libraries' && { define: { 'Math.random': 'Number' } }),
     // Only of ES modules can the unused parts of the S3 client be left out.
     ...(name === 'store' && { mainFields: ['module', 'main'] }),
   });

@@ -2,9 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { parse } from 'jsonc-parser';
 import type * as vscode from 'vscode';
 import { attempt } from '../model/attempt.ts';
-import { parseJsonWithComments } from '../model/texts/jsonFile.ts';
+import { withoutByteOrderMark } from '../model/texts/jsonFile.ts';
 import { pathOf } from './pathOf.ts';
 import { settingsSection } from './settings.ts';
 import { foldersAbove } from './workspacePath.ts';
@@ -36,5 +37,5 @@ function appIn(folder: string): App | undefined {
 }
 
 function readEditorFile<Content>(project: string, name: string): Content {
-  return parseJsonWithComments(readFileSync(join(project, '.vscode', name), 'utf8'));
+  return parse(withoutByteOrderMark(readFileSync(join(project, '.vscode', name), 'utf8')));
 }

@@ -12,7 +12,7 @@ import type { Trace } from '../model/trace/trace.ts';
 import { isUserCall } from '../model/userCode.ts';
 import { deliveriesOf } from './deliveries.ts';
 import type { JsonObject } from './import/jsonObjects.ts';
-import { otlpSpanKinds, otlpStatuses } from './otlpProtobuf.ts';
+import { otlpSpanKinds, otlpStatuses } from './otlpCodes.ts';
 import { callAttribute } from './valueLines.ts';
 
 /** Returns at least 32 hexadecimal digits. */

@@ -3,7 +3,7 @@
 import { gzipSync } from 'node:zlib';
 import { objectIn, textIn } from '../../interchange/import/jsonObjects.ts';
 import type { OtlpBatch } from '../../interchange/otlp.ts';
-import { decodeProtobuf, encodeProtobuf, otlpMessages } from '../../interchange/otlpProtobuf.ts';
+import { decodeProtobuf, encodeRequest } from '../../interchange/otlpProtobuf.ts';
 import { attempt } from '../../model/attempt.ts';
 import { cleanText } from '../../model/texts/cleanText.ts';
 
@@ -37,8 +37,7 @@ const maxAnswerBytes = 4 << 20;
 export async function sendOtlp(batches: Iterable<OtlpBatch>, receiver: Receiver): Promise<Delivered> {
   const result: Delivered = { accepted: 0, rejected: 0, unsent: 0, problems: new Set() };
   for (const { request, spans } of batches) {
-    const answer =
-      result.unsent > 0 ? null : await postWithRetries(gzipSync(Buffer.from(encodeProtobuf(request, otlpMessages.request))), receiver);
+    const answer = result.unsent > 0 ? null : await postWithRetries(gzipSync(encodeRequest(request)), receiver);
     if (answer === null || 'problem' in answer) {
       result.unsent += spans;
       if (answer !== null) result.problems.add(answer.problem);
@@ -95,8 +94,7 @@ async function post(body: Uint8Array<ArrayBuffer>, { url, headers }: Receiver): 
 
 /** The message of a `Status`, which a receiver or a proxy before it may send as JSON or plain text, whatever the encoding of the request. */
 function errorMessageIn(bytes: Uint8Array): string {
-  const status =
-    attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ?? attempt(() => decodeProtobuf(bytes, otlpMessages.status));
+  const status = attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ?? attempt(() => decodeProtobuf(bytes, 'Status'));
   const { message, error } = objectIn(status);
   return textIn(message ?? objectIn(error).message ?? error) || plainTextIn(bytes);
 }
@@ -112,7 +110,7 @@ function partialSuccessIn(bytes: Uint8Array, type: string): unknown {
   if (bytes.length === 0) return undefined;
   const answer =
     attempt((): unknown => JSON.parse(new TextDecoder().decode(bytes))) ??
-    (/json|^text/.test(type) ? undefined : attempt(() => decodeProtobuf(bytes, otlpMessages.response)));
+    (/json|^text/.test(type) ? undefined : attempt(() => decodeProtobuf(bytes, 'Response')));
   if (typeof answer !== 'object' || answer === null || Array.isArray(answer))
     return { errorMessage: 'its response cannot be read, so it may have rejected some' };
   const { partialSuccess, partial_success } = objectIn(answer);

@@ -1,5 +1,6 @@
 // Reads the objects of a JSON array or of JSON Lines one by one, so that an error has a line and a cut-off file has a result.
 
+import { createScanner, type JSONScanner } from 'jsonc-parser';
 import { ImportError, importLimits, lineAt, quote } from './importError.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
@@ -58,17 +59,11 @@ function visitEach(text: string, from: number, next: RegExp, visit: Visit): read
 /** The names of the first 100 fields of the first object, also if it is cut off or invalid. O(length of the object). */
 export function firstFields(text: string): readonly string[] {
   const fields: string[] = [];
-  let [depth, start, name] = [0, -1, ''];
-  for (let at = Math.max(0, text.indexOf('{')); at < text.length && fields.length < 100; at++) {
-    const sign = text[at];
-    if (start >= 0) {
-      if (sign === '\\') at++;
-      else if (sign === '"') [name, start] = [depth === 1 ? text.slice(start, at) : '', -1];
-    } else if (sign === '"') start = at + 1;
-    else if (sign === ':' && depth === 1) fields.push(name);
-    else if (sign === '{') depth++;
-    else if (sign === '}' && --depth === 0) break;
-  }
+  let name = '';
+  scanObject(text, Math.max(0, text.indexOf('{')), (sign, depth, scanner) => {
+    if (sign === '"') name = scanner.getTokenValue();
+    if (sign === ':' && depth === 1 && fields.length < 100) fields.push(name);
+  });
   return fields;
 }
 
@@ -81,21 +76,25 @@ function parseObject(text: string, start: number, end: number): JsonObject {
   }
 }
 
-/** The offset after the object; −1 if the text ends before. */
-function endOfObject(text: string, start: number): number {
-  let [depth, isInString] = [0, false];
-  for (let at = start; at < text.length; at++) {
-    const sign = text[at];
-    if (isInString) {
-      if (sign === '\\') at++;
-      else if (sign === '"') isInString = false;
-      else if (sign === '\n' && text.slice(at).trim() !== '')
-        throw new ImportError(lineAt(text, at), 'a closing quote', 'the end of the line');
-    } else if (sign === '"') isInString = true;
-    else if (sign === '{' || sign === '[') {
-      if (++depth > importLimits.nesting)
-        throw new ImportError(lineAt(text, at), `at most ${importLimits.nesting} levels of nesting`, 'more');
-    } else if ((sign === '}' || sign === ']') && --depth === 0) return at + 1;
+/** Visits the first character of each token. Returns the offset after the object, or −1 if the text ends before. */
+function scanObject(text: string, start: number, visit: (sign: string, depth: number, scanner: JSONScanner) => void): number {
+  const scanner = createScanner(text, true);
+  scanner.setPosition(start);
+  let depth = 0;
+  for (scanner.scan(); scanner.getTokenOffset() < text.length; scanner.scan()) {
+    const sign = text[scanner.getTokenOffset()];
+    if (sign === '{' || sign === '[') depth++;
+    if ((sign === '}' || sign === ']') && --depth === 0) return scanner.getPosition();
+    visit(sign, depth, scanner);
   }
   return -1;
+}
+
+function endOfObject(text: string, start: number): number {
+  return scanObject(text, start, (sign, depth, scanner) => {
+    const end = scanner.getPosition();
+    if (depth > importLimits.nesting) throw new ImportError(lineAt(text, end), `at most ${importLimits.nesting} levels of nesting`, 'more');
+    const isOpenString = sign === '"' && text[end - 1] !== '"';
+    if (isOpenString && text.slice(end).trim() !== '') throw new ImportError(lineAt(text, end), 'a closing quote', 'the end of the line');
+  });
 }

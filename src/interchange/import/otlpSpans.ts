@@ -1,6 +1,6 @@
 // Takes the spans out of a request of OTLP, in the shape of its JSON encoding, and checks their ids and times.
 
-import { hexOf, otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
+import { otlpSpanKinds, otlpStatuses } from '../otlpCodes.ts';
 import { ImportError, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn } from './jsonObjects.ts';
 
@@ -88,7 +88,8 @@ function idIn(object: JsonObject, name: string, digits: number, place: Place): s
   if (text.length !== Math.ceil(digits / 6) * 4 || !/^[A-Za-z\d+/]+={1,2}$/.test(text))
     throw new ImportError(place(), `${digits} hexadecimal digits as ${name}`, quote(fieldOf(object, name)));
   const bits = [...text.replaceAll('=', '')].map((sign) => base64Digits.indexOf(sign).toString(2).padStart(6, '0')).join('');
-  return hexOf(bits.match(/.{8}/g)!.map((byte) => Number.parseInt(byte, 2)));
+  const hex = BigInt(`0b${bits.slice(0, 4 * digits)}`).toString(16);
+  return hex.padStart(digits, '0');
 }
 
 function timeIn(object: JsonObject, name: string, place: Place): bigint {

@@ -1,6 +1,6 @@
 // Imports the JSON that the UI and the query API of Jaeger return, by converting its spans into those of OTLP.
 
-import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
+import { otlpSpanKinds, otlpStatuses } from '../otlpCodes.ts';
 import { ImportError, leftOut, quote } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitAllObjects } from './jsonObjects.ts';
 import { codeIn, listIn, microsecondsIn, type OtlpSpan, type Place, paddedIdIn, placeOfSpan } from './otlpSpans.ts';

@@ -1,6 +1,6 @@
 // Imports OTLP, as JSON or protobuf.
 
-import { decodeProtobuf, otlpMessages } from '../otlpProtobuf.ts';
+import { decodeProtobuf } from '../otlpProtobuf.ts';
 import { ImportError, leftOut, quote } from './importError.ts';
 import { type JsonObject, visitObjects } from './jsonObjects.ts';
 import { spansOfRequest } from './otlpSpans.ts';
@@ -29,7 +29,7 @@ export function readOtlp(content: string | Uint8Array, runId: string): Imported 
 /** One request, or several that each follow their length, as the file exporter of the collector writes them. */
 function visitMessages(bytes: Uint8Array, visit: Visit): readonly string[] {
   if (bytes[0] === 0x0a) {
-    visit(decodeProtobuf(bytes, otlpMessages.request), () => '');
+    visit(decodeProtobuf(bytes, 'Request'), () => '');
     return [];
   }
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -37,7 +37,7 @@ function visitMessages(bytes: Uint8Array, visit: Visit): readonly string[] {
     const end = at + 4 > bytes.length ? Infinity : at + 4 + view.getUint32(at);
     if (end > bytes.length && at === 0) throw new ImportError('byte 0', 'a text, or OTLP as protobuf', 'other bytes, or a cut-off request');
     if (end > bytes.length) return [`The file is cut off. Left out: the request that starts at byte ${at}.`];
-    visit(decodeProtobuf(bytes, otlpMessages.request, at + 4, end), () => `byte ${at}`);
+    visit(decodeProtobuf(bytes.subarray(at + 4, end), 'Request', at + 4), () => `byte ${at}`);
     at = end;
   }
   return [];

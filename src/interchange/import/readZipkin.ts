@@ -1,6 +1,6 @@
 // Imports the JSON of version 2 of Zipkin, by converting its spans into those of OTLP.
 
-import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
+import { otlpSpanKinds, otlpStatuses } from '../otlpCodes.ts';
 import { checkCount, ImportError, importLimits, leftOut } from './importError.ts';
 import { type JsonObject, objectIn, textIn, visitAllObjects } from './jsonObjects.ts';
 import { codeIn, listIn, microsecondsIn, type OtlpSpan, type Place, paddedIdIn, placeOfSpan } from './otlpSpans.ts';

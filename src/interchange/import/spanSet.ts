@@ -1,7 +1,7 @@
 // Converts the spans of distributed traces. Each instance of a service becomes a node, and a span whose parent is in another one a message.
 
 import { activityCode } from '../../model/codes.ts';
-import { otlpSpanKinds, otlpStatuses } from '../otlpProtobuf.ts';
+import { otlpSpanKinds, otlpStatuses } from '../otlpCodes.ts';
 import { checkCount, importLimits, leftOut } from './importError.ts';
 import type { OtlpSpan } from './otlpSpans.ts';
 import type { Imported } from './threadWriter.ts';

@@ -5,12 +5,6 @@ export function parseJsonFile<Value = unknown>(text: string): Value {
   return JSON.parse(withoutByteOrderMark(text)) as Value;
 }
 
-/** Also accepts comments and trailing commas, as VS Code does in its own files. @throws SyntaxError */
-export function parseJsonWithComments<Value = unknown>(text: string): Value {
-  const withoutComments = text.replaceAll(/("(?:[^"\\]|\\.)*"?)|\/\/[^\n]*|\/\*.*?(?:\*\/|$)/gs, '$1');
-  return parseJsonFile(withoutComments.replaceAll(/("(?:[^"\\]|\\.)*"?)|,(?=\s*[\]}])/gs, '$1'));
-}
-
 export function withoutByteOrderMark(text: string): string {
   return text.replace(/^\ufeff/, '');
 }

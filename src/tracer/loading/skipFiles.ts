@@ -6,11 +6,11 @@
 import { dirname, isAbsolute, relative } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { entryOf } from '../../model/entryOf.ts';
-import { parseJsonWithComments } from '../../model/texts/jsonFile.ts';
+import { withoutByteOrderMark } from '../../model/texts/jsonFile.ts';
 import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { join } from '../base/joinPath.ts';
 import { existsSync } from '../base/originalFs.ts';
-import { matchesGlob } from './globs.ts';
+import { matchesGlob, withLibraries } from './libraries.ts';
 import { readRegularFile } from './sourceMap.ts';
 
 interface Pattern {
@@ -24,6 +24,8 @@ interface Project {
   /** One for each configuration that skips any code of the user. */
   readonly lists: readonly (readonly Pattern[])[];
 }
+
+type LaunchFile = { readonly configurations: readonly { readonly skipFiles?: readonly string[] }[] };
 
 const maxLaunchBytes = 1e6;
 
@@ -67,8 +69,8 @@ export class SkipFiles {
 export const skipFiles: SkipFiles = new SkipFiles();
 
 function readProject(folder: string, launchFile: string): Project | null {
-  const text = readRegularFile(launchFile, maxLaunchBytes);
-  const { configurations } = parseJsonWithComments<{ configurations: readonly { skipFiles?: readonly string[] }[] }>(text);
+  const text = withoutByteOrderMark(readRegularFile(launchFile, maxLaunchBytes));
+  const { configurations } = withLibraries((libraries) => libraries.parseJsonWithComments<LaunchFile>(text));
   const all = configurations.map((configuration) => (configuration.skipFiles ?? []).filter(isAboutUserCode).map(readPattern));
   const lists = all.filter((list) => list.some(({ isNegated }) => !isNegated));
   return lists.length === 0 ? null : { folder, lists };

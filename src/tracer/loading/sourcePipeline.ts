@@ -7,7 +7,6 @@ import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { join } from '../base/joinPath.ts';
 import { util } from '../base/nodeUtil.ts';
 import { addDeepPackages, getsProbes } from './deepPackages.ts';
-import { locateGlobs } from './globs.ts';
 import {
   acceptHandover,
   type Handover,
@@ -19,6 +18,7 @@ import {
   selectEdits,
 } from './instrument.ts';
 import { LazyBundle } from './lazyBundle.ts';
+import { locateLibraries } from './libraries.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
 import type { PrepareDependencies } from './prepareSource.ts';
@@ -89,7 +89,7 @@ export class SourcePipeline implements PrepareDependencies {
   constructor(dependencies: SourceDependencies, files: LoadedSources, triggers: LoadTriggers, findObstacle: FindObstacle) {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
     const { tracksAccesses = false } = dependencies;
-    locateGlobs(bundles, dependencies.cache);
+    locateLibraries(bundles, dependencies.cache);
     const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) =>
       transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages, tracksAccesses }));

@@ -10,7 +10,7 @@ import { isInPackage, isInPackageFolder } from '../../model/userCode.ts';
 import { join } from '../base/joinPath.ts';
 import { existsSync, realpathSync } from '../base/originalFs.ts';
 import type { Recorder } from '../recording/recorder.ts';
-import { matchesGlob } from './globs.ts';
+import { matchesGlob } from './libraries.ts';
 import { keyOfFile } from './sourceFiles.ts';
 import type { SourceMapLookup } from './sourceMap.ts';
 

@@ -6,7 +6,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { observationsOf } from '../../../src/analysis/observations.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
-import { locateGlobs } from '../../../src/tracer/loading/globs.ts';
+import { locateLibraries } from '../../../src/tracer/loading/libraries.ts';
 import { SkipFiles } from '../../../src/tracer/loading/skipFiles.ts';
 import { listArrowEnds, quoteLine } from '../../support/arrowEnds.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
@@ -117,7 +117,7 @@ it.each([
   ['a cut file', '{ "configurations": [', []],
 ])('reads a launch.json with %s', (_, launch, expected) => {
   const folder = makeProject({ '.vscode/launch.json': launch, 'other/.vscode/launch.json': launchWith() });
-  locateGlobs(join(import.meta.dirname, '../../../dist'), folder);
+  locateLibraries(join(import.meta.dirname, '../../../dist'), folder);
   const skipFiles = new SkipFiles();
   expect(skipFiles.mayHaveHandlers(join(folder, 'main.js'))).toBe(expected.length > 0);
   expect(['main.js', 'lib/bus.js', 'lib/own.js', 'other/bus.js'].filter((file) => skipFiles.has(join(folder, file)))).toEqual(expected);

@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { batchesOf, exportChrome, exportOtlp, exportShiviz } from '../../../src/cli/formats/bundle.ts';
 import { ImportError } from '../../../src/interchange/import/importError.ts';
-import { encodeProtobuf, otlpMessages } from '../../../src/interchange/otlpProtobuf.ts';
+import { encodeRequest } from '../../../src/interchange/otlpProtobuf.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { arrowsOf, everything, imported, marksOf, spansOf } from './otherTools.ts';
@@ -32,7 +32,7 @@ const during = (from: number, to: number): object => ({
 const client = resource('web', { spanId: '01'.repeat(8), kind: 3, ...during(10, 50) });
 const server = resource('cart', { spanId: '02'.repeat(8), parentSpanId: '01'.repeat(8), kind: 2, ...during(21, 43) });
 const request = { resourceSpans: [server, client] };
-const protobuf = Buffer.from(encodeProtobuf(request, otlpMessages.request));
+const protobuf = Buffer.from(encodeRequest(request));
 const lines = [server, client].map((each) => `${JSON.stringify({ resourceSpans: [each] })}\n`).join('');
 
 describe('the import of Chrome JSON', () => {
@@ -99,8 +99,7 @@ describe('all formats', () => {
   const exporters: Readonly<Record<string, (trace: Trace) => string | Uint8Array>> = {
     'Chrome JSON': (trace) => [...exportChrome(trace, everything)].join(''),
     'OTLP as JSON Lines': (trace) => [...exportOtlp(trace, everything)].join(''),
-    'OTLP as protobuf': (trace) =>
-      Buffer.from([...batchesOf(trace, everything)].flatMap((batch) => encodeProtobuf(batch.request, otlpMessages.request))),
+    'OTLP as protobuf': (trace) => Buffer.concat([...batchesOf(trace, everything)].map((batch) => encodeRequest(batch.request))),
   };
 
   it.each(Object.keys(exporters))('keep each message in a round trip through %s', (format) => {

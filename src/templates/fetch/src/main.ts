@@ -3,6 +3,7 @@
 import { pipeline } from 'node:stream/promises';
 import { fetchCommand } from './cli/fetchCommand.ts';
 import { type Flags, help, parseCommandLine, readRedisUrl, readSettings } from './cli/options.ts';
+import { clearProgress } from './cli/progress.ts';
 import { selectRows } from './export/fields.ts';
 import { isFailure } from './outcomes.ts';
 import { withDefaults } from './settings.ts';
@@ -58,7 +59,8 @@ function stopOnSignals({ quiet }: Flags): () => AbortController {
   let stop: AbortController | undefined;
   function onSignal(): void {
     if (stop === undefined || stop.signal.aborted) process.exit(3);
-    if (!quiet) console.error(`${process.stderr.isTTY ? '\r\x1b[J' : ''}Waiting for the requests in flight. Press Ctrl+C to stop at once.`);
+    clearProgress();
+    if (!quiet) console.error('Waiting for the requests in flight. Press Ctrl+C to stop at once.');
     stop.abort();
   }
   process.on('SIGINT', onSignal).on('SIGTERM', onSignal);

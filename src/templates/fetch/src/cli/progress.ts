@@ -12,7 +12,6 @@ export const formatCount = (count: number): string => Math.round(count).toLocale
 export function showProgress(status: () => Status, total: number | undefined): () => void {
   const { stderr } = process;
   const samples = [{ timeMs: performance.now(), done: sum(status().counts) }];
-  const clear = () => stderr.isTTY && stderr.write('\r\x1b[J');
 
   function draw(): void {
     const current = status();
@@ -20,16 +19,24 @@ export function showProgress(status: () => Status, total: number | undefined): (
     while (samples.length > 1 && now.timeMs - samples[0].timeMs > rateWindowMs) samples.shift();
     const lines = formatProgress(current, total, (1000 * (now.done - samples[0].done)) / (now.timeMs - samples[0].timeMs));
     samples.push(now);
-    if (!stderr.isTTY) stderr.write(`${lines.join('  ')}\n`);
+    if (!stderr.isTTY) return void stderr.write(`${lines.join('  ')}\n`);
+    clearProgress();
+    stderr.write(lines.map((line) => `${line.slice(0, (stderr.columns || 80) - 1)}\n`).join(''));
     // The cursor returns to the start, so the next text replaces this one.
-    else stderr.write(`\r\x1b[J${lines.map((line) => `${line.slice(0, (stderr.columns || 80) - 1)}\n`).join('')}\x1b[${lines.length}A`);
+    stderr.moveCursor(0, -lines.length);
   }
 
   const timer = setInterval(draw, stderr.isTTY ? 250 : 10_000);
   return () => {
     clearInterval(timer);
-    clear();
+    clearProgress();
   };
+}
+
+export function clearProgress(): void {
+  if (!process.stderr.isTTY) return;
+  process.stderr.cursorTo(0);
+  process.stderr.clearScreenDown();
 }
 
 export function formatProgress({ counts, inFlight, notice }: Status, total: number | undefined, perSecond: number): string[] {

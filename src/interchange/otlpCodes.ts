@@ -1,0 +1,4 @@
+// The numbers of the span kinds and status codes of OTLP.
+
+export const otlpSpanKinds = { internal: 1, server: 2, client: 3, producer: 4, consumer: 5 } as const;
+export const otlpStatuses = { ok: 1, error: 2 } as const;
