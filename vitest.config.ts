@@ -1,17 +1,17 @@
-// What all suites have in common: time limits, the seed, and two workers, so that a 2-core machine is enough.
+// The settings of the tests, with a project for each suite.
 
 import { defineConfig } from 'vitest/config';
+import { leftOutPaths } from './scripts/testing/skips.mjs';
+import { allSuites, foldersOf } from './scripts/testing/suites.mjs';
 import { testTimeoutMs, waitTimeoutMs } from './test/support/timeouts.ts';
 
-export default defineConfig({
+export const shared = defineConfig({
   test: {
-    include: ['**/*.test.ts'],
-    exclude: ['**/node_modules/**', 'build/**', 'test/programs/**', 'test/fixtures/**', 'test/packages/**'],
+    exclude: ['**/node_modules/**', ...leftOutPaths.map((path) => `test/${path.replace(/\/$/, '/**')}`)],
     setupFiles: ['test/support/setup.ts'],
     testTimeout: testTimeoutMs,
     hookTimeout: testTimeoutMs,
     expect: { poll: { timeout: waitTimeoutMs } },
-    maxWorkers: 2,
     // Both cores are busy, so further threads of the garbage collector would only wait for each other. Few functions run often
     // enough in a test to repay their optimization.
     execArgv: ['--single-threaded-gc', '--min-semi-space-size=16', '--initial-old-space-size=512', '--invocation-count-for-turbofan=30000'],
@@ -23,3 +23,16 @@ export default defineConfig({
     maxConcurrency: 2,
   },
 });
+
+const projects = allSuites.map((suite, groupOrder) => ({
+  test: {
+    ...shared.test,
+    name: suite.name,
+    include: foldersOf(suite).map((folder) => `test/${folder}/**/*.test.ts`),
+    env: suite.env,
+    maxWorkers: suite.workers,
+    sequence: { groupOrder },
+  },
+}));
+
+export default defineConfig({ test: { experimental: shared.test?.experimental, projects } });

@@ -70,22 +70,17 @@ function showProgress(label, child) {
 }
 
 /** Resolves with the exit code of vitest. Its output goes to the log of the suite. */
-async function vitest(node, { name, label, paths, titles, workers }, env) {
+async function vitest(node, { name, label, paths, titles }, env) {
   const reporters = [
     '--reporter=default',
     '--reporter=./scripts/testing/progressReporter.mjs',
     '--reporter=json',
     `--outputFile.json=${reportOf(label)}`,
   ];
-  const excluded = leftOutPaths
-    .filter((path) => path.startsWith(`${name}/`))
-    .map((path) => path.slice(name.length + 1).replace(/\/$/, '/**'));
-  const filters = paths.includes(`${name}/`) ? [] : paths.map((path) => `test/${path}`);
-  const files = [...filters, '--dir', `test/${name}`, ...excluded.map((path) => `--exclude=${path}`)];
   mkdirSync(dirname(logOf(label)), { recursive: true });
   rmSync(reportOf(label), { force: true });
   const log = openSync(logOf(label), 'w');
-  const args = ['node_modules/vitest/vitest.mjs', 'run', ...files, `--maxWorkers=${workers}`, ...reporters];
+  const args = ['node_modules/vitest/vitest.mjs', 'run', ...paths.map((path) => `test/${path}`), `--project=${name}`, ...reporters];
   if (titles !== undefined) args.push(`--testNamePattern=${titles.source}`);
   const child = spawn(node, args, { env, stdio: ['ignore', log, log, 'pipe'] });
   showProgress(label, child);
@@ -107,7 +102,7 @@ async function runRow(node, row, env, provided) {
   const results = [];
   for (const suite of row) {
     const ready = Promise.all(suite.needs.map((need) => provided.get(need)));
-    results.push(await ready.then((added) => runSuite(node, suite, Object.assign({}, env, suite.env, ...added))).catch(failed));
+    results.push(await ready.then((added) => runSuite(node, suite, Object.assign({}, env, ...added))).catch(failed));
   }
   return results;
 }
@@ -136,6 +131,8 @@ async function runAll() {
   const node = ensureNode(24);
   process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
+  // With these, glibc keeps freed memory. That saves a tenth of the page faults of each short process.
+  env.GLIBC_TUNABLES ??= 'glibc.malloc.mmap_threshold=33554432:glibc.malloc.trim_threshold=67108864';
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
   const needing = rows.map((row) => row.map(withNeedsOfNode));
   const provided = provideAll(needing.flat().flatMap(({ needs }) => needs));

@@ -1,10 +1,11 @@
-// The two tiers of tests, and their suites. The name of a suite is its folder below test/.
+// The two tiers of tests, and their suites. Each suite is a project of Vitest.
 
 import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs';
 
 /**
  * @typedef {object} Suite
  * @property {string} name
+ * @property {string[]} [folders] - its folders below test/; by default, its name
  * @property {number} workers - how many of its files run at once
  * @property {string[]} needs - what provide.mjs installs for it
  * @property {Record<string, string>} [env]
@@ -17,21 +18,13 @@ import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs
 
 /**
  * The suites of a row run in sequence, beside the other row of their tier. The second row has one worker, because a browser or an editor
- * has many processes.
+ * has many processes. The first tier has few suites, because each worker of a suite loads the product's modules again.
  * @type {Record<'test' | 'integration', Suite[][]>}
  */
 const tiers = {
   test: [
-    [
-      { name: 'architecture', workers: 2, needs: [] },
-      { name: 'unit', workers: 2, needs: [] },
-      { name: 'e2e', workers: 3, needs: [] },
-    ],
-    [
-      { name: 'vscode', workers: 1, needs: ['chromium'] },
-      { name: 'ui', workers: 1, needs: ['chromium'] },
-      { name: 'extension', workers: 1, needs: [] },
-    ],
+    [{ name: 'node', folders: ['architecture', 'unit', 'e2e', 'extension'], workers: 3, needs: [] }],
+    [{ name: 'browser', folders: ['vscode', 'ui'], workers: 1, needs: ['chromium'] }],
   ],
   integration: [
     [
@@ -48,6 +41,11 @@ const tiers = {
   ],
 };
 
+export const allSuites = Object.values(tiers).flat(2);
+
+/** @type {(suite: Suite) => string[]} */
+export const foldersOf = (suite) => suite.folders ?? [suite.name];
+
 /** Whether one of two paths below test/ leads to the other. The last part of `path` can be the start of a name. @type {(suite: string, path: string) => boolean} */
 function overlaps(suite, path) {
   return `${suite}/`.startsWith(`${path}/`) || path.startsWith(`${suite}/`);
@@ -58,7 +56,7 @@ const variantsPath = 'integration/variants';
 
 /** @type {(suite: Suite) => SelectedSuite} */
 function variantsOf(suite) {
-  return { ...suite, label: `${variantsPath}/${suite.name}`, paths: filesWithVariants(suite.name), titles: onlyVariants };
+  return { ...suite, label: `${variantsPath}/${suite.name}`, paths: foldersOf(suite).flatMap(filesWithVariants), titles: onlyVariants };
 }
 
 /**
@@ -68,17 +66,17 @@ function variantsOf(suite) {
  */
 export function selectSuites(requested) {
   if (requested.length === 0) {
-    const whole = selectSuites(tiers.test.flat().map(({ name }) => name));
+    const whole = selectSuites(tiers.test.flat().flatMap(foldersOf));
     return whole.map((row) => row.map((suite) => ({ ...suite, titles: withoutVariants })));
   }
   const paths = requested.map((path) => path.replace(/^test\/|\/$/g, ''));
   const rows = tiers.test.map((row, at) => [...row, ...tiers.integration[at]]);
-  const names = [...rows.flat().map(({ name }) => name), variantsPath];
+  const names = [...allSuites.flatMap(foldersOf), variantsPath];
   const unknown = paths.find((path) => !names.some((name) => overlaps(name, path)));
   if (unknown !== undefined) throw new Error(`Unknown suite ${unknown}: expected ${names.join(', ')}, or a path under one of them.`);
   const pathsIn = (name) => paths.filter((path) => overlaps(name, path)).map((path) => (path.length > name.length ? path : `${name}/`));
   return rows.map((row, at) => {
-    const suites = row.map((suite) => ({ ...suite, label: suite.name, paths: pathsIn(suite.name) }));
+    const suites = row.map((suite) => ({ ...suite, label: suite.name, paths: foldersOf(suite).flatMap(pathsIn) }));
     const variants = pathsIn(variantsPath).length > 0 ? tiers.test[at].map(variantsOf) : [];
     return [...suites, ...variants].filter((suite) => suite.paths.length > 0);
   });

@@ -14,12 +14,12 @@ const extension = /\.[cm]?[jt]sx?$/;
 
 /** Unique in the trace: `crawler.ts` for a main thread, `reader 1` for one of several threads of `reader.ts`. */
 export function threadName(trace: ThreadTables, thread: ThreadIndex): string {
-  const { first, restarts } = livesOf(trace)[thread];
-  const name = titlesOf(trace).get(first) ?? nameAfterFile(trace, first);
+  const { restarts } = livesOf(trace)[thread];
+  const name = nodeName(trace, thread);
   return restarts === 0 ? name : `${name} (restart ${restarts})`;
 }
 
-/** The name of the thread's node in diagrams, simulations and invariants. It is the same after a restart. */
+/** The name of the thread in lanes, diagrams, simulations and invariants. It is the same after a restart. */
 export function nodeName(trace: ThreadTables, thread: ThreadIndex): string {
   const { first } = livesOf(trace)[thread];
   return ownNamesOf(trace).get(first) ?? nameAfterFile(trace, first);
@@ -30,12 +30,22 @@ function nameAfterFile(trace: ThreadTables, first: ThreadIndex): string {
   return outputNamesOf(trace).get(first) ?? commandNamesOf(trace).get(first) ?? namesOf(trace)[first];
 }
 
-/** By first thread: its name from an annotation, or else its `process.title`, unless another thread has the same one. */
+/** By first thread: its name from an annotation, or else its `process.title`, unless another thread has that name. */
 const ownNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
-  const firsts = new Set(livesOf(trace).map(({ first }) => first));
-  const byName = Map.groupBy(firsts, (first) => trace.threads[first].node?.name || trace.threads[first].node?.title);
-  return new Map([...byName].flatMap(([name, [first, other]]) => (name && other === undefined ? [[first, name] as const] : [])));
+  const firsts = [...new Set(livesOf(trace).map(({ first }) => first))];
+  const byFileName = new Map(firsts.map((first) => [nameAfterFile(trace, first), first]));
+  const byOwnName = Map.groupBy(firsts, (first) => ownName(trace.threads[first]));
+  const unique = [...byOwnName].filter(
+    ([name, [first, other]]) => name !== '' && other === undefined && (byFileName.get(name) ?? first) === first,
+  );
+  return new Map(unique.map(([name, [first]]) => [first, name]));
 });
+
+/** The title of a test worker comes from its runner, and says less than its test file. */
+function ownName({ node }: ThreadTables['threads'][number]): string {
+  const title = node?.testFiles === undefined ? node?.title : '';
+  return node?.name || title || '';
+}
 
 /** Whether invariants or schedules can refer to the threads. */
 function isCluster({ header, threads }: ThreadTables): boolean {
@@ -222,22 +232,6 @@ const outputNamesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadInde
     return new Set(given).size === copies.length && given.every((name) => name.split(' ')[0] === stem) ? given : null;
   });
   return new Map(named.flatMap((copies) => [...copies]));
-});
-
-/** By first thread: the `process.title` of a command of a cluster, or of one of several copies of a file, unless another has that name. */
-const titlesOf = oncePerTrace((trace: ThreadTables): ReadonlyMap<ThreadIndex, string> => {
-  const { threads } = trace;
-  const firsts = [...threads.keys()].filter((thread) => livesOf(trace)[thread].restarts === 0);
-  const copies = Map.groupBy(firsts, (thread) => plainName(trace, thread));
-  const taken = new Set([...namesOf(trace), ...commandNamesOf(trace).values(), ...outputNamesOf(trace).values()]);
-  const titles = new Map<ThreadIndex, string>();
-  for (const [title, [thread, other]] of Map.groupBy(firsts, (each) => threads[each].node?.title)) {
-    if (!title || other !== undefined || taken.has(title)) continue;
-    const { name, start, testFiles } = threads[thread].node!;
-    if (name === '' && testFiles === undefined && (start >= 0 || copies.get(plainName(trace, thread))!.length > 1))
-      titles.set(thread, title);
-  }
-  return titles;
 });
 
 /** Appends a position to each name that several nodes have. */

@@ -60,7 +60,7 @@ function asText(value: unknown): string {
   return isText(value) ? value : '';
 }
 
-function asTexts(value: unknown): readonly string[] {
+export function asTexts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 

@@ -61,10 +61,10 @@ it('each listed name matches a test @variant', () => {
     'test/integration/packages/tutorials',
     'test/integration/templates/',
   ];
-  const args = ['node_modules/vitest/vitest.mjs', 'list', '--no-static-parse', '--maxWorkers=1', '--dir=test', ...folders];
+  const args = ['node_modules/vitest/vitest.mjs', 'list', '--no-static-parse', '--maxWorkers=1', ...folders];
   const listWith = (variables: NodeJS.ProcessEnv): string =>
     execFileSync(process.execPath, args, { cwd: root, env: { ...process.env, ...variables }, encoding: 'utf8', maxBuffer: 1e8 });
-  const loaded = listWith({ TEST_THOROUGH: 'true', TEST_OWN_SUITES: 'true' }).replaceAll(/^\S+ > |(?<= )> /gm, '');
+  const loaded = listWith({ TEST_THOROUGH: 'true', TEST_OWN_SUITES: 'true' }).replaceAll(/^\[\S+\] \S+ > |(?<= )> /gm, '');
   // That list lacks the tests that are skipped on this machine.
   const declared = files.flatMap(({ source }) => declaredTests(source).map(({ fullName }) => fullName));
   const known = [loaded, ...declared].join('\n');

@@ -27,7 +27,7 @@ async function store(program: string, project: string): Promise<readonly string[
 }
 
 function storeRunsOf(test: string, project: string): readonly string[] {
-  const args = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--dir=test', `test/unit/${test}.test.ts`];
+  const args = [join(root, 'node_modules/vitest/vitest.mjs'), 'run', '--project=node', `test/unit/${test}.test.ts`];
   const env = { ...process.env, TEST_RECORDING_PROJECT: project, TEST_THOROUGH: 'true' };
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' });
   if (status !== 0) return [stdout + stderr];

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import { beforeAll, beforeEach } from 'vitest';
 import { isTestLeftOut } from '../../scripts/testing/skips.mjs';
 import { compileCacheFolder } from './compileCache.ts';
+import './directImports.ts';
 import { seed } from './seed.ts';
 
 fc.configureGlobal({ seed });

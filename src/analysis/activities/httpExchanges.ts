@@ -17,6 +17,7 @@ import { detailOf } from '../coverage.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
+import { endOf } from './runningTests.ts';
 
 /** The messages that begin a request and its response. `response` is −1 if it is unknown. */
 export interface HttpExchange {
@@ -204,8 +205,4 @@ function sentAt({ messages, events }: Trace, message: MessageIndex): Nanoseconds
 
 function receivedAt({ messages, events }: Trace, message: MessageIndex): Nanoseconds {
   return events.timeNs.at(messages.receive[message]);
-}
-
-function endOf({ spans }: Trace, span: SpanIndex): Nanoseconds {
-  return Number.isNaN(spans.endNs.at(span)) ? Number.POSITIVE_INFINITY : spans.endNs.at(span);
 }

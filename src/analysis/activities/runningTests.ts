@@ -36,7 +36,7 @@ function toTimelines(trace: Trace, groups: ReadonlyMap<ThreadIndex, readonly Spa
   );
 }
 
-function endOf({ spans }: Trace, test: SpanIndex): Nanoseconds {
+export function endOf({ spans }: Trace, test: SpanIndex): Nanoseconds {
   return Number.isNaN(spans.endNs.at(test)) ? Number.POSITIVE_INFINITY : spans.endNs.at(test);
 }
 

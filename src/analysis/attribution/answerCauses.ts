@@ -12,8 +12,6 @@ export interface AnswerCause {
   readonly command: Command;
   /** The number of events between the answer and the end of the wait. */
   readonly distance: number;
-  /** Whether no function of the user and no other message is among these. */
-  readonly isDirect: boolean;
 }
 
 /** A mapper passes an answer through many layers. */
@@ -33,13 +31,11 @@ export function answerThatEnded(trace: Trace, wait: WaitIndex, onlyDirect = fals
     functionCodes.has(tasks.kind[events.task[event]]) || events.kind[event] === eventCode.receive;
   const isLast = (event: number): boolean => answers.has(event) || (onlyDirect && isDetour(event));
   let distance = 0;
-  let isDirect = true;
   for (const hop of findWaitCauses(trace, wait, maxHops, waits.wokenBy[wait], isLast)) {
     if (hop.kind === 'wait') continue;
     if (hop.otherThread || hop.timeNs < waits.startNs.at(wait)) break;
     const command = answers.get(hop.event);
-    if (command !== undefined) return { command, distance, isDirect };
-    if (isDetour(hop.event)) isDirect = false;
+    if (command !== undefined) return { command, distance };
     distance++;
   }
   return undefined;

@@ -1,6 +1,7 @@
 // Happens-before edges between threads, grouped by the thread of the effect.
 
 import { eventCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import type { EventIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -53,12 +54,6 @@ export function findCrossThreadEdges(trace: Trace): CrossThreadEdges {
 
 /** End index, within `edges`, of the edges into `thread` that lead to `event` or an earlier event. O(log edges). */
 export function edgesUpTo(edges: CrossThreadEdges, thread: ThreadIndex, event: EventIndex): number {
-  let low = edges.first[thread];
-  let high = edges.first[thread + 1];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (edges.into[middle] <= event) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  const first = edges.first[thread];
+  return first + countBefore(edges.first[thread + 1] - first, (at) => edges.into[first + at] <= event);
 }

@@ -2,7 +2,7 @@
 
 import type { TextValue } from '../../model/texts/translatableText.ts';
 import type { Command, UserCall } from '../../model/trace/commands.ts';
-import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { WaitIndex } from '../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { exactNameOf } from '../activities/exactName.ts';
@@ -12,7 +12,7 @@ import { ownerAt } from '../attribution/owners.ts';
 import type { Access } from '../findings/finding.ts';
 import { functionName } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { type Transaction, transactionsOf } from '../services/transactions.ts';
+import { callerOf, type Transaction, transactionsOf } from '../services/transactions.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
 
 /** By each of its commands. */
@@ -29,21 +29,16 @@ export function lineOfCommand(trace: Trace, command: Command): SourceLocation | 
   return sourceLocation(trace, sourceOfCommand(trace, command));
 }
 
-/** −1 if unknown. */
-export function taskOfCommand(trace: Trace, command: Command): TaskIndex {
-  return callsOf(trace).byCommand.get(command)?.task ?? -1;
-}
-
 /** The name of its request or test; null if it has none. */
 export function activityOfCommand(trace: Trace, command: Command): string | null {
-  const task = taskOfCommand(trace, command);
+  const task = callerOf(trace, command);
   const owner = task < 0 ? null : ownerAt(trace, task, sentAt(trace, command));
   return owner && exactNameOf(trace, owner.span);
 }
 
 /** Its function, or else its statement. */
 export function senderOf(trace: Trace, command: Command): TextValue {
-  const task = taskOfCommand(trace, command);
+  const task = callerOf(trace, command);
   return task < 0 ? statementName(trace, command) : functionName(nameOfTask(trace, task));
 }
 

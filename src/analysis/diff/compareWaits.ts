@@ -1,5 +1,6 @@
 // Reports the awaits that took much longer in one run.
 
+import { sumOf } from '../../model/sumOf.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { lineOf, nameOfRunStep, placeOfRunStep } from './describeStep.ts';
@@ -20,27 +21,27 @@ export function findLongerWaits(run: Run): readonly Difference[] {
   const inheritedBy = ({ task, cause }: RunStep): Nanoseconds =>
     cause?.kind === 'resume' && cause.task !== task ? growthOfTask[cause.task] : 0;
   return groupByLabel(resumes)
-    .map((steps) => ({ steps, growthNs: sum(steps, growthOf) }))
-    .filter(({ steps, growthNs }) => isSignificant(steps, growthNs) && sum(steps, inheritedBy) < growthNs / 2)
+    .map((steps) => ({ steps, growthNs: sumOf(steps, growthOf) }))
+    .filter(({ steps, growthNs }) => isSignificant(steps, growthNs) && sumOf(steps, inheritedBy) < growthNs / 2)
     .sort((one, other) => other.growthNs - one.growthNs)
     .map(({ steps }) => describeWaits(steps));
 }
 
 function isSignificant(steps: readonly MatchedStep[], growthNs: Nanoseconds): boolean {
-  const beforeNs = sum(steps, ({ twin }) => durationOf(twin));
+  const beforeNs = sumOf(steps, ({ twin }) => durationOf(twin));
   return growthNs >= Math.max(minGrowthNs, steps.length * minMeanGrowthNs, beforeNs * (minFactor - 1));
 }
 
 function describeWaits(steps: readonly MatchedStep[]): Difference {
   const worst = steps.reduce((most, step) => (growthOf(step) > growthOf(most) ? step : most));
   const describe = (step: RunStep, ns: Nanoseconds) => translatableText('{0} waited {1} at {2}', nameOfRunStep(step), { ns }, lineOf(step));
-  const before = { ns: sum(steps, ({ twin }) => durationOf(twin)) };
+  const before = { ns: sumOf(steps, ({ twin }) => durationOf(twin)) };
   return {
     kind: 'wait',
     message: translatableText(
       'In {0}, {1}. In {2}, it waited {3}.',
       worst.run.name,
-      describe(worst, sum(steps, durationOf)),
+      describe(worst, sumOf(steps, durationOf)),
       worst.twin.run.name,
       before,
     ),
@@ -55,8 +56,4 @@ function growthOf(step: MatchedStep): Nanoseconds {
 
 function durationOf({ run: { trace }, wait }: RunStep): Nanoseconds {
   return trace.waits.endNs.at(wait) - trace.waits.startNs.at(wait);
-}
-
-function sum(steps: readonly MatchedStep[], measure: (step: MatchedStep) => Nanoseconds): Nanoseconds {
-  return steps.reduce((total, step) => total + measure(step), 0);
 }

@@ -8,6 +8,7 @@ import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
 import { commandsOf, endedAt, hasFailed, nameOf, sentAt, tableOf, threadOf } from '../attribution/commandFacts.ts';
 import { functionName } from '../findings/rule.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { connectionKey } from '../services/openings.ts';
 import { commandsByTable, transactionNumbersOf } from '../services/tables.ts';
 import { threadName } from '../threadNames.ts';
 import { nameOfTask } from '../waitGraph/describeWaits.ts';
@@ -38,7 +39,7 @@ export function commandHistoriesAtLine(trace: Trace, isLine: (location: SourceLo
   const tables = [...new Set(atLine.map((command) => tableOf(trace, command)))].filter((table) => table !== '');
   if (tables.length > 0) return { count: tables.length, things: tables.slice(0, max).map((table) => historyOfTable(trace, table)!) };
   const keyOf = ({ service, content }: Command): number | undefined => (service === 'Redis' ? content?.inputs[0] : undefined);
-  const subjectOf = (command: Command): unknown => keyOf(command) || connectionOf(trace, command);
+  const subjectOf = (command: Command): unknown => keyOf(command) || connectionKey(trace, command);
   const bySubject = Map.groupBy(commandsOf(trace), subjectOf);
   const groups = [...new Set(atLine.map(subjectOf))].map((subject) => bySubject.get(subject)!);
   const titleOf = ([first]: readonly Command[]): TranslatableText =>
@@ -46,15 +47,11 @@ export function commandHistoriesAtLine(trace: Trace, isLine: (location: SourceLo
   return { count: groups.length, things: groups.slice(0, max).map((commands) => historyOfCommands(trace, titleOf(commands), commands)) };
 }
 
-function connectionOf(trace: Trace, command: Command): string {
-  return `${threadOf(trace, command)} ${command.connection}`;
-}
-
 /** From 1 within each thread, in the order of their first commands. The recorded ids only tell connections apart. */
 const connectionNumbersOf = oncePerTrace((trace) => {
   const byThread = Map.groupBy(commandsOf(trace), (command) => threadOf(trace, command));
   const numbered = Array.from(byThread.values()).flatMap((commands) =>
-    Array.from(new Set(commands.map((command) => connectionOf(trace, command))), (connection, at) => [connection, at + 1] as const),
+    Array.from(new Set(commands.map((command) => connectionKey(trace, command))), (connection, at) => [connection, at + 1] as const),
   );
   return new Map(numbered);
 });
@@ -63,7 +60,7 @@ const connectionNumbersOf = oncePerTrace((trace) => {
 function describeCommand(trace: Trace, command: Command, hasThreads: boolean): HistoryStep {
   const [name, ns] = [nameOf(trace, command), endedAt(trace, command) - sentAt(trace, command)];
   const [task, transaction] = [callsOf(trace).byCommand.get(command)?.task ?? -1, transactionNumbersOf(trace).get(command)];
-  const connection = translatableText('on connection {0}', String(connectionNumbersOf(trace).get(connectionOf(trace, command))));
+  const connection = translatableText('on connection {0}', String(connectionNumbersOf(trace).get(connectionKey(trace, command))));
   const parts: readonly TranslatableText[] = [
     !Number.isFinite(ns)
       ? translatableText('{0} has no response', name)

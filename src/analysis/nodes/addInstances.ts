@@ -11,7 +11,6 @@ import { livesOf } from '../threadNames.ts';
 import type { GraphDraft } from './graphDraft.ts';
 import { fateCode, pointCode } from './nodeGraph.ts';
 import { presumedPortsOf } from './presumedPorts.ts';
-import { shownDeliveries } from './shownDeliveries.ts';
 
 /** By thread, and by the name of an instance in it or by a port such as `:7001`: its node. */
 export type InstanceNodes = readonly ReadonlyMap<string, number>[];
@@ -74,4 +73,15 @@ export function addDeliveries(trace: Trace, draft: GraphDraft, nodeOf: Int32Arra
       addPoint(nodeIn(thread, to), pointCode.mark, receive, draft.texts.push(name + (labelOfValues(values) || '()')) - 1);
   }
   return lastNs;
+}
+
+/** O(deliveries). */
+function shownDeliveries({ events }: Trace, all: readonly Delivery[]): readonly Delivery[] {
+  const ofPeers = all.filter(({ from, to, way }) => from !== to && from !== '' && way !== 'driven');
+  // A node also hands its timers and its work to other code. It gets a message where it gets those of its peers.
+  const receivers = new Set(ofPeers.map(({ receive }) => events.source[receive]));
+  const shown = all.filter(({ from, to, receive }) => from !== to || receivers.has(events.source[receive]));
+  // A name that all messages share tells none of them apart.
+  const goesByText = ofPeers.every(({ name }) => name === ofPeers[0].name) && new Set(ofPeers.map(({ text }) => text)).size > 1;
+  return goesByText ? shown.map((each) => (each.text ? { ...each, name: each.text } : each)) : shown;
 }

@@ -14,7 +14,6 @@ import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { findCrossThreadEdges } from '../clocks/crossThreadEdges.ts';
 import { openingOf } from '../declared.ts';
 import { endingCallsOf } from '../endedByParents.ts';
-import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { inOrderOfCreation, livesOf, nodeName } from '../threadNames.ts';
 import { hasUnseenSockets } from '../unseenSockets.ts';
@@ -70,10 +69,7 @@ function buildGraph(trace: Trace, hasOutput: boolean): NodeGraph {
   }
   const opening = openingOf(trace);
   const innerNodes = instances.flatMap((own) => [...own.values()]);
-  const userNodes = observationsOf(trace, 'fileLoaded').flatMap(({ task, isInstrumented }) =>
-    isInstrumented ? nodeOf[trace.tasks.thread[task]] : [],
-  );
-  const graph = { ...draft.finish(), innerNodes, userNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
+  const graph = { ...draft.finish(), innerNodes, ...(opening?.view === 'messages' && { openingMark: opening.at }) };
   const whole = faults === null ? graph : { ...graph, simulation: faults.finish(graph) };
   return { ...whole, acknowledgements: findAcknowledgements(trace, whole), hasUnseenSockets: hasUnseenSockets(trace) };
 }

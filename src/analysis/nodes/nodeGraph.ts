@@ -120,8 +120,6 @@ export interface NodeGraph {
   readonly nodes: readonly GraphNode[];
   /** The nodes that are instances or ports within a thread. */
   readonly innerNodes?: readonly number[];
-  /** The threads that have loaded a file of the user. */
-  readonly userNodes?: readonly number[];
   readonly points: Points;
   readonly messages: NodeMessages;
   /** By message, for those between the instances of a thread. */

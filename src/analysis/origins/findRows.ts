@@ -2,7 +2,7 @@
 
 import { eventCode, markCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import { escapeAsPreview } from '../../model/texts/previewEscapes.ts';
+import { escapeForPreview } from '../../model/texts/spellings.ts';
 import type { EventIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -84,7 +84,7 @@ export function missedStartsBefore(log: ValueLog, event: EventIndex, last: Value
 
 /** Whether a preview has the text, as the program had it or as a preview spells it. */
 export function matcherOf(text: string): (preview: string) => boolean {
-  const matchers = [...new Set([text, escapeAsPreview(text)])].map(wordMatcherOf);
+  const matchers = [...new Set([text, escapeForPreview(text)])].map(wordMatcherOf);
   return (preview) => matchers.some((matches) => matches(preview));
 }
 

@@ -7,14 +7,14 @@ import { connectionsOf, endedAt, sentAt, threadOf } from '../attribution/command
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
-const keyOf = (trace: Trace, command: Command): string => `${threadOf(trace, command)} ${command.connection}`;
+export const connectionKey = (trace: Trace, command: Command): string => `${threadOf(trace, command)} ${command.connection}`;
 
 const openingsOf = oncePerTrace((trace) => {
   const opened = observationsOf(trace, 'serviceOpened').filter(({ connectNs }) => connectNs > 0);
   const starts = new Map(opened.map(({ task, connection, connectNs }) => [`${trace.tasks.thread[task]} ${connection}`, connectNs]));
   return new Map(
     connectionsOf(trace).map((commands): [string, TimeRange] => {
-      const [key, firstNs] = [keyOf(trace, commands[0]), sentAt(trace, commands[0])];
+      const [key, firstNs] = [connectionKey(trace, commands[0]), sentAt(trace, commands[0])];
       const work = commands.findIndex(({ role }) => role !== 'connect');
       const login = commands[(work < 0 ? commands.length : work) - 1];
       return [key, { fromNs: starts.get(key) ?? firstNs, toNs: login === undefined ? firstNs : endedAt(trace, login) }];
@@ -24,5 +24,5 @@ const openingsOf = oncePerTrace((trace) => {
 
 /** Older traces, and level `watch`, know only the login. */
 export function openingOf(trace: Trace, command: Command): TimeRange {
-  return openingsOf(trace).get(keyOf(trace, command))!;
+  return openingsOf(trace).get(connectionKey(trace, command))!;
 }

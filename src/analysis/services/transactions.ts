@@ -1,11 +1,10 @@
 // Finds the transactions on the connections of services, and the function that holds each of them.
 
 import { functionCodes, outcomeCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
 import { type Command, isSynchronous } from '../../model/trace/commands.ts';
-import type { SourceIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import type { SourceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { aggregateOfWait, lastWaitEndedBy, resourceOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, resourceOf, waitAt } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { ancestorsUpTo } from '../ancestors.ts';
@@ -111,13 +110,6 @@ function holderOf(trace: Trace, begin: Command): TaskIndex {
     if (tasks.lastWait[task] !== wait || tasks.outcome[task] !== outcomeCode.fulfilled) break;
   }
   return task;
-}
-
-/** The first wait of a task that has not ended at a time; −1 if there is none. */
-export function waitAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
-  const own = waitsOf(trace, task);
-  const ended = lastWaitEndedBy(trace, task, atNs);
-  return own[countBefore(own.length, (at) => own[at] <= ended)] ?? -1;
 }
 
 /** The functions from a task up to one of its ancestors, both included. Empty if that is no ancestor. */

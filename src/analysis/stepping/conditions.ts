@@ -1,6 +1,7 @@
 // The conditions of breakpoints: comparisons of paths and literals, joined by `&&` and `||`, which are decided from previews.
 
-import { escapeAsPreview, unescapePreview } from '../../model/texts/previewEscapes.ts';
+import { unescapePreview } from '../../model/texts/previewEscapes.ts';
+import { escapeForPreview } from '../../model/texts/spellings.ts';
 import type { ValueIndex } from '../../model/trace/values.ts';
 import { isUnknown, type Moment, textOf } from './moment.ts';
 import { isExact, isPrimitive } from './parsePreview.ts';
@@ -51,7 +52,7 @@ function parseComparison(tokens: readonly string[]): Comparison | null {
   const isNegation = tokens.length === 2 && tokens[0] === '!';
   const holds = tokens.length === 3 ? operators.get(tokens[1]) : tokens.length === 1 ? Boolean : isNegation ? (a: number) => !a : undefined;
   const operands = (tokens.length === 3 ? [tokens[0], tokens[2]] : tokens.slice(-1)).map((token) => {
-    const preview = token.replace(/^(['"])((?:(?!\1)[^\\]|\\.)*)\1$/, (_, _quote, text) => `'${escapeAsPreview(unescapePreview(text))}'`);
+    const preview = token.replace(/^(['"])((?:(?!\1)[^\\]|\\.)*)\1$/, (_, _quote, text) => `'${escapeForPreview(unescapePreview(text))}'`);
     return isExact(preview) ? preview : parsePath(token);
   });
   return holds === undefined || operands.includes(null) ? null : { holds, operands: operands as Operand[] };

@@ -6,7 +6,6 @@ import type { Place } from '../values/places.ts';
 import { scopeIndexOf } from '../values/scopeIndex.ts';
 import type { ValueLog } from '../values/valueLog.ts';
 import { variableWrites } from '../values/writers.ts';
-import { isInBlock } from './blocks.ts';
 import { lossBetween, type Moment, type NamedValue } from './moment.ts';
 import { countUpTo, lastUpTo } from './positions.ts';
 
@@ -87,4 +86,12 @@ function undeclaredValues({ log, now, freshFrom }: Moment, within: ValueIndex, o
     if (row >= 0 && (only ?? name) === name) values.push({ name, place: null, row, part: null, doubt });
   }
   return values;
+}
+
+/** @param spots - those of the function that contains the block. `at` is one of them, or the start of an inner function */
+function isInBlock(spots: readonly Spot[], block: number, at: Spot): boolean {
+  const declaration = spots.find((spot) => spot.block === block && spot.toLine > 0);
+  if (declaration?.file !== at.file) return true;
+  const { fromLine, fromColumn, toLine, toColumn } = declaration;
+  return (at.line - fromLine || at.column - fromColumn) >= 0 && (at.line - toLine || at.column - toColumn) <= 0;
 }

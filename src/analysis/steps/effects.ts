@@ -12,8 +12,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall, isUserTask } from '../../model/userCode.ts';
 import { exactSourceOf } from '../attribution/commandCalls.ts';
 import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
-import { statementName, taskOfCommand } from '../databases/describeCommands.ts';
+import { statementName } from '../databases/describeCommands.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { callerOf } from '../services/transactions.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
 import { lockNameOf } from './lockNames.ts';
@@ -58,7 +59,7 @@ export const sentStatementsOf: (trace: Trace) => readonly Effect[] = oncePerTrac
 
 /** A pool writes a command later than its call has asked for it. It then belongs to the last step that the call has had before. */
 function statementOf(trace: Trace, command: Command): readonly Effect[] {
-  const task = taskOfCommand(trace, command);
+  const task = callerOf(trace, command);
   if (task < 0) return [];
   const sentNs = sentAt(trace, command);
   const slices = slicesOf(trace, task);

@@ -7,10 +7,10 @@ import type { Trace } from '../../model/trace/trace.ts';
 import { commandsOf, endedAt, hasFailed, sentAt, threadOf } from '../attribution/commandFacts.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { conflictOf } from '../databases/conflicts.ts';
-import { taskOfCommand } from '../databases/describeCommands.ts';
 import { accessesByCommand, hasChanged, isWrite, type RowAccess } from '../databases/rowAccesses.ts';
 import { readingOf } from '../databases/statements/readings.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { callerOf } from '../services/transactions.ts';
 import { macrotaskOf } from '../steps/queues.ts';
 import { isCalled, laterChangesOf } from './copyAccesses.ts';
 import { findHarm, type Harm, isFailure, isIdempotent, isRefusedOnlyLater } from './findHarm.ts';
@@ -105,7 +105,7 @@ function isDisturbed(trace: Trace, trial: Trial, access: RowAccess): boolean {
 function hasUnknownStatement(trace: Trace, trial: Trial): boolean {
   const isOfThreads = (command: Command): boolean => trial.threads.has(threadOf(trace, command));
   const isUnread = (command: Command): boolean => readingOf(trace, command) === 'not understood';
-  const hasStrayWrite = changesOfOthers(trace, trial).some(({ command }) => isOfThreads(command) && taskOfCommand(trace, command) < 0);
+  const hasStrayWrite = changesOfOthers(trace, trial).some(({ command }) => isOfThreads(command) && callerOf(trace, command) < 0);
   return hasStrayWrite || commandsDuring(trace, trial).filter(isOfThreads).some(isUnread);
 }
 

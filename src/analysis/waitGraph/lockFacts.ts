@@ -1,9 +1,8 @@
 // Facts about a lock that follow from its uses.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { nameOfSource } from '../../model/trace/sourceLocation.ts';
-import { openWaitOf, waitsOf } from '../../model/trace/taskHistory.ts';
+import { openWaitOf, waitAt } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { hasWord } from '../../model/words.ts';
@@ -47,6 +46,5 @@ export function isLeaked(trace: Trace, { kind, holder, releasedNs }: LockUse): b
 
 /** The wait of the `await` that follows a request; −1 if there is none. */
 export function waitOfRequest(trace: Trace, { requester, requestedNs }: LockUse): WaitIndex {
-  const own = waitsOf(trace, requester);
-  return own[countBefore(own.length, (at) => trace.waits.endNs.at(own[at]) <= requestedNs)] ?? -1;
+  return waitAt(trace, requester, requestedNs);
 }

@@ -3,10 +3,11 @@
 import { sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { ownerAt } from '../../analysis/attribution/owners.ts';
 import { traceHas } from '../../analysis/coverage.ts';
-import { lineOfCommand, statementName, taskOfCommand } from '../../analysis/databases/describeCommands.ts';
+import { lineOfCommand, statementName } from '../../analysis/databases/describeCommands.ts';
 import { findRowRaces, isWarning } from '../../analysis/databases/races/findRowRaces.ts';
 import type { RowRace } from '../../analysis/databases/races/rowRace.ts';
 import { runsBefore } from '../../analysis/databases/races/visibility.ts';
+import { callerOf } from '../../analysis/services/transactions.ts';
 import { explainCommands, explainStatements, senders } from '../../explore/commands/decidingCommands.ts';
 import { spanCode } from '../../model/codes.ts';
 import type { DecidingEvent, FailureExplanation } from '../../model/schedule/report.ts';
@@ -68,6 +69,6 @@ function withSender(text: TranslatableText, trace: Trace, command: Command, othe
 
 /** NaN if it belongs to none. */
 function startOfRequest(trace: Trace, command: Command): number {
-  const owner = ownerAt(trace, taskOfCommand(trace, command), sentAt(trace, command));
+  const owner = ownerAt(trace, callerOf(trace, command), sentAt(trace, command));
   return owner !== null && trace.spans.kind[owner.span] === spanCode.request ? trace.spans.startNs.at(owner.span) : Number.NaN;
 }

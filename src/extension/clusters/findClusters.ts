@@ -3,6 +3,7 @@
 import { posix } from 'node:path';
 import { isRecord } from '../../model/checks.ts';
 import { subjectOf, wordsOf } from '../../model/texts/copyNames.ts';
+import { asTexts } from '../parseSettings.ts';
 
 /** An item of the setting `clusters`. */
 export interface ClusterConfiguration {
@@ -16,14 +17,13 @@ export interface ClusterConfiguration {
 }
 
 const recordsIn = (value: unknown): readonly Readonly<Record<string, unknown>>[] => (Array.isArray(value) ? value.filter(isRecord) : []);
-const textsIn = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
 
 /** Leaves out the items without a command. */
 export function parseClusters(setting: unknown): readonly ClusterConfiguration[] {
   return recordsIn(setting).flatMap(({ name, start, client, cwd }) => {
-    const lines = textsIn(start).filter((line) => line.trim() !== '');
+    const lines = asTexts(start).filter((line) => line.trim() !== '');
     if (lines.length === 0) return [];
-    return { name: String(name ?? lines[0]), start: lines, client: textsIn(client), cwd: typeof cwd === 'string' ? cwd : '' };
+    return { name: String(name ?? lines[0]), start: lines, client: asTexts(client), cwd: typeof cwd === 'string' ? cwd : '' };
   });
 }
 
@@ -47,7 +47,7 @@ export function clustersOfScripts(
 /** The compounds of `launch.json` whose configurations all launch Node.js in one folder, without what only a debugger can do. */
 export function clustersOfCompounds(compounds: unknown, configurations: unknown): readonly ClusterConfiguration[] {
   return recordsIn(compounds).flatMap(({ name, configurations: members }) => {
-    const launches = textsIn(members).map((member) => recordsIn(configurations).find((each) => each.name === member) ?? {});
+    const launches = asTexts(members).map((member) => recordsIn(configurations).find((each) => each.name === member) ?? {});
     const [cwd = '.', ...others] = new Set(launches.map((launch) => relative(String(launch.cwd ?? '.'), '.')));
     const start = launches.map((launch) => lineOf(launch, cwd) ?? '');
     if (start.length < 2 || start.includes('') || others.length > 0 || cwd.includes('$')) return [];
@@ -59,7 +59,7 @@ function lineOf(launch: Readonly<Record<string, unknown>>, cwd: string): string 
   const { type, request, runtimeExecutable = 'node', runtimeArgs, program, args, env } = launch;
   if (!/^(?:pwa-)?node$/.test(String(type)) || request !== 'launch' || launch.envFile || launch.preLaunchTask) return null;
   const variables = Object.entries(isRecord(env) ? env : {}).filter(([, value]) => value !== null);
-  const words = [runtimeExecutable, ...textsIn(runtimeArgs), ...(program === undefined ? [] : [program]), ...textsIn(args)].map((word) =>
+  const words = [runtimeExecutable, ...asTexts(runtimeArgs), ...(program === undefined ? [] : [program]), ...asTexts(args)].map((word) =>
     relative(String(word), cwd),
   );
   // These signs mean something within the quotes of one of the shells, or are variables of VS Code.

@@ -103,7 +103,7 @@ function showLives({ points: { count, node, kind, cause }, hasOwnTime }: NodeGra
 
 /** Of the nodes that have something to show, those that went down, and then the busiest. The ends of the others are hidden. */
 function chooseRows(
-  { points, messages, nodes: all, simulation, userNodes }: NodeGraph,
+  { points, messages, nodes: all, simulation }: NodeGraph,
   names: readonly DiagramName[],
   shown: Uint8Array,
 ): Pick<Chosen, 'nodes' | 'rowOf' | 'omittedNodes'> {
@@ -117,12 +117,7 @@ function chooseRows(
   }
   // A server can be broken before it has done anything.
   const listens = (node: number): boolean => simulation?.nodes[node].isServer === true;
-  // A thread that a node has started for the user's code belongs into the picture before its first message.
-  const started = new Set<number>();
-  for (let point = 0; point < points.count; point++)
-    if (points.kind[point] === pointCode.spawn && counts[points.node[point]] > 0) started.add(points.detail[point]);
-  const expected = new Set(userNodes?.filter((node) => started.has(node)));
-  const active = [...all.keys()].filter((node) => counts[node] > 0 || listens(node) || expected.has(node));
+  const active = [...all.keys()].filter((node) => counts[node] > 0 || listens(node));
   const wentDown = new Uint8Array(all.length);
   for (let point = 0; point < points.count; point++) if (points.kind[point] === pointCode.down) wentDown[points.node[point]] = 1;
   const busiest = active.toSorted((a, b) => wentDown[b] - wentDown[a] || counts[b] - counts[a]).slice(0, maxRows);

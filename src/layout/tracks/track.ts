@@ -5,6 +5,7 @@
 //   level 1      [0    7][8   15] …            longest of 8, start, end, sum of weights before
 //   items        0 1 2 3 …                     ordered by start and by end
 
+import { lastAtOrBefore } from '../../model/columns/binarySearch.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
 /** Times by index; NaN if unknown. */
@@ -79,16 +80,4 @@ export function weightUntil(track: Track, at: Nanoseconds): Nanoseconds {
     weight += Math.min(endOf(track.intervals, track.items[i]), at) - start;
   }
   return weight;
-}
-
-/** Index of the last value ≤ `at` in an ascending column; −1 if there is none. */
-function lastAtOrBefore(column: Float64Array, at: number): number {
-  let low = 0;
-  let high = column.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (column[middle] <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
 }

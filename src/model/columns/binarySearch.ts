@@ -12,6 +12,10 @@ export function countBefore(length: number, isBefore: (index: number) => boolean
   return low;
 }
 
+/** Index of the last value ≤ `limit` in an ascending list; −1 if there is none. */
+export const lastAtOrBefore = (values: ArrayLike<number>, limit: number): number =>
+  countBefore(values.length, (at) => values[at]! <= limit) - 1;
+
 /** Returns a {@link countBefore} for searches that mostly follow a list in order. It starts at its last result: O(log distance). */
 export function createFingerSearch(): typeof countBefore {
   let finger = 0;

@@ -2,10 +2,6 @@
 
 const controls: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v', 0: '\0' };
 
-export function escapeAsPreview(text: string): string {
-  return JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
-}
-
 /** Also for a string literal of JavaScript, without its quotes. */
 export function unescapePreview(escaped: string): string {
   return escaped.replaceAll(/\\(?:u([\da-fA-F]{4})|x([\da-fA-F]{2})|u\{([\da-fA-F]{1,5})\}|(.))/g, (_, unit, byte, point, sign) =>

@@ -97,6 +97,12 @@ export function lastWaitEndedBy(trace: Trace, task: TaskIndex, atNs: Nanoseconds
   return own[countEndedWaits(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs) - 1] ?? -1;
 }
 
+/** The task's first wait that has not ended at `atNs`; −1 if there is none. */
+export function waitAt(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
+  const own = waitsOf(trace, task);
+  return own[countBefore(own.length, (at) => trace.waits.endNs.at(own[at]!) <= atNs)] ?? -1;
+}
+
 /** The latest known time of a task; the end of the trace while it still waits. */
 export function taskEnd({ header, tasks, slices, waits }: Trace, task: TaskIndex): Nanoseconds {
   const slice = tasks.lastSlice[task]!;

@@ -67,12 +67,6 @@ export class ByteReader {
     return text;
   }
 
-  skipText(): void {
-    const length = this.unsigned();
-    if (this.at + length > this.bytes.length) this.#fail();
-    this.at += length;
-  }
-
   #fail(): never {
     throw new TraceFormatError('TRACE_DAMAGED', `byte ${this.at}: a value extends past the end of its frame`);
   }

@@ -1,6 +1,7 @@
 // Attributes each stall to the task that ran for most of it, by self time.
 
 import { spanCode } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SliceTable, SpanTable, TaskTable } from '../../model/trace/trace.ts';
 
 type Slices = Omit<SliceTable, 'previous'>;
@@ -34,18 +35,12 @@ export function blameStalls(spans: SpanTable, tasks: Pick<TaskTable, 'count' | '
   }
 }
 
-/** Binary search for the first stall of `thread` that ends after `time`. Stalls are ordered by thread, then start, and don't overlap. */
+/** The first stall of `thread` that ends after `time`. Stalls are ordered by thread, then start, and don't overlap. */
 function firstEndingAfter(spans: SpanTable, stalls: Uint32Array, thread: number, time: number): number {
-  let low = 0;
-  let high = stalls.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const stall = stalls[middle];
-    const before = spans.thread[stall] < thread || (spans.thread[stall] === thread && spans.endNs.at(stall) <= time);
-    if (before) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(stalls.length, (at) => {
+    const stall = stalls[at];
+    return spans.thread[stall] < thread || (spans.thread[stall] === thread && spans.endNs.at(stall) <= time);
+  });
 }
 
 /** Visits the intervals in which a task ran, without those of the tasks that it called. In order of time. `ran`: slices of one thread. */

@@ -1,7 +1,7 @@
 // Checks stalls against the CPU time that the launcher sampled for their thread.
 
 import { spanCode } from '../../model/codes.ts';
-import { countBefore } from '../../model/columns/binarySearch.ts';
+import { lastAtOrBefore } from '../../model/columns/binarySearch.ts';
 import type { EndlessStall } from '../../model/contract/stackSamples.ts';
 import { counterScale, samplingIntervalNs } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
@@ -91,11 +91,6 @@ function timeWithin({ fromNs, value, endNs, lastNs }: SampledSeries, from: numbe
     if (partNs > 0) sum += estimate(partNs, nextNs - fromNs[at], value[at] * counterScale.part);
   }
   return sum;
-}
-
-/** Binary search. Returns −1 if all times are later. */
-function lastAtOrBefore(times: readonly number[], time: number): number {
-  return countBefore(times.length, (position) => times[position] <= time) - 1;
 }
 
 /** How the stall is shown. */

@@ -2,6 +2,7 @@
 
 import { spanCode } from '../../model/codes.ts';
 import type { RunManifest } from '../../model/contract/launch.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import { runOf } from '../../model/trace/runs.ts';
 import type { RunTotals, StallTotals } from '../../model/trace/runTotals.ts';
 import { codeOf, spanKinds, transports, unmatchedReasons } from '../../model/vocabulary.ts';
@@ -91,10 +92,6 @@ export function replayForTotals(
   });
   const metadata = assembleAllRuns(manifest, replayed, { texts, laneList: new LaneList() }, live ? 'running' : 'ended');
   return { texts, replayed, metadata };
-}
-
-function sumOf(threads: readonly ThreadTotals[], count: (thread: ThreadTotals) => number): number {
-  return threads.reduce((sum, thread) => sum + count(thread), 0);
 }
 
 /** Ends the slices and waits that are still open. */

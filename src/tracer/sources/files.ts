@@ -11,7 +11,6 @@ import { accessSync, existsSync } from '../base/originalFs.ts';
 import { observe } from '../base/patch.ts';
 import type { RecordedResources } from '../tasks/asyncResources.ts';
 import type { Feature, Tracer } from './feature.ts';
-import { modeOf } from './fileModes.ts';
 import { OpenFiles } from './openFiles.ts';
 import { topicOf } from './topics.ts';
 
@@ -98,4 +97,14 @@ function fileExists(path: unknown): boolean {
 function isAccessible(purpose: number, path: unknown): boolean {
   if (typeof path !== 'string') return false;
   return attempt(() => accessSync(path, purpose) === undefined) === true;
+}
+
+const { O_APPEND, O_EXCL, O_TRUNC } = constants;
+const accessModes = 3;
+
+/** `flags`: as for `open`. A file that must not exist has no other writer. */
+function modeOf(flags: number): FileMode {
+  if ((flags & accessModes) === 0) return 'read';
+  if (flags & O_APPEND) return 'append';
+  return flags & O_TRUNC && !(flags & O_EXCL) ? 'replace' : 'update';
 }

@@ -4,6 +4,7 @@ import { isFailedActivity } from '../../layout/activityRows.ts';
 import { maxOverlap } from '../../layout/threads/threadLives.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, outcomes } from '../../model/vocabulary.ts';
 import type { Selection } from '../../protocol/selection.ts';
@@ -16,7 +17,7 @@ import { BoundedHeap } from '../search/boundedHeap.ts';
 import { laneTerm } from '../search/matchNames.ts';
 import { distributionOf } from './distribution.ts';
 import type { LaneTimes } from './laneTimes.ts';
-import { maxEntries, rankRunning, rankWaiting, sumOf } from './rankings.ts';
+import { maxEntries, rankRunning, rankWaiting } from './rankings.ts';
 import { caveatOf } from './scope.ts';
 
 /** Null for other lanes. O(n log n) for the n items of the lane. @param spent - of the whole trace */

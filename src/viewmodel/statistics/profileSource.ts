@@ -6,6 +6,7 @@ import { type Computed, computedIn, type FunctionTime } from '../../analysis/tim
 import { exportCpuProfile } from '../../analysis/time/cpuProfile.ts';
 import { grayHue } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import { shortLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { ProfileSubject } from '../../protocol/profile.ts';
@@ -17,7 +18,7 @@ import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { checkSelection } from '../checkSelection.ts';
 import { translatePhrases } from '../translatePhrases.ts';
-import { maxEntries, sumOf } from './rankings.ts';
+import { maxEntries } from './rankings.ts';
 import type { Scope } from './scope.ts';
 import { type SubjectSamples, samplesOfSubject } from './subjectSamples.ts';
 

@@ -3,6 +3,7 @@
 import { familyKey, threadName } from '../../analysis/threadNames.ts';
 import { grayHue } from '../../layout/hue.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import type { LaneIndex, SourceIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Phrase } from '../../protocol/selection.ts';
@@ -24,10 +25,6 @@ export function functionKey({ lanes, sources }: Trace, lane: LaneIndex, source: 
 
 export function lanePhrase({ lanes }: Trace, lane: LaneIndex): Phrase {
   return { text: displayName(lanes[lane].name), select: { kind: 'lane', index: lane } };
-}
-
-export function sumOf<Item>(items: readonly Item[], value: (item: Item) => number): number {
-  return items.reduce((sum, item) => sum + value(item), 0);
 }
 
 export function rankRunning(index: TraceIndex, runningNs: Float64Array, lanes: readonly LaneIndex[]): Ranking {

@@ -4,6 +4,7 @@ import { readyFrom, readyLength } from '../../analysis/account/readiness.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
 import { filterRows, groupRows } from '../../model/columns/selectRows.ts';
+import { sumOf } from '../../model/sumOf.ts';
 import type { LaneIndex, MessageIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import { hasLatency } from '../../model/trace/timeBounds.ts';
@@ -11,7 +12,7 @@ import type { Distribution, Statistics } from '../../protocol/statistics.ts';
 import { transportLabel } from '../labels.ts';
 import { distributionOf } from './distribution.ts';
 import { allTime, laneTimes } from './laneTimes.ts';
-import { functionKey, lanePhrase, sumOf } from './rankings.ts';
+import { functionKey, lanePhrase } from './rankings.ts';
 import { caveatOf, type Scope, threadsOf } from './scope.ts';
 import { visitOverlapping } from './visitOverlapping.ts';
 

@@ -107,15 +107,15 @@ function computes(trace: Trace, task: TaskIndex): boolean {
  */
 export const startedNsOf: (trace: Trace) => readonly Nanoseconds[] = oncePerTrace((trace) => {
   const { kind, timeNs } = trace.events;
-  const facts = byThread(trace, observationsOf(trace, 'importsRead', 'fileLoaded'));
+  const facts = byThread(trace, observationsOf(trace, 'importsRead'));
   return trace.threads.map((own, thread: ThreadIndex) => {
     const nextEventNs = (afterNs: Nanoseconds, isWanted: (code: number) => boolean): Nanoseconds => {
       for (let seq = 1; seq <= own.eventCount; seq++)
         if (timeNs.at(eventAt(own, seq)) > afterNs && isWanted(kind[eventAt(own, seq)])) return timeNs.at(eventAt(own, seq));
       return afterNs;
     };
-    const imports = facts.get(thread)?.find((fact) => fact.kind === 'importsRead');
-    const fromNs = imports === undefined ? (facts.get(thread)?.[0].timeNs ?? own.startNs) : nextEventNs(imports.atNs, () => true);
+    const imports = facts.get(thread)?.[0];
+    const fromNs = imports === undefined ? own.startNs : nextEventNs(imports.atNs, () => true);
     return endOfLoading(
       trace,
       thread,

@@ -3,6 +3,7 @@
 import { commandsOf, sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
+import { connectionKey } from '../../analysis/services/openings.ts';
 import { type Transaction, transactionsOf } from '../../analysis/services/transactions.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Command } from '../../model/trace/commands.ts';
@@ -39,10 +40,6 @@ const connectionNumbers = oncePerTrace((trace) => {
   for (const command of commandsOf(trace)) entryOf(numbers, connectionKey(trace, command), () => numbers.size + 1);
   return numbers;
 });
-
-function connectionKey(trace: Trace, command: Command): string {
-  return `${threadOf(trace, command)} ${command.connection}`;
-}
 
 export function connectionCell(trace: Trace, span: SpanIndex): Phrase {
   const command = commandOfSpan(trace).get(span);

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { callsOf, exactSourceOf, sourceOfCommand } from '../../../src/analysis/attribution/commandCalls.ts';
 import { commandsOf } from '../../../src/analysis/attribution/commandFacts.ts';
-import { taskOfCommand } from '../../../src/analysis/databases/describeCommands.ts';
 import { unitsOf } from '../../../src/analysis/databases/races/units.ts';
+import { callerOf } from '../../../src/analysis/services/transactions.ts';
 import { nameOfTask } from '../../../src/analysis/waitGraph/describeWaits.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import type { Command } from '../../../src/model/trace/commands.ts';
@@ -135,7 +135,7 @@ it('a command gets its call and its line from a returned thenable, a deferred an
 it('a returned query has the line of its return, and one that is neither awaited nor returned has none', async () => {
   const trace = await recordProgram(returning);
   const lineOf = (command: Command): number => trace.sources.line[exactSourceOf(trace, command)];
-  const ofLoad = commandsOf(trace).filter((command) => nameOfTask(trace, taskOfCommand(trace, command)) !== 'main');
+  const ofLoad = commandsOf(trace).filter((command) => nameOfTask(trace, callerOf(trace, command)) !== 'main');
   expect(ofLoad.map(lineOf)).toEqual([4, 4, 4, 4, 0, 11, 0, 7, 7, 17]);
 });
 

@@ -4,6 +4,7 @@ import { taskCode } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt } from '../../../model/trace/sourceLocation.ts';
+import { waitAt } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { callsOf } from '../../attribution/commandCalls.ts';
@@ -22,7 +23,6 @@ import {
   sourceOfTransaction,
   type Transaction,
   transactionsOf,
-  waitAt,
 } from '../../services/transactions.ts';
 import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 import { lockHolders } from './rowLocks.ts';

@@ -11,6 +11,7 @@ import { commandsOf, endedAt, sentAt, threadOf } from '../../attribution/command
 import { limited } from '../../cutSearches.ts';
 import { type Evidence, findingId, type LockCall, type Party } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
+import { callerOf } from '../../services/transactions.ts';
 import { nameOfTask } from '../../waitGraph/describeWaits.ts';
 import {
   accessOfCommand,
@@ -18,7 +19,6 @@ import {
   lineOfCommand,
   senderOf,
   statementName,
-  taskOfCommand,
   transactionLimitsOf,
   transactionsByCommand,
 } from '../describeCommands.ts';
@@ -84,7 +84,7 @@ function describe(trace: Trace, victims: readonly Command[]): Found {
   const members = proven ?? presumedCycleOf(trace, victim);
   const commands = members.flatMap(({ holds, wants }) => [...(holds === undefined ? earlierOf(trace, wants) : [holds]), wants]);
   const location = lineOfCommand(trace, victim);
-  const task = taskOfCommand(trace, victim);
+  const task = callerOf(trace, victim);
   const evidence = members.map(({ wants }) => evidenceOf(trace, wants));
   return {
     id: findingId('serverDeadlock', location, victim.service),

@@ -1,18 +1,16 @@
 // Finds the calls of the user for which a command was sent, and what their source does with the result of a read.
 
 import { functionCodes, spanCode, taskCode } from '../../../model/codes.ts';
-import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import { decodeUses, endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller } from '../../../model/facts/resultUses.ts';
 import { lastName } from '../../../model/facts/sites.ts';
 import type { UserCall } from '../../../model/trace/commands.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { factsAt, nameOfSource } from '../../../model/trace/sourceLocation.ts';
-import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import { waitAt } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { isUserTask } from '../../../model/userCode.ts';
 import { findAncestor } from '../../ancestors.ts';
-import { endOfWait } from '../../attribution/libraryWaits.ts';
 import { allCallsOf } from '../../attribution/mergedCalls.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
@@ -82,7 +80,7 @@ function activityAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
 export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly Caller[] {
   const { tasks } = trace;
   const callers: Caller[] = [
-    { task: call.task, wait: call.wait < 0 ? waitFrom(trace, call.task, atNs) : call.wait, isWaiting: isAwait(trace, call.wait) },
+    { task: call.task, wait: call.wait < 0 ? waitAt(trace, call.task, atNs) : call.wait, isWaiting: isAwait(trace, call.wait) },
   ];
   const activity = activityAt(trace, call.task, atNs);
   const isInRequest = requestAt(trace, call.task, atNs) >= 0;
@@ -92,7 +90,7 @@ export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly 
     const hasEnded = functionCodes.has(tasks.kind[task]) && tasks.settledNs.at(task) < atNs && callers.length > 1;
     // Within a request, that is a middleware that has called the next one.
     if ((hasEnded && !isInRequest) || activityAt(trace, task, atNs) !== activity) return true;
-    const wait = waitFrom(trace, task, atNs);
+    const wait = waitAt(trace, task, atNs);
     return callers.push({ task, wait, isWaiting: isAwait(trace, wait) }) === maxCallers;
   });
   return callers;
@@ -101,12 +99,6 @@ export function callersOf(trace: Trace, call: UserCall, atNs: number): readonly 
 /** A function that has returned a promise waits for it without a line. */
 function isAwait({ waits }: Trace, wait: WaitIndex): boolean {
   return wait >= 0 && waits.source[wait] !== 0;
-}
-
-/** The first wait that has not ended at a time; −1 if there is none. */
-function waitFrom(trace: Trace, task: TaskIndex, atNs: number): WaitIndex {
-  const own = waitsOf(trace, task);
-  return own[countBefore(own.length, (at) => endOfWait(trace, own[at]) <= atNs)] ?? -1;
 }
 
 /** Follows the result of a read from each function that returns it into its caller. */

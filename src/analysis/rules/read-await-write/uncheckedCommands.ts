@@ -5,12 +5,13 @@ import { shortLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { commandsOf, nameOf } from '../../attribution/commandFacts.ts';
 import { noteUnchecked } from '../../cutSearches.ts';
-import { lineOfCommand, taskOfCommand } from '../../databases/describeCommands.ts';
+import { lineOfCommand } from '../../databases/describeCommands.ts';
 import { findRowRaces } from '../../databases/races/findRowRaces.ts';
 import type { RowRace } from '../../databases/races/rowRace.ts';
 import { hasChanged, isWrite, rowAccessesOf } from '../../databases/rowAccesses.ts';
 import { readingOf } from '../../databases/statements/readings.ts';
 import { observationsOf } from '../../observations.ts';
+import { callerOf } from '../../services/transactions.ts';
 
 const maxNamed = 3;
 
@@ -46,7 +47,7 @@ export function noteUncheckedCommands(trace: Trace): void {
   const accesses = rowAccessesOf(trace);
   const changedTables = new Set(accesses.filter(hasChanged).map(({ table }) => table));
   const relevant = accesses.filter((each) => (isWrite(each) ? hasChanged(each) : changedTables.has(each.table)));
-  const withoutCall = relevant.map(({ command }) => command).filter((command) => taskOfCommand(trace, command) < 0);
+  const withoutCall = relevant.map(({ command }) => command).filter((command) => callerOf(trace, command) < 0);
   note(trace, 'These statements belong to no known call of your code, and were not checked for races', withoutCall);
 }
 

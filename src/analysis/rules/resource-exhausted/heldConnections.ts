@@ -1,6 +1,7 @@
 // Says who holds the connections of a service in transactions, while other calls can't get one.
 
 import { translatableText } from '../../../model/texts/translatableText.ts';
+import { waitAt } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { nameOf, serverOf } from '../../attribution/commandFacts.ts';
 import { nestingsOf } from '../../databases/locks/nestedAcquisitions.ts';
@@ -8,7 +9,7 @@ import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName } from '../../findings/rule.ts';
 import { describeVictims, explainedBy } from '../../services/describeVictims.ts';
 import { findStarvations, isAtServiceSite, type Starvation } from '../../services/starvedCalls.ts';
-import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction, waitAt } from '../../services/transactions.ts';
+import { callerOf, runningCommand, settledAt, sourceOfTransaction, type Transaction } from '../../services/transactions.ts';
 import { foundAt, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 import { thresholds } from './thresholds.ts';
 

@@ -6,7 +6,7 @@ import type { AnyService } from '../../../model/kinds/serviceKinds.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { type Command, isSynchronous } from '../../../model/trace/commands.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
-import { waitsOf } from '../../../model/trace/taskHistory.ts';
+import { waitAt, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { spanKinds } from '../../../model/vocabulary.ts';
 import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
@@ -14,7 +14,6 @@ import { endedAt, nameOf, sentAt } from '../../attribution/commandFacts.ts';
 import { ownerOf } from '../../attribution/owners.ts';
 import { type Evidence, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
-import { waitAt } from '../../services/transactions.ts';
 import { foundAt, nameOfTask } from '../../waitGraph/describeWaits.ts';
 import { thresholds } from './thresholds.ts';
 

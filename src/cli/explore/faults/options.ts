@@ -14,6 +14,7 @@ import { defaultDurationMs, type RunRules } from '../../../model/schedule/faults
 import { suggest } from '../../../model/texts/suggest.ts';
 import { isAuto } from '../../../model/trace/survey.ts';
 import { invariantsOption } from '../../arguments/invariantsOption.ts';
+import { exitCodes } from '../../exitCodes.ts';
 import { findNodes } from '../../findNodes.ts';
 import { readMs } from '../optionValues.ts';
 
@@ -86,8 +87,15 @@ export function readChecks(parsed: ParsedOptions): Checks {
   return checks;
 }
 
+/** Reads the checks, and finds the nodes of `--instances auto`. If the user cancels that, sets the exit code and returns null. */
+export async function prepareChecks(parsed: ParsedOptions, command: CommandRequest): Promise<Checks | null> {
+  const checks = await withFoundNodes(readChecks(parsed), command);
+  if (checks === null) process.exitCode = exitCodes.canceled;
+  return checks;
+}
+
 /** Replaces `--instances auto`, so that a schedule has the names. Resolves to null if the user stops the search for them. */
-export async function withFoundNodes(checks: Checks, command: CommandRequest): Promise<Checks | null> {
+async function withFoundNodes(checks: Checks, command: CommandRequest): Promise<Checks | null> {
   const { instances, ...fields } = checks.fields;
   if (instances === undefined || !isAuto(instances)) return checks;
   const request = { instances, includedPaths: readIncludedPaths(checks.included ?? []), lifeline: lifelineOf(command.signal) };

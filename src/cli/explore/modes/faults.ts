@@ -1,11 +1,10 @@
 // `explore --faults`: searches for the faults that make a simulated cluster fail.
 
 import { exitAfterOutput } from '../../arguments/invariantsOption.ts';
-import { exitCodes } from '../../exitCodes.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { watchCancelation } from '../cancelation.ts';
 import { breakCluster } from '../faults/breakCluster.ts';
-import { clusterOptions, readChecks, readFailOn, readKinds, readRules, withFoundNodes } from '../faults/options.ts';
+import { clusterOptions, prepareChecks, readFailOn, readKinds, readRules } from '../faults/options.ts';
 import { printSearch } from '../printSearch.ts';
 import { readSearch, searchOptions } from '../searchOptions.ts';
 
@@ -51,13 +50,9 @@ export const faultsMode: Subcommand = {
   options: { ...searchOptions, ...clusterOptions },
   async run(parsed, installation) {
     const request = { ...readSearch(parsed), ...readKinds(parsed), rules: readRules(parsed) };
-    const given = readChecks(parsed);
     const signal = await watchCancelation();
-    const checks = await withFoundNodes(given, { ...request, ...installation, signal });
-    if (checks === null) {
-      process.exitCode = exitCodes.canceled;
-      return;
-    }
+    const checks = await prepareChecks(parsed, { ...request, ...installation, signal });
+    if (checks === null) return;
 
     const failsOnDoubt = readFailOn(parsed).includes('doubt');
     await printSearch(parsed, failsOnDoubt, (listeners) =>

@@ -6,7 +6,7 @@ import { exitCodes } from '../../exitCodes.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { watchCancelation } from '../cancelation.ts';
 import { readConsent } from '../consentOptions.ts';
-import { clusterOptions, readChecks, readFailOn, readRules, withFoundNodes } from '../faults/options.ts';
+import { clusterOptions, prepareChecks, readFailOn, readRules } from '../faults/options.ts';
 import { stepCluster } from '../faults/stepCluster.ts';
 import { commonOptions, readSearch } from '../searchOptions.ts';
 
@@ -38,13 +38,9 @@ export const stepMode: Subcommand = {
   async run(parsed, installation) {
     // The standard input has the actions, so it can't have answers.
     const request = { ...readSearch(parsed), consent: readConsent(parsed, { ask: undefined }), rules: readRules(parsed) };
-    const given = readChecks(parsed);
     const signal = await watchCancelation();
-    const checks = await withFoundNodes(given, { ...request, ...installation, signal });
-    if (checks === null) {
-      process.exitCode = exitCodes.canceled;
-      return;
-    }
+    const checks = await prepareChecks(parsed, { ...request, ...installation, signal });
+    if (checks === null) return;
 
     const { hasFailed, hasDoubt } = await stepCluster({ ...request, checks, signal }, installation, parsed.flags.has('json'));
     if (hasFailed || (hasDoubt && readFailOn(parsed).includes('doubt'))) process.exitCode = exitCodes.commandFailed;

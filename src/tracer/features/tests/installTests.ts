@@ -1,7 +1,9 @@
 // Records the tests of all supported runners, without a reporter or any other change to the user's project.
 
+import { isMainThread } from 'node:worker_threads';
 import { inPackages, runnerNamed } from '../../../model/testRunners.ts';
 import type { Loading } from '../../loading/installLoading.ts';
+import type { Recorder } from '../../recording/recorder.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { watchAva } from './ava.ts';
 import { ExpectedErrors } from './expectedErrors.ts';
@@ -9,7 +11,7 @@ import { watchJest } from './jest.ts';
 import { watchMocha } from './mocha.ts';
 import { watchNodeTest } from './nodeTest.ts';
 import { watchPlaywright } from './playwright.ts';
-import { watchRunnerCommands } from './runnerCommands.ts';
+import { isIsolatingRunner } from './runnerProcess.ts';
 import { watchTap } from './tap.ts';
 import { TestRecorder } from './testRecorder.ts';
 import { watchVitest } from './vitest.ts';
@@ -40,4 +42,20 @@ function watchRunners({ recorder, resources, isAttached }: Tracer, loading: Load
   watchPlaywright(loading, tests);
   watchAva(loading, tests);
   watchTap(resources, tests);
+}
+
+/** The scripts that the packages of the runners install as commands. */
+const commands =
+  /\/node_modules\/(?:(vitest)\/vitest\.mjs|(jest)(?:-cli)?\/bin\/jest\.js|(mocha)\/bin\/(?:mocha\.js|_mocha)|@?(playwright)(?:\/test)?\/cli\.js|(ava)\/entrypoints\/cli\.m?js|(tap)\/dist\/esm\/run\.mjs)$/;
+
+function watchRunnerCommands({ triggers }: Loading, recorder: Recorder, isFromStart: boolean): void {
+  if (!isMainThread) return;
+  if (process.execArgv.includes('--test'))
+    recorder.observe('runnerStarted', 0, { name: 'node --test', isFromStart, isIsolating: isIsolatingRunner() });
+  triggers.add('tests', commands, (url) => {
+    const name = commands.exec(url)!.slice(1).join('');
+    // Playwright's command also installs and opens browsers.
+    if (name !== 'playwright' || process.argv[2] === 'test')
+      recorder.observe('runnerStarted', 0, { name, isFromStart, isIsolating: false });
+  });
 }
