@@ -88,6 +88,10 @@ export function partsOfCall(trace: Trace, call: SpanIndex, fromNs: Nanoseconds, 
   };
 }
 
+export function isCallMostlyQueued({ queuedNs, connectingNs, sentNs, answeredNs }: CallParts): boolean {
+  return queuedNs > connectingNs + sentNs + answeredNs;
+}
+
 export type CallStage = 'queued' | 'sent' | 'answered';
 
 const threadsWithStages = oncePerTrace(

@@ -6,10 +6,15 @@ import { type TranslatableText, translatableText } from '../../model/texts/trans
 import type { MessageIndex, SpanIndex } from '../../model/trace/indexes.ts';
 import { isRefusal } from '../../model/trace/refusals.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { waitAt } from '../../model/trace/taskHistory.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isPlainCall } from '../../model/userCode.ts';
+import { awaitBehind } from '../blocks/awaitBehind.ts';
 import { type CallStage, stageOfCall } from '../calls/callParts.ts';
 import { outgoingCallsOf } from '../calls/outgoingCalls.ts';
 import { sourceBehind } from '../things/sourceBehind.ts';
+import { placeOf } from '../waitGraph/describeWaits.ts';
 import { groupByLine, type Left, type Moment } from './left.ts';
 
 /** A client that waits for its server to start tries a few times. */
@@ -19,7 +24,7 @@ export function leftCalls(moment: Moment): readonly Left[] {
   return [...openCalls(moment), ...refusals(moment)];
 }
 
-const callTexts: Readonly<Record<CallStage, (name: string, ns: number, count: number) => TranslatableText>> = {
+const callTexts: Readonly<Record<CallStage | 'givenUp', (name: string, ns: number, count: number) => TranslatableText>> = {
   queued: (name, ns, count) =>
     count === 1
       ? translatableText('{0} has waited {1} for a connection, or for the end of its body.', name, { ns })
@@ -29,6 +34,10 @@ const callTexts: Readonly<Record<CallStage, (name: string, ns: number, count: nu
           { ns },
           { count },
         ),
+  givenUp: (name, _ns, count) =>
+    count === 1
+      ? translatableText('{0} was never sent, and the await at this line no longer waits for it.', name)
+      : translatableText('{1} calls such as {0} were never sent, and the await at this line no longer waits for them.', name, { count }),
   sent: (name, ns, count) =>
     count === 1
       ? translatableText('{0} has had no response for {1}.', name, { ns })
@@ -49,7 +58,9 @@ function openCalls({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
       .filter((call) => isOpen(call, timeOf(thread)))
       .flatMap((call) => {
         const stage = stageOfCall(trace, call, timeOf(thread));
-        return stage === null ? [] : [{ call, thread, ...stage }];
+        if (stage === null) return [];
+        const isGivenUp = stage.stage === 'queued' && hasAwaitEnded(trace, call, timeOf(thread));
+        return [{ call, thread, sinceNs: stage.sinceNs, stage: isGivenUp ? ('givenUp' as const) : stage.stage }];
       }),
   );
   return groupByLine(
@@ -64,8 +75,16 @@ function openCalls({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
     related: [],
     evidence: { kind: 'span', index: first.call },
     // A response can be a stream of events.
-    isUnusual: first.stage !== 'answered' && hasLasted(first.thread, first.sinceNs),
+    isUnusual: (first.stage === 'queued' || first.stage === 'sent') && hasLasted(first.thread, first.sinceNs),
   }));
+}
+
+/** A client can reject an aborted call at once, and yet keep it in its queue until a connection is ready. */
+function hasAwaitEnded(trace: Trace, call: SpanIndex, atNs: number): boolean {
+  const [task, startNs] = [trace.spans.task[call], trace.spans.startNs.at(call)];
+  const wait = isPlainCall(trace, task) ? waitAt(trace, task, startNs) : awaitBehind(trace, task, startNs);
+  if (wait < 0 || !(trace.waits.endNs.at(wait) <= atNs)) return false;
+  return placeOf(trace, trace.waits.source[wait]) === placeOf(trace, sourceBehind(trace, task, startNs));
 }
 
 /** Only those since the last message that has left for the address. O(messages). */

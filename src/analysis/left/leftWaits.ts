@@ -112,7 +112,7 @@ function describe(moment: Moment, alike: Alike): Left {
   // The timer may be only the timeout of a wait for something else.
   const holders = holdersOf(trace, alike);
   const held = isSleep && holders?.hasOnlyTimer !== false ? null : holders;
-  const what = isSleep && held === null ? translatableText('a timer') : describeAwaited(trace, oldest);
+  const what = isSleep && held === null ? translatableText('a timer') : describeAwaited(trace, oldest, moment.timeOf(thread));
   const ns = moment.timeOf(thread) - sinceNs;
   const who = describeCalls(name, count, moment.atNs === Number.POSITIVE_INFINITY && trace.threads[thread].isFinished ? null : ns);
   const plain = what === null ? translatableText('{0}.', who) : translatableText('{0} for {1}.', who, what);
@@ -144,10 +144,10 @@ function describeCalls(name: string, count: number, ns: number | null): Translat
     : translatableText('{2} calls of {0} have waited up to {1}', object, { ns }, { count });
 }
 
-function describeAwaited(trace: Trace, wait: WaitIndex): TranslatableText | null {
+function describeAwaited(trace: Trace, wait: WaitIndex, untilNs: number): TranslatableText | null {
   const event = factsAt(trace, trace.waits.source[wait]).event ?? factsAt(trace, awaitedPromise(trace, wait)?.source ?? 0).event;
   if (event !== undefined) return translatableText('the event "{0}"', event);
-  const service = serviceWaitOf(trace, wait);
+  const service = serviceWaitOf(trace, wait, untilNs);
   if (service === null) return null;
   const command = describeServiceWait(trace, service);
   return service.basis === 'recorded' ? command : translatableText('a command, probably {0}', command);

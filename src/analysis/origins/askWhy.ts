@@ -94,10 +94,13 @@ function askLine(
   const hasText = (row: ValueIndex): boolean => matches!(log.previewOf(row));
   const accepted = all.filter((run) => accepts?.(run) ?? true);
   const wanted = text === undefined ? accepted : accepted.filter(hasUsed(log, text));
-  const chosen = chooseRun(log, wanted);
+  // A line can have several statements, such as a call and the body of its callback.
+  const byStatement = Map.groupBy(wanted, (each) => log.spotOf(each).column);
+  const hasEnoughRuns = (each: ValueIndex): boolean => byStatement.get(log.spotOf(each).column)!.length >= (nth ?? 1);
+  const chosen = chooseRun(log, wanted.filter(hasEnoughRuns));
   const isSameStatement = (each: ValueIndex): boolean => log.spotOf(each).column === log.spotOf(chosen ?? each).column;
   const runs = all.filter(isSameStatement);
-  const run = nth === undefined ? chosen : wanted.filter(isSameStatement)[nth - 1];
+  const run = nth === undefined || chosen === undefined ? chosen : wanted.filter(isSameStatement)[nth - 1];
   if (run === undefined) return null;
   const onLine = log.rowsOfStatement(run).filter((row) => log.spotOf(row).line === line);
   const subjects = log.spotOf(run).line === line || onLine.length === 0 ? subjectsOf(log, run) : log.outermost(onLine);

@@ -33,7 +33,8 @@ export interface ServiceWait {
 }
 
 /**
- * Null unless the wait is known to be for a command, and that command explains at least half of it. Each part is cut to the wait:
+ * Null unless the wait is known to be for a command, and that command explains at least half of it. Each part is cut to the wait and
+ * to `untilNs`:
  *
  *     the wait      ├──────────────────────────────────────────────────┤
  *     the command              write      first in line      last poll      answer read
@@ -42,7 +43,7 @@ export interface ServiceWait {
  * In `const rows = query(); await other; await rows`, the write precedes the second wait, so nothing of that wait counts as queued.
  * O(hops of the wait + commands of its call).
  */
-export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null {
+export function serviceWaitOf(trace: Trace, wait: WaitIndex, untilNs: Nanoseconds = Infinity): ServiceWait | null {
   if (trace.commands === undefined || wait < 0) return null;
   const own = callsOf(trace).byWait.get(wait) ?? [];
   const link = commandOfWait(trace, wait);
@@ -50,14 +51,16 @@ export function serviceWaitOf(trace: Trace, wait: WaitIndex): ServiceWait | null
   const { command, basis } = link;
   const fromNs = trace.waits.startNs.at(wait);
   const lastNs = seenUntil(trace, threadOf(trace, command)) || runOf(trace, threadOf(trace, command)).durationNs;
-  const toNs = Math.min(endOfWait(trace, wait), lastNs);
+  const toNs = Math.min(endOfWait(trace, wait), lastNs, untilNs);
   const within = (atNs: Nanoseconds): Nanoseconds => Math.max(fromNs, Math.min(toNs, atNs));
   const endNs = within(endedAt(trace, command));
   // A combinator can wait for much else, or be ended by it.
   const isOvertaken = endedAt(trace, command) > endOfWait(trace, wait) && aggregateOfWait(trace, wait) >= 0 && endingTimer(trace, wait) < 0;
   if (isOvertaken || 2 * (toNs - endNs) > toNs - fromNs) return null;
-  const unreadNs = within(unreadFrom(trace, command));
-  const [sentNs, firstNs] = [within(sentAt(trace, command)), Math.min(unreadNs, within(sentAt(trace, command) + command.behindNs))];
+  const sentNs = within(sentAt(trace, command));
+  // The last poll can precede the write.
+  const unreadNs = Math.max(sentNs, within(unreadFrom(trace, command)));
+  const firstNs = Math.min(unreadNs, within(sentAt(trace, command) + command.behindNs));
   // A call that sends several commands, such as a whole transaction, was queued only before the first.
   const isOwn = own.includes(command);
   const start = own.find(({ role }) => role !== 'connect') ?? command;
@@ -96,6 +99,10 @@ export function unansweredTime(trace: Trace, wait: WaitIndex, fromNs: Nanosecond
   const command = serviceWaitOf(trace, wait)?.command;
   if (command === undefined || mayBeServedByOwnThread(trace, command)) return 0;
   return Math.max(0, Math.min(toNs, command.polledNs) - Math.max(fromNs, sentAt(trace, command)));
+}
+
+export function isMostlyQueued({ queuedNs, connectingNs, behindNs, serverNs, busyNs }: ServiceWait): boolean {
+  return queuedNs > connectingNs + behindNs + serverNs + busyNs;
 }
 
 /** Smaller parts are not worth a word. */

@@ -79,7 +79,8 @@ function groupOf(trace: Trace, rows: readonly Observation<'handleCreated' | 'han
     name: opened.handle,
     detail: opened.remotePort,
     location: sourceLocation(trace, call || behind || opened.source),
-    packageName: trace.sources.facts[call || behind || opened.source]?.calledPackage,
+    // The package that the line behind a handle calls can be any other one, such as a framework.
+    packageName: opened.openingPackage || trace.sources.facts[call || opened.source]?.calledPackage,
     caller: opens.findLast(({ isCaller }) => isCaller)?.source ?? 0,
     task: rows[0].task,
     createdNs: rows[0].timeNs,

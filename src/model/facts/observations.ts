@@ -58,7 +58,14 @@ const rows = {
   /** A handle was created without user code on the stack. */
   handleCreated: { group: 'number', handle: handleKinds as typeof handleKinds },
   /** Handles from the site have begun to keep the thread running. Repeated with `isCaller` for the caller of the site. */
-  handlesOpen: { group: 'number', handle: handleKinds as typeof handleKinds, remotePort: 'text', isCaller: 'flag', packageSource: 'site' },
+  handlesOpen: {
+    group: 'number',
+    handle: handleKinds as typeof handleKinds,
+    remotePort: 'text',
+    isCaller: 'flag',
+    packageSource: 'site',
+    openingPackage: 'text',
+  },
   /** No handle of the group keeps the thread running any more. */
   handlesReleased: { group: 'number', handle: handleKinds as typeof handleKinds },
   /** A server closed a TCP connection first. */

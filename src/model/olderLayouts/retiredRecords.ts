@@ -109,6 +109,7 @@ function convertObservation(
         remotePort: name,
         isCaller: last?.kind === kind && last.object === object,
         packageSource: 0,
+        openingPackage: '',
       });
     case 'connectionClosed':
     case 'connectionFailed':

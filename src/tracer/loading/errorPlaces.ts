@@ -149,6 +149,11 @@ export class ErrorPlaces {
     return { frame: undefined, through };
   }
 
+  /** The script of the package whose code has called Node.js; empty if user code has. */
+  runningPackageScript(): string {
+    return this.#callSites.corrector.topmostPackageScript(this.#callSites.current());
+  }
+
   /** The frame that has called the tracer or a hook of V8, if it is in user code. */
   directCaller(): Frame | undefined {
     return this.#callSites.corrector.directCallerIn(this.#callSites.current());

@@ -133,6 +133,15 @@ export class StackCorrector {
     return typeof name === 'string' && !isBodyName(name) ? name : '';
   }
 
+  /** The script of the topmost call site in the program's code, if that is in a package; otherwise empty. */
+  topmostPackageScript(sites: readonly object[]): string {
+    for (let at = 0; at < sites.length; at++) {
+      const script = this.#scriptOf(sites[at]!);
+      if (typeof script === 'string' && this.#isProgramScript(script)) return isInPackage(script) ? script : '';
+    }
+    return '';
+  }
+
   /** Like {@link locate}, but only for user code. Cheap for other call sites, whose positions V8 need not compute. */
   locateInUserCode(site: object, above?: object): Frame | undefined {
     const script = this.#scriptOf(site);

@@ -1,5 +1,6 @@
 // Finds the user code that is on the stack, at a limited cost.
 
+import { packageNameOf } from '../../model/packageName.ts';
 import { isInPackage } from '../../model/userCode.ts';
 import { refuse } from '../base/refusals.ts';
 import { currentEvent } from '../base/topic.ts';
@@ -85,6 +86,11 @@ export class UserStacks {
     if (!this.#isDeep || !currentEvent.stack) return 0;
     const frame = this.places?.callerAndCallees().through.find(({ script }) => isInPackage(script));
     return this.#recorder.clock.keepingReading(() => this.siteOf(frame));
+  }
+
+  /** The package that has caused the current event, if its stack was read; otherwise empty. */
+  runningPackage(): string {
+    return currentEvent.stack ? (packageNameOf(this.places?.runningPackageScript() ?? '') ?? '') : '';
   }
 
   /** 0 if unknown. May read a source map. The site is named after `call`, or else after its function. */

@@ -6,6 +6,7 @@ import { util } from '../base/nodeUtil.ts';
 import { PromiseStamp } from '../base/promiseStamp.ts';
 import { failedCalls } from '../base/stackOverflow.ts';
 import type { Recorder } from '../recording/recorder.ts';
+import { hasOwnThen } from './ownThen.ts';
 import { joinHooks, type PromiseHooks } from './promiseHooks.ts';
 import type { StallDetector } from './stallDetector.ts';
 
@@ -93,7 +94,7 @@ export class Promises {
       this.expected = expected.hiddenWrapper;
       return 0;
     }
-    if (!types.isPromise(value)) {
+    if (!types.isPromise(value) || hasOwnThen(value)) {
       this.expected = expected.wrapper;
       return -1;
     }

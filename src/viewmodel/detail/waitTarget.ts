@@ -7,6 +7,7 @@ import { wakerOf } from '../../analysis/blocks/waitCauses.ts';
 import { callOfWait, describeCallWait, describeParts } from '../../analysis/calls/callParts.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { describePoolHolders } from '../../analysis/services/poolHolders.ts';
 import { describeServiceWait, serviceWaitOf } from '../../analysis/services/serviceWaits.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -50,9 +51,10 @@ export function waitSentence(index: TraceIndex, wait: WaitIndex): Phrase[] {
   if (Number.isNaN(endNs)) return translatePhrases('It is waiting {0}.', target);
   const isMostlyReady = endNs - readyNs > Math.max(minStepNs, readyNs - trace.waits.startNs.at(wait));
   const delay = isMostlyReady ? describeDelay(trace, trace.tasks.thread[trace.waits.task[wait]], readyNs, endNs) : null;
-  return delay === null
-    ? translatePhrases('It waited {0}.', target)
-    : translatePhrases('It waited {0}, but mostly for its thread, which {1}.', target, delay);
+  if (delay !== null) return translatePhrases('It waited {0}, but mostly for its thread, which {1}.', target, delay);
+  const service = serviceWaitOf(trace, wait);
+  const holders = service && describePoolHolders(trace, service);
+  return [...translatePhrases('It waited {0}.', target), ...(holders ? [{ text: ` ${translateText(holders.message)}` }] : [])];
 }
 
 /** Names the message, task or timer that ended the wait; if it is unknown, the kind of wait. */

@@ -8,31 +8,32 @@ import { programThreadOf, programThreadsOf, runLengthOf, runOf, runStartOf } fro
 import { factsAt, shortLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { isDeepSource, isUserSource } from '../../../model/userCode.ts';
+import { isDeepSource, isPlainCall, isUserSource } from '../../../model/userCode.ts';
 import { activityOutcomes, spanKinds, taskKinds } from '../../../model/vocabulary.ts';
 import { hasTests } from '../../activities/tests.ts';
 import { basisOfWaits } from '../../attribution/lastCode.ts';
 import { factsOfWait, isBeneathUser } from '../../beneath/explainWait.ts';
+import { isCallMostlyQueued, partsOfCall } from '../../calls/callParts.ts';
 import { reasonOfBackOff } from '../../calls/retries.ts';
 import { isWatched, runHas } from '../../coverage.ts';
 import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, functionName, type Rule } from '../../findings/rule.ts';
 import { criticalPath } from '../../path/criticalPath.ts';
-import type { WaitChain } from '../../path/pathSteps.ts';
+import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
 import { waiterOf } from '../../path/waiters.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../path/whatIf.ts';
 import { recordedThingsOf } from '../../things/recordedThings.ts';
 import { waitLength } from '../../time/selfTime.ts';
 import { longWaitNs } from '../../waitGraph/overdue.ts';
 import { findLockQueues } from './lockQueues.ts';
-import { type SlowLine, slowestLine } from './slowestLine.ts';
+import { isQueued, type SlowLine, slowestLine } from './slowestLine.ts';
 import { thresholds } from './thresholds.ts';
 import { withWaitTarget } from './waitTarget.ts';
 
 export const slowAwait: Rule = {
   name: 'slow-await',
   question: 'Which await is slow?',
-  help: `One \`await\` on the critical path took at least half of the time of a request (${thresholds.minRequestNs.text} or more), of a test (${thresholds.minTestNs.text} or more) or of the run (${thresholds.minRunNs.text} or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. For an [outgoing call](../reference/outgoing-calls.md#queued-sent-answered), it has the parts of its time, or the failure that led to a retry. The rule also reports an \`await\` during which ${thresholds.minHolds.text} or more calls in turn held a mutex, if another call waited ${thresholds.minQueuedNs.text} or more for them.
+  help: `One \`await\` on the critical path took at least half of the time of a request (${thresholds.minRequestNs.text} or more), of a test (${thresholds.minTestNs.text} or more) or of the run (${thresholds.minRunNs.text} or more, not counting start-up). The finding is at the innermost \`await\` in your code, outside of helpers such as \`sleep\` or \`query\`. Its related locations are the functions that waited because of it. For an [outgoing call](../reference/outgoing-calls.md#queued-sent-answered), it has the name of the call and the parts of its time, or the failure that led to a retry. For a command or call that was mostly queued for a connection, it names the calls that held the connections. The rule also reports an \`await\` during which ${thresholds.minHolds.text} or more calls in turn held a mutex, if another call waited ${thresholds.minQueuedNs.text} or more for them.
 
 Make the operation faster, cache its result, or start it earlier so that it overlaps with other work. \`trace-concurrency check --what-if file:line\` predicts what you would gain: it can be little if another branch takes almost as long.
 
@@ -108,6 +109,9 @@ function findInActivity(trace: Trace, span: SpanIndex): Found | null {
   const { spans, strings } = trace;
   const isTest = spanKinds[spans.kind[span]] === 'test';
   if (isWatched(trace, span) && !ownerCodes.has(spans.kind[span])) return null;
+  // The path of a queued outgoing call has only the awaits of the call that was ahead of it.
+  const parts = spanKinds[spans.kind[span]] === 'outgoing' ? partsOfCall(trace, span, 0, Infinity) : null;
+  if (parts !== null && isCallMostlyQueued(parts)) return null;
   const ns = spans.endNs.at(span) - spans.startNs.at(span);
   const path = criticalPath(trace, { kind: 'span', index: span }, maxBlocks.activity);
   const line = slowestLine(trace, path, Math.max(ns / 2, isTest ? thresholds.minTestNs.value : thresholds.minRequestNs.value));
@@ -126,8 +130,19 @@ function slowLineOfRun(trace: Trace, run: ThreadIndex): { readonly run: ThreadIn
   const path = [...criticalPath(trace, { kind: 'run', of: run }, maxBlocks.run)];
   const firstNs = path.at(0)?.what === 'started' ? path.find(({ location }) => location !== null)?.startNs : undefined;
   const startUpNs = firstNs ?? runStartOf(trace, run);
-  const line = slowestLine(trace, path, Math.max(thresholds.minRunNs.value, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2));
+  const minNs = Math.max(thresholds.minRunNs.value, ((path.at(-1)?.endNs ?? 0) - startUpNs) / 2);
+  // A run can end with a callback of a library, as after `fetch`. The path of that callback passes no `await`.
+  const lacksAwait = path.some(({ what, chain, startNs, endNs }) => what === 'waited' && chain === null && endNs - startNs >= minNs);
+  const line = slowestLine(trace, lacksAwait ? pathOfUserCode(trace, run) : path, minNs);
   return line === null || isPlainSleep(trace, line) || hasTimedOut(trace, line) ? null : { run, line };
+}
+
+/** The critical path up to the last code of the user on the main thread of a run. */
+function pathOfUserCode(trace: Trace, thread: ThreadIndex): Iterable<PathStep> {
+  const { slices, tasks } = trace;
+  let last = slices.count - 1;
+  while (last >= 0 && !(tasks.thread[slices.task[last]] === thread && isPlainCall(trace, slices.task[last]))) last--;
+  return last < 0 ? [] : criticalPath(trace, { kind: 'time', thread, atNs: slices.endNs.at(last) }, maxBlocks.run);
 }
 
 /** Whether a timer of the same call has killed a child process or destroyed a stream. The wait lasted as long as it was allowed to. */
@@ -146,7 +161,7 @@ function hasTimedOut(trace: Trace, { chain }: SlowLine): boolean {
 
 function findInRun(trace: Trace, run: ThreadIndex, line: SlowLine): readonly Found[] {
   const found = findingOf(trace, line, translatableText('The run'), runLengthOf(trace, run));
-  if (found.suggestion !== undefined || !canPredictQuickly(trace, run)) return [found];
+  if (found.suggestion !== undefined || isQueued(trace, line.chain.wait) || !canPredictQuickly(trace, run)) return [found];
   const ns = savingIfHalved(trace, waitsAtLine(trace, found.location!), run);
   if (ns === null) return [found];
   // Something else takes as long, so this line is not the reason.

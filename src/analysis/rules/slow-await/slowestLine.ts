@@ -1,19 +1,22 @@
 // Finds the `await` that accounts for most of a critical path.
 
-import { callbackCodes } from '../../../model/codes.ts';
+import { callbackCodes, taskCode } from '../../../model/codes.ts';
 import type { ResourceKind } from '../../../model/kinds/resourceKinds.ts';
 import type { SourceIndex, SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { resourceOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
+import { isUserCall } from '../../../model/userCode.ts';
 import { waitReasons } from '../../../model/vocabulary.ts';
 import { isInterrupted, wasIdle } from '../../account/wasIdle.ts';
+import { findAncestor } from '../../ancestors.ts';
 import { commandOfWait } from '../../attribution/commandCalls.ts';
+import { callOfWait, isCallMostlyQueued } from '../../calls/callParts.ts';
 import { detailOf } from '../../coverage.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import type { PathStep, WaitChain } from '../../path/pathSteps.ts';
 import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
-import { serviceWaitOf, unansweredTime } from '../../services/serviceWaits.ts';
+import { isMostlyQueued, serviceWaitOf, unansweredTime } from '../../services/serviceWaits.ts';
 import { spansByThread } from '../../spansByThread.ts';
 import { waitLength } from '../../time/selfTime.ts';
 import { thresholds } from './thresholds.ts';
@@ -82,9 +85,41 @@ function outsideWaitOf(trace: Trace, { what, row, chain, startNs, endNs }: PathS
     detailOf(trace, tasks.thread[callback], startNs, endNs) !== 'full' ||
     commandOfWait(trace, row.index) !== null;
   if (!isOutside || ignoredHandles.includes(resourceOf(trace, callback))) return null;
-  const blamed = withoutWrappers(trace, chain);
+  const blamed = queuedForPool(trace, chain) ?? withoutWrappers(trace, withoutReactions(trace, chain));
   const ns = Math.max(0, endNs - Math.max(startNs, waits.startNs.at(blamed.wait)));
   return { chain: blamed, cause: row.index, startNs: endNs - ns, endNs, ns };
+}
+
+/** The path of a call that is queued for a connection leads on to the holder, whose waits are not those of the call. */
+function queuedForPool(trace: Trace, chain: WaitChain): WaitChain | null {
+  let queued: WaitChain | null = null;
+  for (let link = chain; link.outer !== null; link = link.outer) {
+    const isForHolder = trace.waits.awaited[link.outer.wait] !== trace.waits.task[link.wait];
+    if (isForHolder && isQueued(trace, link.outer.wait)) queued = link.outer;
+  }
+  return queued;
+}
+
+/** Whether the command or outgoing call of a wait was mostly queued for a connection. */
+export function isQueued(trace: Trace, wait: WaitIndex): boolean {
+  const service = serviceWaitOf(trace, wait);
+  if (service !== null) return isMostlyQueued(service);
+  const call = callOfWait(trace, wait);
+  return call !== null && isCallMostlyQueued(call);
+}
+
+/** In `await fetch(url).then(parse)`, it is the function that waits, and not the callback of its `then`. */
+function withoutReactions(trace: Trace, chain: WaitChain): WaitChain {
+  const isReaction = ({ wait }: WaitChain): boolean => trace.tasks.kind[trace.waits.task[wait]] === taskCode.promise;
+  let awaiting: WaitChain | null = chain;
+  while (awaiting !== null && isReaction(awaiting)) awaiting = awaiting.outer;
+  if (awaiting === null || awaiting === chain) return chain;
+  const { waits, tasks } = trace;
+  const creator = findAncestor(trace, waits.task[chain.wait], (task) => tasks.kind[task] !== taskCode.promise);
+  const isOwnChain = creator === waits.task[awaiting.wait];
+  // Later callbacks of a chain wait for what an earlier one has started, which has a line of its own.
+  const isFirst = !isUserCall(trace, waits.awaited[chain.wait]);
+  return isOwnChain && isFirst && waits.source[awaiting.wait] !== 0 ? awaiting : chain;
 }
 
 /** A function with one `await` that is quick for other callers, such as `query`, is as slow as its caller makes it. */

@@ -7,9 +7,11 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../../model/units.ts';
 import { describeQueue } from '../../account/queuedTime.ts';
 import { withExplanation } from '../../beneath/explainWait.ts';
-import { callOfWait, describeCallWait, describeParts } from '../../calls/callParts.ts';
+import { callOfWait, describeCallWait } from '../../calls/callParts.ts';
+import { describeCallsAhead } from '../../calls/callsAhead.ts';
 import { withLockHolder } from '../../databases/locks/rowLocks.ts';
 import type { Found } from '../../findings/rule.ts';
+import { describePoolHolders } from '../../services/poolHolders.ts';
 import { adviceFor, adviceForConnecting, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
 import { fitParts } from '../../time/fitParts.ts';
 
@@ -22,6 +24,9 @@ export function withWaitTarget(trace: Trace, found: Found, wholeNs: Nanoseconds 
   const message = withTarget(found, describeServiceWait(trace, service), service.basis);
   if (service.command.role === 'blocking') return { ...found, message };
   const advised = { ...found, message, suggestion: adviceFor(service) };
+  const holders = describePoolHolders(trace, wait);
+  if (holders !== null)
+    return { ...advised, message: translatableText('{0} {1}', message, holders.message), related: [...holders.related, ...found.related] };
   return service.serverNs > service.queuedNs + service.behindNs ? withLockHolder(trace, advised, service.command) : advised;
 }
 
@@ -31,18 +36,19 @@ function withTarget({ message }: Found, target: TranslatableText, basis: Basis):
     : translatableText('{0} It probably waited for {1}.', message, target);
 }
 
-/** Says where the time of an outgoing call went, unless that was simply the server. */
+/** Names the outgoing call, and says where its time went. */
 function withCall(trace: Trace, found: Found, wait: WaitIndex, wholeNs: Nanoseconds): Found {
   const call = callOfWait(trace, wait);
   const parts = call && fitParts(call, ['queuedNs', 'connectingNs', 'sentNs', 'answeredNs'], wholeNs);
   const queue = describeQueue(trace, wait);
   const plain = queue === null ? found.message : translatableText('{0} It waited {1}.', found.message, queue);
-  if (parts === null || describeParts(parts) === null) return { ...found, message: withExplanation(trace, plain, wait) };
+  if (parts === null) return { ...found, message: withExplanation(trace, plain, wait) };
   const message = withTarget(found, describeCallWait(trace, parts), parts.basis);
   if (parts.queuedNs + parts.connectingNs <= parts.sentNs + parts.answeredNs) return { ...found, message };
   if (parts.connectingNs > parts.queuedNs) return { ...found, message, suggestion: adviceForConnecting };
   const suggestion = translatableText(
     'Most of the time passed before the call was sent: check the limit of connections of its agent or pool.',
   );
-  return { ...found, message, suggestion };
+  const ahead = describeCallsAhead(trace, parts);
+  return { ...found, message: ahead === null ? message : translatableText('{0} {1}', message, ahead), suggestion };
 }

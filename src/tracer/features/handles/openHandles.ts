@@ -17,6 +17,8 @@ interface Group {
   readonly kind: HandleKind;
   readonly origin: Origin;
   readonly packageSource: number;
+  /** The package whose code has created the handles; empty if none has, or if that is unknown. */
+  readonly openingPackage: string;
   /** How many of its handles are watched, and how many of them were open when they were last read. */
   members: number;
   open: number;
@@ -83,10 +85,11 @@ export class OpenHandles {
 
   #groupOf(kind: HandleKind, origin: Origin): Group {
     const packageSource = this.#tracer.stacks.packageSite();
-    const key = typeof origin === 'number' ? origin : `${kind} ${keyOf(origin[0])} ${keyOf(origin[1])} ${packageSource}`;
+    const openingPackage = typeof origin === 'number' ? '' : this.#tracer.stacks.runningPackage();
+    const key = typeof origin === 'number' ? origin : `${kind} ${keyOf(origin[0])} ${keyOf(origin[1])} ${packageSource} ${openingPackage}`;
     const known = this.#groups.get(key);
     if (known !== undefined) return known;
-    const group: Group = { id: ++this.#lastId, kind, origin, packageSource, members: 0, open: 0, isRecordedOpen: false };
+    const group: Group = { id: ++this.#lastId, kind, origin, packageSource, openingPackage, members: 0, open: 0, isRecordedOpen: false };
     // Without frames, nothing shows that two handles have the same origin.
     const isUnknown = typeof origin !== 'number' && origin.length === 0 && kind !== 'connection';
     this.#groups.set(isUnknown ? -group.id : key, group);
@@ -106,11 +109,11 @@ export class OpenHandles {
 
   recordOpen(group: Group, handle: Handle): void {
     const { recorder, stacks } = this.#tracer;
-    const { origin, packageSource } = group;
+    const { origin, packageSource, openingPackage } = group;
     group.isRecordedOpen = true;
     const kind = group.kind === 'socket' ? this.#kindOfSocket(handle) : group.kind;
     const record = (site: number, remotePort: string, isCaller: boolean): void =>
-      recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller, packageSource }, true);
+      recorder.observe('handlesOpen', site, { group: group.id, handle: kind, remotePort, isCaller, packageSource, openingPackage }, true);
     record(typeof origin === 'number' ? origin : stacks.siteOf(origin[0]), kind === 'socket' ? remotePortOf(handle) : '', false);
     if (typeof origin !== 'number' && origin.length > 1) record(stacks.siteOf(origin[1]), '', true);
   }

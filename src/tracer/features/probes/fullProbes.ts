@@ -5,6 +5,7 @@ import { getPrototypeOf, isProxy } from '../../base/intrinsics.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { Tracer } from '../../sources/feature.ts';
+import { hasOwnThen } from '../../tasks/ownThen.ts';
 import type { Promises } from '../../tasks/promises.ts';
 import { createStateProbes } from '../sharedState/stateProbes.ts';
 import { Aggregates } from '../synchronization/aggregates.ts';
@@ -122,7 +123,7 @@ export function createFullProbes(
     t<T>(task: number, value: T): T {
       returnsObject = (typeof value === 'object' && value !== null) || typeof value === 'function';
       const id = returnsObject ? promises.idOf(value) : 0;
-      if (id !== 0) recorder.begin().returnPromise(task, id);
+      if (id !== 0 && !hasOwnThen(value as object)) recorder.begin().returnPromise(task, id);
       return value;
     },
     ...createReturnProbes(recorder),
