@@ -173,7 +173,7 @@ function findInRun(trace: Trace, run: ThreadIndex, line: SlowLine): readonly Fou
 
 /** A timer that the outermost function awaits takes as long as its author wants. */
 function isPlainSleep(trace: Trace, { chain, cause }: SlowLine): boolean {
-  if (reasonOfBackOff(trace, trace.waits.task[cause]) !== null) return false;
+  if (reasonOfBackOff(trace, trace.waits.task[cause]) !== null || isQueued(trace, chain.wait)) return false;
   return (
     taskKinds[trace.tasks.kind[trace.waits.task[cause]]] !== 'io' && (chain.outer === null || waiterOf(trace, chain.wait).name === 'main')
   );
