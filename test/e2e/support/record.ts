@@ -36,6 +36,8 @@ export async function record(
   const { ended, failure } = await runTraced({
     ...readRecordingOptions(parsed),
     takesHeapSnapshot,
+    // Forwarding signals would start a shell beside each program.
+    isShielded: true,
     kind: parsed.hasSeparator ? 'command' : 'program',
     command: [first, ...rest],
     cwd,
