@@ -11,7 +11,9 @@ import { aimDelays } from '../../../src/explore/strategies.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { writeFiles } from '../projects/project.ts';
 import { launchHere } from '../support/launchHere.ts';
+import { fakeTimerFiles } from './fakeTimers.ts';
 
 const imports = "const fs = require('node:fs'), net = require('node:net'), assert = require('node:assert');";
 const harmless = Array.from({ length: 20 }, (_, at) => `setTimeout(() => fs.stat('file${at}', () => done++), ${at});`).join('\n');
@@ -86,31 +88,14 @@ it('names an accepted connection after the line that has awaited its client, or 
   ]);
 });
 
-it('names a turn of fake timers and the operation that it overtakes, and reports the failure before its cause', async () => {
-  // As in Vitest, the runner's clock waits for a real callback each time that it is advanced.
-  const cwd = projectWith(
-    `const clock = require('vitest'); let hasRetried = false;
-    fs.access('.', () => setTimeout(() => (hasRetried = true), 1000));
-    (async () => { for (let turn = 0; turn < 50; turn++) await clock.advance(); assert(hasRetried); })();`,
-    'vitest',
-    `const timers = [];
-    globalThis.setTimeout = (callback) => timers.push(callback);
-    exports.advance = () => new Promise((done) => setImmediate(() => done(timers.shift()?.())));`,
+it('names the turns of fake timers after the test runner', async () => {
+  const cwd = writeFiles(makeFolder(), fakeTimerFiles);
+  const { schedule } = await withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd }, (command) =>
+    command.run(planOf(0, []), true),
   );
-  const { stdout, stderr } = await launchHere(cwd, ['explore', '--json', '--progress', '--jobs=1', '--no-timeline', 'app.cjs']);
-  const { story, file } = JSON.parse(stdout).failure;
-  expect(translateText(story.sentence)).toMatch(
-    /^It fails when setImmediate of the test runner \(app.cjs:3\) runs before access \(app.cjs:2\)/,
-  );
-  const interim = stderr
-    .trim()
-    .split('\n')
-    .flatMap((line) => JSON.parse(line).report?.failure ?? []);
-  expect(interim).toMatchObject([
-    { file, story: { order: null } },
-    { file, story: { order: story.order } },
-  ]);
-  expect(readFileSync(file, 'utf8')).not.toContain('origins');
+  const [thread] = schedule.threads;
+  const texts = thread.steps.map((step) => translateText(describeScheduleStep(thread, step).text));
+  expect(texts).toContainEqual(expect.stringContaining('setImmediate of the test runner (app.cjs:3)'));
 });
 
 it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the file of --out as it was: %s @variant %#', async (before) => {

@@ -31,7 +31,7 @@ const files = Object.entries(bankFiles).map(([name, source]) =>
 it('makes a flaky test fail, names the two lines, records both orders, replays it, and shows that the fix works', async () => {
   const folder = realpathSync(makeFolder(Object.fromEntries(files)));
   const command = ['--', process.execPath, bankTest];
-  const explored = await cli(folder, {}, 'explore', '--json', '--jobs=1', ...command);
+  const explored = await cli(folder, {}, 'explore', '--json', '--progress', '--jobs=1', ...command);
   const report = JSON.parse(explored.stdout) as ExplorationReport;
   if (report.kind !== 'failure') return expect.fail(explored.stdout);
   const { error, story, timelines, file } = report.failure;
@@ -39,6 +39,15 @@ it('makes a flaky test fail, names the two lines, records both orders, replays i
   expect(story.order?.map(({ place }) => place?.file)).toEqual([join(folder, bank), join(folder, bank)]);
   expect(story.delays).toHaveLength(1);
   expect(readdirSync(folder).sort()).toEqual(['.trace-concurrency', bank, bankTest].sort());
+
+  // The failure is reported before its cause.
+  const progress = explored.stderr.trim().split('\n');
+  expect(progress.flatMap((line) => JSON.parse(line).report?.failure ?? [])).toMatchObject([
+    { file, story: { order: null } },
+    { file, story: { order: story.order } },
+    { file, story: { order: story.order } },
+  ]);
+  expect(readFileSync(file, 'utf8')).not.toContain('origins');
 
   const [failing, passing] = [timelines!.failing, timelines!.passing!].map(exportLines);
   expect([...failing, ...passing].filter((line) => JSON.stringify(line).includes('scheduler.cjs'))).toEqual([]);

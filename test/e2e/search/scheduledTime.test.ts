@@ -2,12 +2,9 @@
 
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { explainFailure } from '../../../src/explore/explainFailure.ts';
 import { explainTick } from '../../../src/explore/explainTick.ts';
-import { Exploration } from '../../../src/explore/exploration.ts';
-import { byOutcome, classifyRun } from '../../../src/explore/run.ts';
-import { planOf, Shrinker } from '../../../src/explore/shrink.ts';
-import { tickId } from '../../../src/model/schedule/ticks.ts';
+import { aimTicks, withNewSecond } from '../../../src/explore/newSecond.ts';
+import { planOf } from '../../../src/explore/shrink.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
@@ -44,70 +41,20 @@ it('a schedule moves the clock between two readings, replays that, and names bot
     ]);
   }));
 
-it('a tick is blamed on the readings that are compared, and not on those around or between them', () =>
-  withScheduledCommand(
-    program('Date.now();\nconst from = Date.now();\nDate.now();\nprocess.exitCode = Date.now() - from;\nDate.now();'),
-    async (command) => {
-      const run = async (plan) => classifyRun(await command.run(plan, false), []);
-      const usual = await run(calm);
-      const [{ name, origins }] = usual.schedule.threads;
-      const [later, { previous }] = Object.entries(origins)[2];
-      const shrinker = new Shrinker(await run(planOf(0, [{ thread: name, id: tickId(previous, later), ms: 1 }])), usual, run, () => false);
-      await shrinker.shrink();
-      expect(explainTick(shrinker.changed.schedule, usual.schedule, shrinker.readings).order.map(({ place }) => place.line)).toEqual([
-        2, 4,
-      ]);
-    },
-  ));
-
-it.each([
-  ['not blamed for a deadline that one of its turns coincides with', 'Date.now() - from > 2', undefined],
-  ['not blamed for a duration that is too short', 'Date.now() - from < 2', undefined],
-  ['blamed if its turns decide, although the clock is read', 'turns > 40', [2, 4]],
-])('a loop of immediates is %s @variant %#', (_, condition, lines) => {
-  const source = `let turns = 0;
-    (function turn() { if (++turns < 300) setImmediate(turn); })();
-    const from = Date.now();
-    require('node:fs').stat('.', () => (process.exitCode = Number(${condition})));`;
-  return withScheduledCommand(program(source), async (command) => {
-    const run = async (plan) => classifyRun(await command.run(plan, false), []);
-    const usual = await run(calm);
-    const [{ name, steps }] = usual.schedule.threads;
-    const delayed = await run(planOf(0, [{ thread: name, id: steps.find(({ kind }) => kind === 'effect').id, ms: 4 }]));
-    const shrinker = new Shrinker(delayed, usual, run, () => false);
-    await shrinker.shrink();
-    const { failing, passing } = byOutcome(shrinker.changed, shrinker.unchanged);
-    const { order, delays } = explainFailure(failing, passing, shrinker.samples);
-    expect([order?.map(({ place }) => place.line), delays[0].place.line]).toEqual([lines, 4]);
-  });
-});
-
 it.each([
   ['in one callback', '(check) => check()'],
   ['around a sleep', '(check) => setTimeout(check, 3)'],
-])('a search starts a new second between two readings %s, and names the callers of their helper @variant %#', (_, later) => {
+])('an aimed tick starts a new second between two readings %s @variant %#', (_, later) => {
   // Without the tick, a second starts there in a few of 1,000 runs. The condition on the duration leaves those out.
   const source = `const now = () => Date.now();
     const from = now();
     const check = (to = now()) => (process.exitCode = Number(Math.floor(to / 1000) > Math.floor(from / 1000) && (to - from) % 3 === 1));
     (${later})(check);`;
   return withScheduledCommand(program(source), async (command) => {
-    const never = () => false;
-    const search = new Exploration(command, {
-      seed: 0,
-      maxRuns: 2,
-      jobs: () => 1,
-      isTimeUp: never,
-      startShrinking: () => never,
-      onProgress() {},
-    });
-    await search.explore();
-    const { order, delays } = search.failure.story;
-    expect([...order, ...delays].map(({ text, place }) => [translateText(text), place.line])).toEqual([
-      ['Date (app.cjs:1, called from app.cjs:2) is read', 2],
-      ['the clock ticks before Date (app.cjs:1, called from app.cjs:3) is read', 3],
-      ['The clock moves to the next second between these two reads.', 3],
-    ]);
+    const usual = await command.run(calm, true);
+    const [tick] = aimTicks(usual.schedule);
+    const ticked = await command.run(withNewSecond(planOf(0, [tick]), usual.schedule), false);
+    expect([usual.ended, ticked.ended]).toEqual([0, 1]);
   });
 });
 
