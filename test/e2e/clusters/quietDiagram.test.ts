@@ -1,6 +1,5 @@
 // What the Messages view says where it draws no arrow: of empty replies, of a silence, and of an addon with sockets.
 
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -17,6 +16,7 @@ import { allTime } from '../../../src/viewmodel/statistics/laneTimes.ts';
 import { listArrowEnds, quoteLine } from '../../support/arrowEnds.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { record, recordSource } from '../support/record.ts';
+import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder, root } from '../support/runs.ts';
 
 const traceOf = async (program: string): Promise<Trace> =>
@@ -113,7 +113,7 @@ describe.runIf(process.platform === 'linux')('a copy of the native addon', () =>
       order: [false, true],
       pair: 'No order is known',
     });
-    const info = execFileSync(process.execPath, [join(root, 'dist/cli.cjs'), 'info', lastFile], { encoding: 'utf8' });
+    const { stdout: info } = await runCliHere(root, 'info', lastFile);
     expect(info).toContain('Messages may be missing: the addon queue.node');
   });
 

@@ -4,16 +4,13 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { checkInvariants } from '../../../src/analysis/nodes/checkInvariants.ts';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
-import { findLikelyValues } from '../../../src/analysis/nodes/likelyValues.ts';
-import { pointCode } from '../../../src/analysis/nodes/nodeGraph.ts';
+import { observationsOf } from '../../../src/analysis/observations.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
-import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
-import { optionsFor } from '../../../src/model/trace/likelyValues.ts';
 import { labelOfMessage } from '../../../src/model/trace/messageLabels.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
-import { stateNotesOf } from '../../../src/viewmodel/diagram/stateNotes.ts';
 import { recordedBytesOf } from '../../support/recordedBytes.ts';
+import { bandsOf } from '../support/bands.ts';
+import { launchHere } from '../support/launchHere.ts';
 import { record, recordSource } from '../support/record.ts';
 import { commandLine, makeFolder, programs, run } from '../support/runs.ts';
 
@@ -24,17 +21,6 @@ async function recorded(...args: readonly string[]): Promise<{ readonly trace: T
   const ended = await record(args, { node: process.execPath, cwd, env: { ...process.env, PLANTED: planted } });
   expect(ended).toMatchObject({ code: 0, stderr: '' });
   return { trace: loadTrace(ended.trace).trace, bytes: recordedBytesOf(ended.trace) };
-}
-
-/** For each node that has the field: its values in turn. */
-function bandsOf(trace: Trace, field: string): readonly string[] {
-  const { nodes, points, states } = graphOf(trace);
-  const values = nodes.map((): unknown[] => []);
-  for (let point = 0; point < points.count; point++) {
-    const value = points.kind[point] === pointCode.state ? states[points.detail[point]]?.[field] : undefined;
-    if (value !== undefined && value !== values[points.node[point]].at(-1)) values[points.node[point]].push(value);
-  }
-  return values.filter(({ length }) => length > 0).map((each) => each.join(' '));
 }
 
 it.each([
@@ -57,12 +43,23 @@ it('a field that gets a text from outside is no band, and the trace has nothing 
   const { trace, bytes } = await recorded('peers.ts', 'assignedFromOutside', 'overwrittenByOtherFile', 'passedFromOutside', 'data');
   expect(graphOf(trace).states).toEqual([]);
   expect(bytes).toContain('other');
+  for (const kind of ['changingData', 'messageData'] as const) expect(observationsOf(trace, kind), kind).not.toEqual([]);
   expect(bytes).not.toContain(planted);
 });
 
-it('--no-names records no state, and --node-state only those that it names', async () => {
-  expect((await recorded('--no-names', 'peers.ts', 'variable')).bytes).not.toMatch(/follower|candidate/);
-  expect((await recorded('--node-state', 'stage', 'peers.ts', 'variable', 'frozen')).bytes).not.toMatch(/follower|candidate/);
+it.each([
+  [[], ['follower', 'warm']],
+  [['--no-names'], []],
+  [['--node-state', 'cache'], ['warm']],
+])('with the options %j, the trace has the states %j', async (options, states) => {
+  const source = `let role = 'follower';
+    let cache = 'cold';
+    const { port1, port2 } = new MessageChannel();
+    port2.once('message', () => { role = 'candidate'; cache = 'warm'; port2.close(); });
+    port1.postMessage({ type: 'hello' });`;
+  const bytes = recordedBytesOf((await recordSource('app.cjs', source, options)).trace);
+  expect(['follower', 'warm'].filter((state) => bytes.includes(state))).toEqual(states);
+  expect(bytes.includes('candidate')).toBe(states.includes('follower'));
 });
 
 it('the workers of an ordinary server get no band', async () => {
@@ -82,13 +79,6 @@ it('copies of a server that only answer a client get no band, and a word among t
   expect(bytes).not.toContain('SHIPPED');
 });
 
-it('the side pane lists the changes of each field of a band, and not its first value', async () => {
-  const { trace } = await recorded('shop.cjs', 'linked');
-  const { stateChanges } = stateNotesOf(trace, arrangeTrace(trace, defaultDiagramOptions));
-  const ofOneNode = ['cold → warm', 'sortOrder asc → desc'];
-  expect(stateChanges.map(({ from, to }) => `${from} → ${to}`)).toEqual([...ofOneNode, ...ofOneNode]);
-});
-
 it('both answers of a vote are names, although the code compares only one', async () => {
   const source = `const votes = [];
     const decide = () => (votes.length === 0 ? 'Agree' : 'Refuse');
@@ -104,20 +94,6 @@ it('both answers of a vote are names, although the code compares only one', asyn
 it('--node-state has the first values of an object that a constructor has been given', async () => {
   const { trace } = await recorded('--node-state', 'role,term', 'stored.cjs');
   expect([bandsOf(trace, 'role'), bandsOf(trace, 'term')]).toEqual([['follower candidate'], ['0 1']]);
-});
-
-it('a band changes no result of diff', async () => {
-  const [changed, unchanged] = await Promise.all(
-    ['changed', ''].map(
-      async (SWITCH) => (await record(['switched.cjs'], { node: process.execPath, cwd, env: { ...process.env, SWITCH } })).trace,
-    ),
-  );
-  expect([changed, unchanged].map((path) => bandsOf(loadTrace(path).trace, 'mode')[0])).toEqual(['idle busy', 'idle done']);
-  const resultOf = async (other: string): Promise<unknown> => {
-    const { code, stdout } = await run(process.execPath, [commandLine, 'diff', '--json', changed, other], { cwd });
-    return [code, /busy|done/.test(stdout)];
-  };
-  expect(await resultOf(unchanged)).toEqual([0, false]);
 });
 
 it('a band changes no result of --expect @variant', async () => {
@@ -137,12 +113,6 @@ it('a cluster with a warning leads to its values too: those deep in a call, and 
   expect(stderr).toMatch(/Values +trace-concurrency run --message-fields .?view.? --node-state .?lastView.? /);
 });
 
-it('the small numbers and the flags of messages are offered, with the band and the number that the nodes keep too', async () => {
-  const offered = findLikelyValues((await recorded('peers.ts', 'variable', 'data')).trace);
-  expect(offered.map(({ name }) => name)).toEqual(['count', 'isSure', 'x', 'count', 'isUp']);
-  expect(optionsFor(offered.filter(({ isLikely }) => isLikely)).join(' ')).toBe('--message-fields count,isSure --node-state x,count');
-});
-
 it('a form or JSON is named by a case that the code compares, a reply by its answer, and neither by input', async () => {
   const { trace, bytes } = await recorded('bodies.cjs');
   const { count, name, route, send } = trace.messages;
@@ -158,9 +128,7 @@ it('a form or JSON is named by a case that the code compares, a reply by its ans
   expect(bytes).not.toMatch(new RegExp(`${planted}|SWORDFISH|LARGE`));
 });
 
-it('workers are named by their ids, and the report leads to the numbers in their text messages', async () => {
-  const { stderr } = await run(process.execPath, [commandLine, 'run', '--out', join(makeFolder(), 'run.ctrace'), 'ring.cjs'], { cwd });
-  expect(stderr).toMatch(/Values +trace-concurrency run --message-fields .?number1,number2.? /);
+it('workers are named by their ids, and --message-fields has the numbers in their text messages', async () => {
   const { trace } = await recorded('--message-fields', 'number1,number2', 'ring.cjs');
   expect(graphOf(trace).nodes.map(({ name }) => name)).toEqual(['ring.cjs', 'ring 5', 'ring 8', 'ring 3']);
   const labels = Array.from({ length: trace.messages.count }, (_, row) => labelOfMessage(trace, row));
@@ -174,9 +142,7 @@ it.each([
   { lines: ['node named.cjs 6000', 'node named.cjs 7000'], names: /^named :\d{5},named :\d{5}$/ },
 ])('a command has one name in the output and in the picture, and not that of its timeout: $lines @variant %#', async ({ lines, names }) => {
   const out = join(makeFolder(), 'run.ctrace');
-  const { stdout } = await run(process.execPath, [commandLine, 'run', '--out', out, ...lines.flatMap((line) => ['--start', line])], {
-    cwd,
-  });
+  const { stdout } = await launchHere(cwd, ['run', '--out', out, ...lines.flatMap((line) => ['--start', line])]);
   const inPicture = graphOf(loadTrace(out).trace).nodes.map(({ name }) => name);
   expect(inPicture.join()).toMatch(names);
   const inOutput = [...stdout.matchAll(/^(.*?) *\| listens$/gm)].map(([, name]) => name);
@@ -186,7 +152,7 @@ it.each([
 it('a text in a variable can name a command in the output, but is not recorded', async () => {
   const out = join(makeFolder(), 'run.ctrace');
   const starts = ['A', 'B'].flatMap((end) => ['--start', `WHO=${planted}${end} node named.cjs`]);
-  expect((await run(process.execPath, [commandLine, 'run', '--out', out, ...starts], { cwd })).stdout).toContain(`named ${planted}A`);
+  expect((await launchHere(cwd, ['run', '--out', out, ...starts])).stdout).toContain(`named ${planted}A`);
   expect(recordedBytesOf(out)).not.toContain(planted);
 });
 

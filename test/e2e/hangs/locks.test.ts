@@ -1,47 +1,24 @@
-// Locks between threads have edges, holders and cycles, and the queues of pools are named.
+// Locks between threads have edges, holders and cycles.
 
-import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { pointOfEvent } from '../../../src/analysis/blocks/blocks.ts';
 import { allClocks } from '../../../src/analysis/clocks/allClocks.ts';
 import { clockOf, happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { handlesOpenDuring } from '../../../src/analysis/handles/openHandles.ts';
 import { dependenciesOf } from '../../../src/analysis/path/dependencies.ts';
-import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { peakHolders } from '../../../src/analysis/waitGraph/lockFacts.ts';
 import { locksOf } from '../../../src/analysis/waitGraph/lockUses.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { eventCode, reasonCode } from '../../../src/model/codes.ts';
+import { eventCode } from '../../../src/model/codes.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { waitTargetPhrases } from '../../../src/viewmodel/detail/waitTarget.ts';
 import { recordRuleProgram } from '../../support/recordRuleProgram.ts';
-import { checkTrace } from '../../support/traceInvariants.ts';
-import { makeFolder, programs, rejectTracerFailures } from '../support/runs.ts';
-
-const folder = `${programs}/synchronization`;
-const rows = (count: number) => Array.from({ length: count }, (_, row) => row);
+import { folder, readByComments, rows } from '../support/commentedLocks.ts';
+import { makeFolder, rejectTracerFailures } from '../support/runs.ts';
 
 async function open(file: string, options = {}) {
   const path = await recordRuleProgram(file, makeFolder(), { folder, takesHeapSnapshot: false, ...options });
   rejectTracerFailures(path);
-  const { trace } = loadTrace(path);
-  expect(checkTrace(trace)).toEqual([]);
-  const { waits, sources, events, strings } = trace;
-  const comments = ['', ...readFileSync(`${folder}/${file}`, 'utf8').split('\n')].map((line) => line.split('// ')[1]);
-  const index = new TraceIndex(trace);
-  const describeWait = (wait: number) => waitTargetPhrases(index, wait).reduce((all, { text }) => all + text, '');
-  const isAt = (wait: number, comment: string) =>
-    waits.reason[wait] === reasonCode.await && comments[sources.line[waits.source[wait]]] === comment;
-  const errors = collectFindings(trace).filter(({ severity }) => severity === 'error');
-  return {
-    trace,
-    comments,
-    describeWait,
-    errors: errors.map((each) => ({ ...each, at: comments[each.location.line], text: translateText(each.message) })),
-    mark: (name: string) => rows(events.count).find((event) => strings[events.name[event]] === name) ?? expect.fail(`no mark ${name}`),
-    target: (comment: string) => describeWait(rows(waits.count).find((wait) => isAt(wait, comment))),
-  };
+  return readByComments(loadTrace(path).trace, file);
 }
 
 type Run = Awaited<ReturnType<typeof open>>;
@@ -123,14 +100,6 @@ describe('threads that nothing notifies', () => {
     const { endNs } = run.trace.threads[1];
     expect(handlesOpenDuring(run.trace, 1, endNs, endNs).map(({ location }) => run.comments[location.line])).toEqual(['pending']);
   });
-});
-
-it('the time in the queue of a pool is called that', async () => {
-  const { target } = await open('pools.mjs', { environment: { ...process.env, UV_THREADPOOL_SIZE: '1' } });
-  expect(target('alone')).not.toContain('queue');
-  expect(target('behind a hash')).toMatch(/^for the libuv thread pool, .* in its queue$/);
-  expect(target('first job')).toMatch(/^for .*message.* from pools 1$/);
-  expect(target('second job')).toMatch(/from pools 1, probably .* in the queue of a pool$/);
 });
 
 it('a terminated holder of a Web Lock has exited, and no finally block would have helped', async () => {

@@ -6,28 +6,16 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { observationsOf } from '../../../src/analysis/observations.ts';
 import { threadName } from '../../../src/analysis/threadNames.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { findWakeUps } from '../../../src/layout/calls/gatherWakeUps.ts';
-import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
-import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
 import { clockAt, clocksOfMessages } from '../../../src/layout/diagram/eventClocks.ts';
 import { orderOf } from '../../../src/layout/diagram/orderOf.ts';
 import { sliceDiagram } from '../../../src/layout/diagram/sliceDiagram.ts';
 import { hueOfThread } from '../../../src/layout/hue.ts';
-import { TraceIndex } from '../../../src/layout/traceIndex.ts';
-import { taskName } from '../../../src/viewmodel/labels.ts';
-import { rowsOfSmallRun } from '../../../src/viewmodel/swimLanes/swimLaneRows.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { eventAt } from '../../support/traceFromText.ts';
+import { drawLanes } from '../support/drawLanes.ts';
 import { recordSource } from '../support/record.ts';
 
-async function draw(source, file = 'app.mjs') {
-  const { trace } = loadTrace((await recordSource(file, source, ['--level', 'full'])).trace);
-  const index = new TraceIndex(trace);
-  const chosen = rowsOfSmallRun(index);
-  const nameOf = (item) => (item === null ? '?' : taskName(index, item.index));
-  const arrows = chosen.messages.map(({ from, to, name }) => `${nameOf(from)} > ${nameOf(to)}: ${name}`);
-  return { trace, chosen, arrows, arranged: arrangeTrace(trace, defaultDiagramOptions) };
-}
+const draw = async (source, file = 'app.mjs') => drawLanes(loadTrace((await recordSource(file, source, ['--level', 'full'])).trace).trace);
 
 describe('two calls that each ask a worker', () => {
   let drawn: Awaited<ReturnType<typeof draw>>;
@@ -92,32 +80,6 @@ await Promise.all(['123'].map(client));`);
   expect([arrows[0], arrows[2]]).toEqual(['client > echo #1: client', 'client > echo #2: client']);
 });
 
-it('a synchronous handler of requests has a lane at both of its arrows', async () => {
-  const { chosen } = await draw(`import { once } from 'node:events';
-import http from 'node:http';
-const server = http.createServer((_, response) => response.end()).unref();
-await once(server.listen(0, '127.0.0.1'), 'listening');
-http.get({ host: '127.0.0.1', port: server.address().port, agent: false });`);
-  const [request, response] = chosen.messages;
-  expect(response.from).toEqual(request.to);
-  expect(chosen.rows.flatMap(({ item }) => item ?? [])).toContainEqual(request.to);
-});
-
-it('a message ends at a listener that only prints, and at the call that awaits it among others', async () => {
-  const { chosen, arrows } = await draw(`const [news, answers] = [new MessageChannel(), new MessageChannel()];
-news.port2.once('message', console.log);
-async function collect() {
-  const answer = new Promise((resolve) => answers.port2.once('message', resolve));
-  await Promise.all([answer, new Promise(() => {})]);
-}
-collect();
-news.port1.postMessage({ type: 'news' });
-answers.port1.postMessage({ type: 'answer' });`);
-  const printing = chosen.steps.find(({ effects }) => effects.length > 0);
-  expect(chosen.messages[0].to?.index).toBe(printing.task);
-  expect(arrows[1]).toMatch(/> collect.*: answer/);
-});
-
 it('an arrow of the top-level code of a worker starts in the lane that has its output', async () => {
   const { trace, chosen } = await draw(
     `import { isMainThread, parentPort, Worker } from 'node:worker_threads';
@@ -127,36 +89,6 @@ else { console.log('done'); parentPort.postMessage({ type: 'done' }); }`,
   );
   const printing = chosen.steps.find(({ effects, thread }) => effects.length > 0 && trace.threads[thread].threadId > 0);
   expect(chosen.messages[0].from.index).toBe(printing.task);
-});
-
-it('a call wakes another one through Promise.race, but not by its return', async () => {
-  const { trace, chosen } = await draw(`const channel = Promise.withResolvers();
-async function produce() { await null; channel.resolve(); }
-async function consume() { await Promise.race([channel.promise, new Promise(() => {})]); }
-await Promise.all([consume(), produce()]);`);
-  const calls = new Set(chosen.rows.flatMap((row) => row.calls?.tasks ?? []));
-  const names = findWakeUps(trace, calls).map(({ from, to }) => [from, to].map((task) => trace.strings[trace.tasks.name[task]]));
-  expect(names).toEqual([['produce', 'consume']]);
-});
-
-it('each message of an IPC channel ends on its own call of the listener, which its details name', async () => {
-  const { trace, chosen, arrows } = await draw(`import { fork } from 'node:child_process';
-function onJob({ type }) { if (type === 'last') process.disconnect(); }
-function feed() { for (const type of ['first', 'last']) this.send({ type }); }
-if (process.send) process.on('message', onJob).send({ type: 'ready' });
-else fork(import.meta.filename).on('message', feed);`);
-  expect(arrows.slice(1)).toEqual(['feed > onJob #1: first', 'feed > onJob #2: last']);
-  const { facts } = await sourceOfTrace(trace).detail({ kind: 'message', index: chosen.messages[2].message });
-  expect(facts[1].value).toContainEqual(expect.objectContaining({ text: 'onJob #2' }));
-  const { effect } = await sourceOfTrace(trace).causes({ kind: 'message', index: chosen.messages[2].message });
-  expect(effect.steps.map(({ text }) => text)).toEqual([expect.stringContaining('onJob #2')]);
-});
-
-it('the timers of overlapping promise chains have a lane each, and that of an awaited sleep has none', async () => {
-  const { chosen } = await draw(`const delay = () => new Promise((resolve) => setTimeout(resolve, 1));
-for (const chain of [1, 2]) delay().then(() => chain);
-await delay();`);
-  expect(chosen.rows.filter(({ label }) => label?.startsWith('setTimeout'))).toHaveLength(2);
 });
 
 it('a broker that is not traced answers after the request, and leaves the order unknown', async () => {

@@ -11,7 +11,7 @@ import { translateText } from '../../../src/text/translate.ts';
 import { generateRacePrograms } from '../../support/racePrograms.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { lazily } from '../support/inTurn.ts';
-import { record } from '../support/record.ts';
+import { record, recordSource } from '../support/record.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder } from '../support/runs.ts';
 
@@ -166,9 +166,10 @@ it.each([
   expect(stdout).toMatch(head);
 });
 
-it('why sees no lost update in a write that uses the new value too', async () => {
-  const cwd = makeFolder();
-  const program = `const wait = () => new Promise((wake) => setImmediate(wake));
+const forWhy = lazily(() =>
+  recordSource(
+    'main.mjs',
+    `const wait = () => new Promise((wake) => setImmediate(wake));
     let unsent = 5;
     async function add() { await wait(); unsent += 2; }
     async function flush(start) { start(); const sent = unsent; await wait(); await wait(); unsent -= sent; }
@@ -176,47 +177,37 @@ it('why sees no lost update in a write that uses the new value too', async () =>
     console.log('started', unsent);
     unsent = 5;
     await Promise.all([flush(() => {}), add()]);
-    console.log('beside', unsent);`;
-  writeFileSync(join(cwd, 'main.mjs'), program);
-  const { trace } = await record(['--variables', 'main.mjs'], { node: process.execPath, cwd });
-  for (const output of ['started 2', 'beside 2']) {
-    const { stdout } = await runCliHere(cwd, 'why', trace, '--output', output);
-    expect(stdout).toContain('unsent = 2');
-    expect(stdout).not.toContain('A lost update');
-  }
-});
-
-it('why sees no lost update if the old value was back, and knows that a restore can be intended', async () => {
-  const cwd = makeFolder();
-  const program = `const wait = () => new Promise((wake) => setImmediate(wake));
+    console.log('beside', unsent);
     let count = 0;
     async function visit() { await wait(); count = 7; count = 0; }
-    async function add() { const old = count; await wait(); await wait(); count = old + 1; }
-    await Promise.all([add(), visit()]);
+    async function increase() { const old = count; await wait(); await wait(); count = old + 1; }
+    await Promise.all([increase(), visit()]);
     console.log('back', count);
     let level = 'info';
     async function silence() { await wait(); level = 'none'; }
     async function restore() { const saved = level; await wait(); await wait(); level = saved; }
     await Promise.all([restore(), silence()]);
-    console.log('restored', level);`;
-  writeFileSync(join(cwd, 'main.mjs'), program);
-  const { trace } = await record(['--variables', 'main.mjs'], { node: process.execPath, cwd });
-  const answerTo = async (output) => (await runCliHere(cwd, 'why', trace, '--output', output)).stdout.replaceAll(/\s+/g, ' ');
+    console.log('restored', level);`,
+    ['--variables'],
+  ),
+);
+
+async function answerTo(output: string): Promise<string> {
+  const { cwd, trace } = await forWhy();
+  return (await runCliHere(cwd, 'why', trace, '--output', output)).stdout.replaceAll(/\s+/g, ' ');
+}
+
+it('why sees no lost update in a write that uses the new value too', async () => {
+  for (const output of ['started 2', 'beside 2']) {
+    const answer = await answerTo(output);
+    expect(answer).toContain('unsent = 2');
+    expect(answer).not.toContain('A lost update');
+  }
+});
+
+it('why sees no lost update if the old value was back, and knows that a restore can be intended', async () => {
   const back = await answerTo('back 1');
   expect.soft(back).toContain('count = 1');
   expect.soft(back).not.toContain('A lost update');
   expect(await answerTo('restored info')).toContain('computed from the old value. This order may be intentional.');
-});
-
-it('draws both reads of a race before both writes', async () => {
-  const { cwd, trace } = await run();
-  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
-  const number = findings.findIndex(({ place }) => place?.file.includes('a copied list')) + 1;
-  const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
-  expect(
-    stdout
-      .match(/(?:reads|writes) cell.value(?!:)/g)
-      .map((text) => text[0])
-      .join(''),
-  ).toBe('rrww');
 });

@@ -6,17 +6,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { timeByState } from '../../../src/analysis/account/threadStates.ts';
 import { observationsOf } from '../../../src/analysis/observations.ts';
-import { summarize, summarizeTrace } from '../../../src/analysis/summary/summary.ts';
+import { summarizeTrace } from '../../../src/analysis/summary/summary.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
 import { spanCode } from '../../../src/model/codes.ts';
-import { counterKinds } from '../../../src/model/vocabulary.ts';
-import { totalsOf } from '../../../src/replay/totals/runTotals.ts';
 import { realThresholds } from '../../support/anySpeed.ts';
-import { readerProblems } from '../../support/timeLaws.ts';
 import { startDirectly } from '../support/directRun.ts';
 import { recordSource } from '../support/record.ts';
-import { runCliHere } from '../support/runCliHere.ts';
 import { makeFolder, programs } from '../support/runs.ts';
 
 it('without samples of the launcher and without the addon, a call that waits is not on a CPU', async () => {
@@ -45,21 +40,6 @@ for (const version of [1, 2]) Object.defineProperty(globalThis, Symbol.for('undi
 setTimeout(() => new Headers(), 20);`;
   const { trace } = await recordSource('app.cjs', source, [], { thresholds: realThresholds });
   expect(observationsOf(loadTrace(trace).trace, 'nodeLoading')).not.toEqual([]);
-});
-
-it('every reader counts the time by which a timer was overdue', async () => {
-  const source = `async function victim() { await new Promise((resolve) => setTimeout(resolve, 10)); }
-setImmediate(() => { victim(); for (const end = Date.now() + 320; Date.now() < end; ); });`;
-  const { cwd, trace } = await recordSource('app.cjs', source, ['--level', 'full'], { thresholds: realThresholds });
-  const info = JSON.parse((await runCliHere(cwd, 'info', '--json', trace)).stdout);
-  const { manifest, threads } = readRecordedRun(trace);
-  const summed = totalsOf(manifest, threads);
-  for (const { functions } of [info, summarize(summed)])
-    expect(functions.find(({ name }) => name === 'victim').readyNs).toBeGreaterThan(300e6);
-  const delay = summed.counters.series.find(({ kind }) => counterKinds[kind] === 'eventLoopDelay');
-  expect(Math.max(...summed.counters.value.subarray(delay.firstSample, delay.endSample))).toBeGreaterThan(300e6);
-  expect(info.threads[0].statesNs.running).toBeGreaterThan(0);
-  expect(readerProblems(loadTrace(trace).trace)).toEqual([]);
 });
 
 const compiler = ['cc', 'gcc', 'clang'].find((name) => spawnSync(name, ['--version']).status === 0);

@@ -1,30 +1,22 @@
 // The first diagram of small clusters: whether it opens, what it leaves out, and how it explains the rest.
 
 import { once } from 'node:events';
-import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { dirname, join } from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
+import { basename } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { arrangeTrace } from '../../../src/layout/diagram/arrange.ts';
 import { defaultDiagramOptions } from '../../../src/layout/diagram/diagram.ts';
 import { edgesOf } from '../../../src/layout/diagram/drawnClocks.ts';
+import { TraceIndex } from '../../../src/layout/traceIndex.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { unmatchedReasons } from '../../../src/model/vocabulary.ts';
 import { firstViewOf } from '../../../src/protocol/firstView.ts';
+import { describePoint } from '../../../src/viewmodel/diagram/describePoint.ts';
 import { traitsOf } from '../../../src/viewmodel/runTraits.ts';
-import { listArrowEnds } from '../../support/arrowEnds.ts';
-import { record } from '../support/record.ts';
-import { makeFolder } from '../support/runs.ts';
+import { traceOfRun } from '../../support/storedRuns.ts';
 
-async function traceOf(files: Readonly<Record<string, string>>): Promise<Trace> {
-  const folder = realpathSync(makeFolder());
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text);
-  }
-  return loadTrace((await record(['--level=full', join(folder, 'main.cjs')], { node: process.execPath })).trace).trace;
-}
+const traceOf = (files: Readonly<Record<string, string>>, prepare?: () => Promise<NodeJS.ProcessEnv>): Promise<Trace> =>
+  traceOfRun({ files, args: ['--level=full', 'main.cjs'], prepare });
 
 const diagramOf = (trace: Trace) => arrangeTrace(trace, defaultDiagramOptions).diagram;
 const shownNames = (trace: Trace) => diagramOf(trace).names.flatMap(({ text, count, isHidden }) => (count > 0 && !isHidden ? text : []));
@@ -40,7 +32,7 @@ describe('three servers and a client that is not traced', () => {
     }).listen(0, '127.0.0.1', () => process.send(server.address().port));
     process.on('disconnect', () => process.exit());`;
   /** This process is the client. The program tells it the URL, and ends with that connection. */
-  async function run(files: readonly string[], path: string): Promise<Trace> {
+  async function startClient(): Promise<NodeJS.ProcessEnv> {
     const client = createServer((socket) =>
       socket
         .on('error', () => {})
@@ -50,17 +42,22 @@ describe('three servers and a client that is not traced', () => {
             .then(() => socket.end()),
         ),
     );
+    onTestFinished(() => void client.close());
     await once(client.listen(0, '127.0.0.1'), 'listening');
+    return { CLIENT_PORT: String((client.address() as AddressInfo).port) };
+  }
+
+  function run(files: readonly string[], path: string): Promise<Trace> {
     const main = `const { once } = require('node:events');
       const nodes = ${JSON.stringify(files)}.map((file) => require('node:child_process').fork(__dirname + '/' + file));
       Promise.all(nodes.map((node) => once(node, 'message'))).then(async ([[a], [b], [c]]) => {
-        const socket = require('node:net').connect(${(client.address() as AddressInfo).port}, '127.0.0.1').resume();
+        const socket = require('node:net').connect(Number(process.env.CLIENT_PORT), '127.0.0.1').resume();
         socket.write('http://127.0.0.1:' + a + '${path}'.replaceAll('B', b).replaceAll('C', c));
         await Promise.race([once(socket, 'end'), once(nodes[0], 'message')]);
         socket.destroy();
         for (const node of nodes) node.disconnect();
       });`;
-    return traceOf({ ...Object.fromEntries(files.map((file) => [file, server])), 'main.cjs': main }).finally(() => client.close());
+    return traceOf({ ...Object.fromEntries(files.map((file) => [file, server])), 'main.cjs': main }, startClient);
   }
   const [services, chain] = [['a.cjs', 'b.cjs', 'c.cjs'], '/B/C/'];
 
@@ -73,8 +70,11 @@ describe('three servers and a client that is not traced', () => {
   });
 
   it('the head of a request opens its handler', async () => {
-    const heads = listArrowEnds(await run(services, chain)).filter((end) => end.includes('received GET'));
-    expect(heads.map((end) => end.includes('function handle('))).toEqual([true, true, true]);
+    const trace = await run(services, chain);
+    const [index, arrangement] = [new TraceIndex(trace), arrangeTrace(trace, defaultDiagramOptions)];
+    const points = Array.from({ length: arrangement.graph.points.count }, (_, point) => describePoint(index, arrangement, [point]));
+    const heads = points.filter(({ title }) => title.includes('received GET'));
+    expect(heads.map(({ source }) => `${basename(source.file)}:${source.line}`).sort()).toEqual(['a.cjs:2', 'b.cjs:2', 'c.cjs:2']);
   });
 
   it('a request without a response has its name', async () => {
