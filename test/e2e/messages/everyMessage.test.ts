@@ -6,14 +6,14 @@ import { expect, it } from 'vitest';
 import { graphOf } from '../../../src/analysis/nodes/graphOf.ts';
 import { fateCode } from '../../../src/analysis/nodes/nodeGraph.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
-import { generatePairs, judgeTraffic, seedsForAll } from '../../support/generatedTraffic.ts';
+import { generatePairs, judgeTraffic, type Pair, seedsForAll } from '../../support/generatedTraffic.ts';
 import { seed } from '../../support/seed.ts';
 import { byEffort } from '../../support/thorough.ts';
 import { record, recordSource } from '../support/record.ts';
 import { makeFolder } from '../support/runs.ts';
 
-async function expectEveryMessage(each: number): Promise<void> {
-  const [folder, pairs] = [realpathSync(makeFolder()), generatePairs(each)];
+async function expectEveryMessage(pairs: readonly Pair[]): Promise<void> {
+  const folder = realpathSync(makeFolder());
   writeFileSync(join(folder, 'plan.json'), JSON.stringify(pairs));
   const { trace, code, stderr } = await record(['--level=full', 'nodes/traffic/main.mjs', folder], { node: process.execPath });
   const { problems, sent } = judgeTraffic(loadTrace(trace).trace, pairs, folder);
@@ -22,9 +22,13 @@ async function expectEveryMessage(each: number): Promise<void> {
 }
 
 const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
-it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', expectEveryMessage);
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i @variant %#', (each) =>
+  expectEveryMessage(generatePairs(each)),
+);
 
-it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', expectEveryMessage);
+it.each([88, 91])('no message is missing if a handler of postMessageToThread kills the process: seed %i @variant %#', (each) =>
+  expectEveryMessage(generatePairs(each).filter(({ transport }) => transport === 'workerMessage')),
+);
 
 it('a request of HTTP/2 arrives in the trace if the server reads it after its client is gone', async () => {
   const { trace: file, stdout } = await record(['--level=full', 'nodes/resetHttp2.mjs'], { node: process.execPath });

@@ -1,14 +1,15 @@
 // A search keeps the main process of Vitest between its runs, unless that could change a result.
 
-import { mkdirSync, readFileSync, realpathSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { CommandRun, ScheduledCommand } from '../../../src/host/explore/scheduledCommand.ts';
 import { isRunning } from '../../../src/host/runFolder/writers.ts';
 import { cleanText } from '../../../src/model/texts/cleanText.ts';
 import { withScheduledCommand } from '../../support/scheduledRuns.ts';
 import { makeFolder, startCli } from '../../unit/cli/commandLine.ts';
 import { writeFiles } from '../projects/project.ts';
+import { lazily } from '../support/inTurn.ts';
 
 const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '--globals', '--testTimeout=0'];
 const plan = { seed: 0, delays: {} };
@@ -34,34 +35,42 @@ const runKept = (command: ScheduledCommand): Promise<CommandRun> => command.runK
 const pidsIn = ({ output }: CommandRun): readonly number[] => /pids (\d+) (\d+)/.exec(cleanText(output))!.slice(1).map(Number);
 const withoutNumbers = ({ streams }: CommandRun): string => JSON.stringify(streams).replaceAll(/Duration.*?\\n|[\d.]+m?s|\d+/g, '');
 
-itWithGroups('gives each run a fresh test process and the report of a fresh runner, and ends the runner with the search', async () => {
-  const files = {
-    'vitest.config.mjs': "process.env.LOADS = `${process.env.LOADS ?? ''}x`; export default {};",
-    'a.test.js': "it('fails', () => { console.log('pids', process.ppid, process.pid, process.env.LOADS); expect(1).toBe(2); });",
-  };
-  const [first, fresh, kept] = await inProject(
-    files,
-    async (command) => [await runKept(command), await command.run(plan, false), await runKept(command)] as const,
-    { isInPlace: false },
-  );
-  const [[runner, firstTest], [keptRunner, keptTest]] = [pidsIn(first), pidsIn(kept)];
-  expect([first.hasKeptRunner, kept.hasKeptRunner, keptRunner, keptTest === firstTest]).toEqual([undefined, true, runner, false]);
-  expect([kept.ended, kept.isUnlikeFresh, withoutNumbers(kept)]).toEqual([1, undefined, withoutNumbers(fresh)]);
-  expect(kept.schedule.threads.map(({ name }) => name)).toEqual(fresh.schedule.threads.map(({ name }) => name));
-  expect(isRunning(runner)).toBe(false);
+describe.skipIf(process.platform === 'win32')('a search that keeps its runner', () => {
+  const testOf = (file: string): string => `import value from ${JSON.stringify(file)};
+    it('needs 2', () => {
+      console.log('pids', process.ppid, process.pid, process.env.LOADS);
+      expect(value).toBe(2);
+    });`;
+  const search = lazily(() => {
+    // The file is outside of the project, because the copy of a project keeps its first state.
+    const value = join(realpathSync(makeFolder({ 'value.js': 'export default 1;' })), 'value.js');
+    const cwd = makeProject({
+      'vitest.config.mjs': "process.env.LOADS = `${process.env.LOADS ?? ''}x`; export default {};",
+      'a.test.js': testOf(value),
+    });
+    return withScheduledCommand({ command: vitest, cwd, isInPlace: false }, async (command) => {
+      const [first, fresh, kept] = [await runKept(command), await command.run(plan, false), await runKept(command)];
+      writeFileSync(value, 'export default 2;');
+      return { first, fresh, kept, changed: await runKept(command) };
+    });
+  });
+
+  it('gives each run a fresh test process and the report of a fresh runner, and ends the runner with the search', async () => {
+    const { first, fresh, kept } = await search();
+    const [[runner, firstTest], [keptRunner, keptTest]] = [pidsIn(first), pidsIn(kept)];
+    expect([first.hasKeptRunner, kept.hasKeptRunner, keptRunner, keptTest === firstTest]).toEqual([undefined, true, runner, false]);
+    expect([kept.ended, kept.isUnlikeFresh, withoutNumbers(kept)]).toEqual([1, undefined, withoutNumbers(fresh)]);
+    expect(kept.schedule.threads.map(({ name }) => name)).toEqual(fresh.schedule.threads.map(({ name }) => name));
+    expect(isRunning(runner)).toBe(false);
+  });
+
+  it('runs the files as they are now, and forgets the exit code of the run before', async () => {
+    const { kept, changed } = await search();
+    expect([kept, changed]).toMatchObject([{ ended: 1 }, { ended: 0, hasKeptRunner: true }]);
+  });
 });
 
-itWithGroups('runs the files as they are now, and forgets the exit code of the run before', async () => {
-  const files = {
-    'value.js': 'export default 1;',
-    'a.test.js': `import { writeFileSync } from 'node:fs'; import value from './value.js';
-      it('needs 2', () => { writeFileSync('value.js', 'export default 2;'); expect(value).toBe(2); });`,
-  };
-  const runs = await inProject(files, async (command) => [await runKept(command), await runKept(command)]);
-  expect(runs).toMatchObject([{ ended: 1 }, { ended: 0, hasKeptRunner: true }]);
-});
-
-itWithGroups('notices that a package of the configuration has set its variable only in the first run', async () => {
+itWithGroups('notices that a package of the configuration has set its variable only in the first run @variant', async () => {
   const files = {
     'node_modules/settings/package.json': '{}',
     'node_modules/settings/index.js': "process.env.DATABASE = 'shop';",
@@ -75,7 +84,7 @@ itWithGroups('notices that a package of the configuration has set its variable o
   ]);
 });
 
-itWithGroups('outlives the timer with which Vitest ends a process that hangs after its run', async () => {
+itWithGroups('outlives the timer with which Vitest ends a process that hangs after its run @variant', async () => {
   const options = { command: [...vitest, '--teardownTimeout=1500'] };
   const files = { 'a.test.js': "it('takes longer', () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1600));" };
   const [, kept] = await inProject(files, async (command) => [await runKept(command), await runKept(command)], options);
@@ -97,7 +106,7 @@ itWithGroups.each([
   ],
   ['a command to reset the data', {}, { reset: 'true' }],
   ['a script around Vitest', {}, { command: ['sh', '-c', '"$@" && true', 'sh', ...vitest] }],
-])('starts the runner anew after %s @variant %#', async (_, files, options) => {
+])('starts the runner anew after %s @variant', async (_, files, options) => {
   const runs = await inProject(
     { 'a.test.js': passes, ...files },
     async (command) => [await runKept(command), await runKept(command)],
@@ -109,7 +118,7 @@ itWithGroups.each([
   ]);
 });
 
-itWithGroups('ends a kept runner at the time limit', async () => {
+itWithGroups('ends a kept runner at the time limit @variant', async () => {
   const files = {
     'a.test.js': `const fs = require('node:fs');
       it('hangs the second time', () => { console.log('pids', process.ppid, 0); if (fs.existsSync('ran')) for (;;); fs.writeFileSync('ran', ''); });`,
@@ -121,7 +130,7 @@ itWithGroups('ends a kept runner at the time limit', async () => {
   });
 });
 
-itWithGroups('leaves no runner behind if the search is killed', async () => {
+itWithGroups('leaves no runner behind if the search is killed @variant', async () => {
   const log = join(makeFolder({ pids: '' }), 'pids');
   const cwd = makeProject({
     'a.test.js': `it('logs', () => require('node:fs').appendFileSync(${JSON.stringify(log)}, process.ppid + ' '));`,

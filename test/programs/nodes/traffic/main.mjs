@@ -21,8 +21,8 @@ const log = (line) => appendFileSync(logOf(index, role), `${line}\n`);
 
 async function until(isTrue) {
   for (let tries = 0; !isTrue(); tries++) {
-    if (tries === 3000) throw new Error('A pair of nodes is stuck.');
-    await sleep(10);
+    if (tries === 1000) throw new Error('A pair of nodes is stuck.');
+    await sleep(40);
   }
 }
 
