@@ -10,13 +10,13 @@ import type { Trace } from '../../../src/model/trace/trace.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { nodes } from '../../support/nodes.ts';
 import { checkSqlite } from '../../support/sqliteCases.ts';
-import { recordSource } from '../support/record.ts';
-import { makeFolder, programs, runTraced } from '../support/runs.ts';
+import { record, recordSource } from '../support/record.ts';
+import { makeFolder, programs } from '../support/runs.ts';
 
 describe.each(nodes)('node:sqlite on Node.js $version', ({ path: node }) => {
   let trace: Trace;
   beforeAll(async () => {
-    const ending = await runTraced(['--level', 'full', join(programs, 'databases/sqliteFile.mjs')], { node, cwd: makeFolder() });
+    const ending = await record(['--level', 'full', join(programs, 'databases/sqliteFile.mjs')], { node, cwd: makeFolder() });
     trace = loadTrace(ending.trace).trace;
   }, 120_000);
 

@@ -4,9 +4,11 @@ import { expect, it } from 'vitest';
 import { denseKinds } from '../../support/dense/denseKinds.ts';
 import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { makeFolder } from '../../unit/cli/commandLine.ts';
+import { lazily } from '../support/inTurn.ts';
 import { runCliHere } from '../support/runCliHere.ts';
 
-const makeTrace = (): string => makeFolder({ 'a.ctrace': denseTrace(denseKinds.mark['unhandled rejections']!, 600_000) });
+const trace = lazily(() => denseTrace(denseKinds.mark['unhandled rejections']!, 600_000));
+const makeTrace = (): string => makeFolder({ 'a.ctrace': trace() });
 
 it('export warns that records were not read', async () => {
   const { stderr, code } = await runCliHere(makeTrace(), 'export', 'a.ctrace', '--format', 'ndjson', '-o', 'a.ndjson');

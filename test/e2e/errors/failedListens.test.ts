@@ -1,13 +1,14 @@
 // A `listen` that has failed is one finding at the user's line: listenFailed, listenErrorThrown and listenedAfterFailure.
 
 import { symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { lazily } from '../support/inTurn.ts';
 import { record } from '../support/record.ts';
-import { makeFolder, root } from '../support/runs.ts';
+import { makeFolder, programs, root } from '../support/runs.ts';
 
 const host = "'127.0.0.1'";
 const takePort = `import net from 'node:net'; import { once } from 'node:events';
@@ -15,19 +16,24 @@ const taken = net.createServer().listen(0, ${host}).unref();
 await once(taken, 'listening');
 const { port } = taken.address();`;
 
-/** The code starts in line 5. */
-async function recordFindings(code: string, ...options: string[]) {
+const fileOf = (at: number): string => `program${at}.mjs`;
+const summaryOf = ({ severity, rule, location }): string => `${severity} ${rule} ${location?.line}`;
+
+/** Runs the programs in one process. The code of each starts in line 5. */
+async function recordFindings(codes: readonly string[], ...options: string[]) {
   const cwd = makeFolder();
   symlinkSync(join(root, 'node_modules'), join(cwd, 'node_modules'), 'junction');
-  writeFileSync(join(cwd, 'main.mjs'), `${takePort}\n${code}`);
-  const { trace } = await record([...options, 'main.mjs'], { node: process.execPath, cwd });
+  const files = codes.map((_, at) => join(cwd, fileOf(at)));
+  for (const [at, code] of codes.entries()) writeFileSync(files[at], `${takePort}\n${code}`);
+  const command = files.length === 1 ? files : [join(programs, 'together.cjs'), ...files];
+  const { trace } = await record([...options, ...command], { node: process.execPath, cwd });
   const findings = collectFindings(loadTrace(trace).trace).filter(({ rule }) => rule !== 'slow-await');
   for (const { message } of findings) expect(translateText(message)).toContain('could not listen');
   return findings;
 }
 
 async function findingsOf(code: string, ...options: string[]) {
-  return (await recordFindings(code, ...options)).map(({ severity, rule, location }) => `${severity} ${rule} ${location?.line}`);
+  return (await recordFindings([code], ...options)).map(summaryOf);
 }
 
 const serverOf = (module: string): string => `const server = (await import('node:${module}')).createServer();\n`;
@@ -46,6 +52,25 @@ const thirdServer = `const ports = [port, port, 0];
 const afterWork = failThen(`async () => { await (await import('node:fs/promises')).stat('.'); setTimeout(() => { ${listenElsewhere} }); }`);
 const sameServerLater = `${failThen('() => {}')} setTimeout(() => server.listen(0, ${host}, () => server.close()), 50);`;
 
+const express = `const app = (await import('express')).default();\napp.listen(port, ${host}, () => {});`;
+const callerOf = (kind: string): string => `${kind} start() { net.createServer().on('error', () => {}).listen(port, ${host}); }\nstart();`;
+const callers = ['async function', 'function'];
+
+/** By level, the programs that share a process. */
+const sharing = {
+  full: [unrelated, afterWork, sameServerLater, retry, beside, express, ...callers.map(callerOf)],
+  watch: [unrelated, newServer, thirdServer],
+};
+const sharedFindings = {
+  full: lazily(() => recordFindings(sharing.full, '--level=full')),
+  watch: lazily(() => recordFindings(sharing.watch, '--level=watch')),
+};
+
+async function findingsAmongOthers(code: string, level: string) {
+  const findings = await sharedFindings[level]();
+  return findings.filter(({ location }) => basename(location.file) === fileOf(sharing[level].indexOf(code)));
+}
+
 it.each([
   ['an unrelated server', 'full', 'warning', unrelated],
   ['an unrelated server', 'watch', 'warning', unrelated],
@@ -54,12 +79,11 @@ it.each([
   ['the third server of a chain', 'watch', 'information', thirdServer],
   ['the same server', 'full', 'information', sameServerLater],
 ])('if %s listens later at level %s, the severity is %s', async (_, level, severity, code) => {
-  expect(await findingsOf(code, `--level=${level}`)).toEqual([`${severity} listen-failed 6`]);
+  expect((await findingsAmongOthers(code, level)).map(summaryOf)).toEqual([`${severity} listen-failed 6`]);
 });
 
-it.each(['async function', 'function'])('names the %s that has called listen', async (kind) => {
-  const code = `${kind} start() { net.createServer().on('error', () => {}).listen(port, ${host}); }\nstart();`;
-  expect(await recordFindings(code, '--level=full')).toMatchObject([{ name: 'start' }]);
+it.each(callers)('names the %s that has called listen', async (kind) => {
+  expect(await findingsAmongOthers(callerOf(kind), 'full')).toMatchObject([{ name: 'start' }]);
 });
 
 it.each([
@@ -75,11 +99,11 @@ it.each([
 });
 
 it.each([
-  ['a server that then listens elsewhere', 'information', retry, []],
-  ['a server beside one that listens', 'warning', beside, []],
-  ['the callback of Express', 'warning', `const app = (await import('express')).default();\napp.listen(port, ${host}, () => {});`, []],
-])('%s is one finding of the severity %s', async (_, severity, code, options) => {
-  expect(await findingsOf(code, '--level=full', ...options)).toEqual([`${severity} listen-failed 6`]);
+  ['a server that then listens elsewhere', 'information', retry],
+  ['a server beside one that listens', 'warning', beside],
+  ['the callback of Express', 'warning', express],
+])('%s is one finding of the severity %s', async (_, severity, code) => {
+  expect((await findingsAmongOthers(code, 'full')).map(summaryOf)).toEqual([`${severity} listen-failed 6`]);
 });
 
 it.each([

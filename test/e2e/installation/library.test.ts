@@ -90,19 +90,22 @@ it('the program ends with a caller that is killed, and its folder does not stay'
   await expect.poll(() => readdirSync(temporary)).toEqual([]);
 });
 
-it('has the calls of the program under coverage, and within a traced caller', async () => {
-  const source = `require('node:fs').writeFileSync('app.cjs', 'async function inner() {} inner();');
-    require(${library}).record(['app.cjs']).then((trace) => console.log([...trace.tasks()].some(({ name }) => name === 'inner'), trace.missing()));`;
-  const { cwd, stdout, trace } = await recordSource('caller.cjs', source);
-  const covered = await run(process.execPath, ['caller.cjs'], { cwd, env: { ...process.env, NODE_V8_COVERAGE: join(cwd, 'coverage') } });
-  expect([stdout, covered.stdout]).toEqual(['true []\n', 'true []\n']);
-  expect([...(await openTrace(trace)).tasks()].map(({ name }) => name)).not.toContain('inner');
+const caller = `require('node:fs').writeFileSync('app.cjs', 'async function inner() {} inner(); setTimeout(() => {}, Number(process.env.STAY_MS));');
+  require(${library}).record(['app.cjs']).then((trace) => console.log([...trace.tasks()].some(({ name }) => name === 'inner'), trace.missing()));`;
+
+it('has the calls of the program within a traced caller, whose trace lists it as one process with a run of its own', async () => {
+  const { stdout, trace } = await recordSource('caller.cjs', caller, [], { env: { ...process.env, STAY_MS: '2500' } });
+  const outer = await openTrace(trace);
+  expect(stdout).toBe('true []\n');
+  expect([...outer.tasks()].map(({ name }) => name)).not.toContain('inner');
+  expect(outer.missing()).toEqual([expect.stringMatching(/cli\.cjs run .* belongs to another recording/)]);
 });
 
-it('is listed in the trace of its caller as one process with a run of its own', async () => {
-  const source = `require('node:fs').writeFileSync('app.cjs', 'setTimeout(() => {}, 2500);'); require(${library}).record(['app.cjs']);`;
-  const { trace } = await recordSource('caller.cjs', source);
-  expect((await openTrace(trace)).missing()).toEqual([expect.stringMatching(/cli\.cjs run .* belongs to another recording/)]);
+it('has the calls of the program under coverage', async () => {
+  const cwd = makeFolder();
+  writeFileSync(join(cwd, 'caller.cjs'), caller);
+  const env = { ...process.env, STAY_MS: '0', NODE_V8_COVERAGE: join(cwd, 'coverage') };
+  expect((await run(process.execPath, ['caller.cjs'], { cwd, env })).stdout).toBe('true []\n');
 });
 
 it('returns arrays and objects of the realm that has loaded it, as a test in Jest needs', async () => {

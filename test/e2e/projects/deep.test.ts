@@ -111,8 +111,9 @@ it('names what has piled up in the heap, although it is gone at the end', async 
 });
 
 it('reports no stall, which the probes may have caused', async () => {
-  const source = `setTimeout(() => {}, 20);
-    setTimeout(() => { for (const start = process.cpuUsage(); process.cpuUsage(start).user < 400_000; ); });`;
+  const source = `import { pbkdf2Sync } from 'node:crypto';
+    setTimeout(() => {}, 20);
+    setTimeout(() => { for (const start = process.cpuUsage(); process.cpuUsage(start).user < 300_000; ) pbkdf2Sync('', '', 20_000, 32, 'sha256'); });`;
   const { findings, missing } = check((await recordSource('stall.mjs', source, ['--deep'], { thresholds: realThresholds })).trace);
   expect(findings).toEqual([]);
   expect(missing).toContainEqual(expect.stringContaining('Stalls of the event loop were not checked'));

@@ -28,6 +28,11 @@ const run = lazily(() =>
   ),
 );
 
+const checked = lazily(async () => {
+  const { cwd, trace } = await run();
+  return { cwd, trace, ...JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout) };
+});
+
 it('tells each race at its line, and no look-alike', async () => expectAnnounced(loadTrace((await run()).trace).trace, [sqlRaces]));
 
 it('warns of the races of synchronous statements, and of no look-alike', async () => {
@@ -42,22 +47,19 @@ it('warns of the races of synchronous statements, and of no look-alike', async (
 });
 
 it('says which statement was not checked', async () => {
-  const { cwd, trace } = await run();
-  const { missing } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const { missing } = await checked();
   expect(missing).toEqual([expect.stringMatching(/not checked for races.*main.mjs:5/)]);
 });
 
 it('draws both reads of a lost update before both writes', async () => {
-  const { cwd, trace } = await run();
-  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const { cwd, trace, findings } = await checked();
   const number = findings.findIndex(({ rule }) => rule === 'read-await-write') + 1;
   const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
   expect(stdout.match(/SELECT|UPDATE/g)).toEqual(['SELECT', 'SELECT', 'UPDATE', 'UPDATE']);
 });
 
 it('draws both reads of a result that was used twice', async () => {
-  const { cwd, trace } = await run();
-  const { findings } = JSON.parse((await runCliHere(cwd, 'check', '--json', trace)).stdout);
+  const { cwd, trace, findings } = await checked();
   const number = findings.findIndex(({ message }) => message.includes('only one DELETE')) + 1;
   const { stdout } = await runCliHere(cwd, 'steps', `--finding=${number}`, trace);
   expect(stdout.match(/SELECT|DELETE/g)).toEqual(['SELECT', 'SELECT', 'DELETE', 'DELETE']);

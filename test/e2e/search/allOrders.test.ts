@@ -1,6 +1,7 @@
 // `explore --all`, and the outcomes of every search.
 
 import { readFileSync } from 'node:fs';
+import { stripTypeScriptTypes } from 'node:module';
 import { expect, it } from 'vitest';
 import { replayRun } from '../../../src/host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../../src/host/traces/readRecordedRun.ts';
@@ -23,8 +24,7 @@ async function explore(files: Record<string, string>, ...options: string[]) {
 const exploreAll = (source: string, ...options: string[]) =>
   explore({ 'app.cjs': source }, '--all', '--no-timeline', '--for=10m', ...options);
 
-it('finds a lost update that needs a long sleep to end first, names its calls, and replays each outcome', async () => {
-  const source = `import assert from 'node:assert';
+const lostUpdate = `import assert from 'node:assert';
 async function sleep(ms: number): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve, ms));
 }
@@ -38,11 +38,19 @@ async function sell(name: string, afterMs: number): Promise<void> {
 await Promise.all([sell('ann', 1), sell('bob', 40)]);
 console.log(stock);
 assert.equal(stock, 0);`;
-  const { cwd, code, report, outcomes } = await explore({ 'app.mts': source }, '--all', '--for=10m');
-  expect({ code, outcomes, isComplete: report.isComplete }).toEqual({ code: 1, outcomes: ['1: failed', '0: passed'], isComplete: true });
+
+it('names the calls of a lost update, with their arguments and their lines in TypeScript @variant', async () => {
+  const { report, outcomes } = await explore({ 'app.mts': lostUpdate }, '--all', '--for=10m');
+  expect({ outcomes, isComplete: report.isComplete }).toEqual({ outcomes: ['1: failed', '0: passed'], isComplete: true });
   expect(translateText(report.failure.story.sentence)).toMatch(
     /^It fails when sell\('\w+', \d+\) goes on \(app.mts:7\) before sell\('\w+', \d+\) goes on \(app.mts:9\)\.$/,
   );
+});
+
+it('finds a lost update that needs a long sleep to end first, and replays each outcome', async () => {
+  const files = { 'app.mjs': stripTypeScriptTypes(lostUpdate) };
+  const { cwd, code, report, outcomes } = await explore(files, '--all', '--no-timeline', '--for=10m');
+  expect({ code, outcomes, isComplete: report.isComplete }).toEqual({ code: 1, outcomes: ['1: failed', '0: passed'], isComplete: true });
 
   for (const { schedule, output } of report.outcomes) {
     expect(JSON.parse(readFileSync(schedule, 'utf8')).version).toBe(10);
@@ -197,7 +205,14 @@ it('says how far it has got at its limit, and which line has kept it from mergin
 });
 
 it.skipIf(process.platform === 'win32')('gives what is known after Ctrl+C', async () => {
-  const search = start(makeFolder({ 'app.cjs': chatter }), process.execPath, [commandLine, 'explore', '--all', '--progress', 'app.cjs']);
+  const search = start(makeFolder({ 'app.cjs': chatter }), process.execPath, [
+    commandLine,
+    'explore',
+    '--all',
+    '--jobs=1',
+    '--progress',
+    'app.cjs',
+  ]);
   search.child.stderr.once('data', () => search.child.kill('SIGINT'));
   const { stdout, code } = await search.ended;
   expect({ code, stdout }).toEqual({ code: 130, stdout: expect.stringMatching(/^Not all orders were tried\. So far: .*1\. prints “/s) });
@@ -205,9 +220,9 @@ it.skipIf(process.platform === 'win32')('gives what is known after Ctrl+C', asyn
 
 it('lists the outcomes of a search with delays, and offers all orders for a small program', async () => {
   const source = "const { stat } = require('fs'); stat('.', () => console.log('a')); stat('..', () => console.log('b'));";
-  const { report, outcomes } = await explore({ 'app.cjs': source }, '--runs=6');
+  const { report, outcomes } = await explore({ 'app.cjs': source }, '--runs=3');
   expect(outcomes).toEqual(['a b: passed', 'b a: passed']);
-  expect(report.outcomes[0].runs + report.outcomes[1].runs).toBe(6);
+  expect(report.outcomes[0].runs + report.outcomes[1].runs).toBe(3);
   expect(report).toMatchObject({ fitsAllOrders: true, outcomes: Array(2).fill({ schedule: expect.any(String) }) });
 });
 

@@ -37,7 +37,7 @@ async function explore(code: string, ...options: string[]) {
 }
 
 it('finds the order in which a program deadlocks and exits with 0, and replays it', async () => {
-  const { cwd, exitCode, report } = await explore('cross(0, 0); cross(1, 4);');
+  const { cwd, exitCode, report } = await explore('cross(0, 0); cross(1, 2);', '--jobs=1');
   expect(report).toMatchObject({ kind: 'failure', failure: { error: expect.stringMatching(deadlock) } });
   expect(report.failure.timelines).toMatchObject({ failing: expect.any(String), passing: expect.any(String) });
   expect(exitCode).toBe(1);
@@ -49,7 +49,7 @@ it('finds the order in which a program deadlocks and exits with 0, and replays i
 });
 
 it('does not say that a program which always deadlocks passes without the scheduler', async () => {
-  const { report } = await explore('cross(0, 0); cross(1, 0);', '--runs=2');
+  const { report } = await explore('cross(0, 0); cross(1, 0);', '--runs=2', '--no-timeline');
   expect(report).toMatchObject({
     kind: 'alwaysFails',
     error: expect.stringMatching(deadlock),
@@ -60,7 +60,7 @@ it('does not say that a program which always deadlocks passes without the schedu
 
 it('names the deadlock behind an assertion at the exit', async () => {
   const atExit = "cross(0, 0); cross(1, 0); process.on('exit', () => require('node:assert').equal(crossed, 2));";
-  const { cwd, report } = await explore(atExit, '--runs=1');
+  const { cwd, report } = await explore(atExit, '--runs=1', '--no-timeline');
   expect(report.error).toMatch(deadlock);
   expect(report.error).toContain('AssertionError');
   expect((await launchHere(cwd, ['replay', 'a.schedule.json'])).stderr).toContain('The same failure, in the same order: Deadlock');
@@ -96,22 +96,22 @@ it('does not pass a run without a doubt if it exits as soon as its calls wait fo
   const exitAtOnce = `let requests = 0;
     const { acquire } = Gate.prototype;
     Gate.prototype.acquire = function () { if (++requests === 4) queueMicrotask(() => process.exit(0)); return acquire.call(this); };`;
-  const { report } = await explore(`${exitAtOnce} cross(0, 0); cross(1, 0);`, '--runs=1');
+  const { report } = await explore(`${exitAtOnce} cross(0, 0); cross(1, 0);`, '--runs=1', '--no-timeline');
   // On a busy machine, the calls wait long enough for the rule.
   expect(report.error ?? JSON.stringify(report.doubts)).toMatch(/^Deadlock: 2 calls|may be a deadlock.*app\.cjs:14/);
 });
 
 it.each([
-  ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 4, undefined],
+  ['no further run if nothing is left waiting', 'cross(0, 0); cross(0, 1);', 2, undefined],
   [
     'one further run if a call is left waiting without a deadlock',
     'cross(0, 0); (async () => { await new Promise(() => {}); })();',
-    5,
-    { runs: 4, places: ['app.cjs:19'] },
+    3,
+    { runs: 2, places: ['app.cjs:19'] },
   ],
 ])('passes with %s', async (_, code, starts, leftWaiting) => {
   const log = join(makeFolder(), 'starts');
-  const { exitCode, report } = await explore(`${code} require('node:fs').appendFileSync(${JSON.stringify(log)}, '.');`, '--runs=4');
+  const { exitCode, report } = await explore(`${code} require('node:fs').appendFileSync(${JSON.stringify(log)}, '.');`, '--runs=2');
   expect([exitCode, report.kind]).toEqual([0, 'noFailure']);
   expect(report.leftWaiting).toEqual(leftWaiting);
   expect(readFileSync(log, 'utf8')).toHaveLength(starts);

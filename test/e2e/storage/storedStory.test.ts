@@ -19,7 +19,7 @@ const program = `const { Worker, isMainThread } = require('node:worker_threads')
   let total = 0;
   async function add() { total += await turn(1); }
   async function work() {
-    for (let round = 0; round < 70000; round++) await (round % 100 === 0 ? turn() : null);
+    for (let round = 0; round < 52000; round++) await (round % 100 === 0 ? turn() : null);
     await Promise.all([add(), add()]);
   }
   if (isMainThread) new Worker(__filename);

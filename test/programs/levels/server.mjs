@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 async function quick() {}
 async function handle({ url }, response) {
   await quick();
-  if (url === '/block') for (const start = process.cpuUsage(); process.cpuUsage(start).user < 300_000; ) Math.sqrt(performance.now());
+  if (url === '/block') for (const start = process.cpuUsage(); process.cpuUsage(start).user < 300_000; ) for (let i = 0; i < 1e6; i++);
   await sleep(url === '/slow' ? 600 : 1);
   response.writeHead(url === '/fail' ? 500 : 200).end();
   if (url === '/stop') server.close();
