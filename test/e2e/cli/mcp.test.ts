@@ -87,7 +87,7 @@ it('explores a program, and returns the end of its output if it fails', async ()
   expect(await explore('fine.cjs', runs)).toContain(`No failure in ${runs} schedules`);
 });
 
-it('the traces of a search follow --no-output @variant', async () => {
+it('the traces of a search follow --no-output', async () => {
   const source = "let done; require('fs').access('.', () => (done = [])); console.log('printed'); setTimeout(() => done.length, 50);";
   const folder = makeFolder({ 'app.cjs': source });
   await callHere(folder, 'explore', { command: ['app.cjs'], timeoutSeconds: 600 }, '--no-output');
