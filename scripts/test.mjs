@@ -132,7 +132,7 @@ async function runAll() {
   process.env.PATH = [folderWithOnly(node), process.env.PATH].join(delimiter);
   const env = { ...process.env, XDG_CACHE_HOME: resolve('build/cache'), TEST_OWN_SUITES: String(values['own-suites'] === true) };
   // With these, glibc keeps freed memory. That saves a tenth of the page faults of each short process.
-  env.GLIBC_TUNABLES ??= 'glibc.malloc.mmap_threshold=33554432:glibc.malloc.trim_threshold=67108864';
+  env.GLIBC_TUNABLES ??= 'glibc.malloc.mmap_threshold=33554432:glibc.malloc.trim_threshold=268435456';
   env[process.platform === 'win32' ? 'TEMP' : 'TMPDIR'] = makeTemporaryFolder();
   const needing = rows.map((row) => row.map(withNeedsOfNode));
   const provided = provideAll(needing.flat().flatMap(({ needs }) => needs));
