@@ -25,6 +25,7 @@ const providers = {
   nodes: () => Object.fromEntries(Object.entries(ensureOtherNodes()).map(([major, path]) => [`NODE_${major}`, path])),
   snapshot: () => provideSnapshot(ensureNode(24)),
   loaders: () => tools('loaders'),
+  frameworks: () => tools('frameworks'),
   libraries: () => tools('libraries'),
   mappers: () => {
     tools('mappers');

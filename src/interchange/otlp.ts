@@ -2,11 +2,14 @@
 
 import { findAncestor } from '../analysis/ancestors.ts';
 import { ownerOf } from '../analysis/attribution/owners.ts';
+import { errorBehind } from '../analysis/errors/errorBehind.ts';
+import { errorText, type RecordedError, rejectionOf } from '../analysis/errors/recordedErrors.ts';
 import { threadName } from '../analysis/threadNames.ts';
 import { activityCode, coroutineCodes, outcomeCode, spanCode } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
-import type { SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
+import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
+import { sourceLocation } from '../model/trace/sourceLocation.ts';
 import { sequenceOfEvent, threadOfEvent } from '../model/trace/threadEvents.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { isUserCall } from '../model/userCode.ts';
@@ -36,6 +39,7 @@ interface Span {
   /** NaN if it has not ended. */
   readonly endNs: number;
   readonly error?: string | undefined;
+  readonly exception?: RecordedError | null | undefined;
   readonly attributes?: Attributes;
 }
 
@@ -118,6 +122,7 @@ class Spans {
       startNs: tasks.createdNs.at(task),
       endNs: tasks.settledNs.at(task),
       error: tasks.outcome[task] === outcomeCode.rejected ? 'rejected' : undefined,
+      exception: rejectionOf(this.#trace, task),
       attributes: {
         'code.file.path': strings[sources.file[source]],
         'code.line.number': sources.line[source],
@@ -146,6 +151,7 @@ class Spans {
       startNs: spans.startNs.at(span),
       endNs: spans.outcome[span] === activityCode.unfinished ? Number.NaN : spans.endNs.at(span),
       error: spans.outcome[span] === activityCode.failed ? strings[spans.detail[span]] : undefined,
+      exception: errorBehind(this.#trace, span),
       attributes: status > 0 ? { 'http.response.status_code': status } : {},
     };
   }
@@ -171,7 +177,7 @@ class Spans {
 function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
   const originNs = BigInt(Math.max(1, Date.parse(trace.header.startedAt) || 0)) * 1_000_000n;
   const timeOf = (ns: number): string => String(originNs + BigInt(Math.round(Number.isNaN(ns) ? trace.header.durationNs : ns)));
-  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, attributes }: Span): JsonObject => ({
+  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, exception, attributes }: Span): JsonObject => ({
     ...ids,
     parentSpanId: parent?.spanId,
     name,
@@ -179,6 +185,15 @@ function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
     startTimeUnixNano: timeOf(startNs || 0),
     endTimeUnixNano: timeOf(endNs),
     attributes: listOf({ ...attributes, ...(Number.isNaN(endNs) && { 'trace_concurrency.outcome': 'unfinished' }) }),
+    events: exception
+      ? [
+          {
+            timeUnixNano: timeOf(timeWithin(exception, startNs)),
+            name: 'exception',
+            attributes: listOf(exceptionAttributes(trace, exception)),
+          },
+        ]
+      : undefined,
     status: error === undefined ? undefined : { code: otlpStatuses.error, message: error },
   });
   const resourceSpans = [...Map.groupBy(spans, ({ thread }) => thread)].map(([thread, own]) => {
@@ -187,6 +202,25 @@ function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
     return { resource: { attributes }, scopeSpans: [{ scope: { name: 'trace-concurrency' }, spans: own.map(jsonOf) }] };
   });
   return { request: { resourceSpans }, spans: spans.length };
+}
+
+function timeWithin({ steps }: RecordedError, startNs: number): number {
+  return Math.max(steps[0].timeNs, startNs || 0);
+}
+
+/** Those of OpenTelemetry's conventions for exceptions. The stack has the frames of the user's code. */
+function exceptionAttributes(trace: Trace, { facts, causes, callers, thrownAt }: RecordedError): Attributes {
+  const frameOf = (source: SourceIndex): readonly string[] => {
+    const location = sourceLocation(trace, source);
+    return location === null ? [] : [`    at ${location.file}:${location.line}:${location.column}`];
+  };
+  const frames = thrownAt === facts.source ? [thrownAt, ...callers] : [thrownAt];
+  const ofCauses = causes.flatMap((cause) => [`Caused by: ${errorText(cause)}`, ...frameOf(cause.source)]);
+  return {
+    'exception.type': facts.className,
+    ...(facts.text !== '' && { 'exception.message': facts.text }),
+    'exception.stacktrace': [errorText(facts), ...frames.flatMap(frameOf), ...ofCauses].join('\n'),
+  };
 }
 
 function listOf(attributes: Attributes): readonly JsonObject[] {

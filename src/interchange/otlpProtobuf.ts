@@ -21,7 +21,7 @@ const span: Message = {
   7: ['startTimeUnixNano', 'time'],
   8: ['endTimeUnixNano', 'time'],
   9: ['attributes', [attribute]],
-  11: ['events', [{ 1: ['timeUnixNano', 'time'], 2: ['name', 'text'] }]],
+  11: ['events', [{ 1: ['timeUnixNano', 'time'], 2: ['name', 'text'], 3: ['attributes', [attribute]] }]],
   13: ['links', [{ 1: ['traceId', 'id'], 2: ['spanId', 'id'] }]],
   15: ['status', { 2: ['message', 'text'], 3: ['code', 'integer'] }],
 };

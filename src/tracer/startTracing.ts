@@ -10,6 +10,7 @@ import { attachedProcess } from './features/attach/installAttached.ts';
 import { callers } from './features/callers/callers.ts';
 import { outgoingCalls } from './features/calls/outgoingCalls.ts';
 import { workOrigins } from './features/calls/workOrigins.ts';
+import { returnedRejections } from './features/errors/returnedPromises.ts';
 import { garbageCollections } from './features/eventLoop/gcSpans.ts';
 import { loopCounters } from './features/eventLoop/loopCounters.ts';
 import { stallStacks } from './features/eventLoop/stallStacks.ts';
@@ -137,6 +138,8 @@ const features: readonly Feature[] = [
   channelSource,
   httpMessages,
   http2Messages,
+  // The errors of a request precede the record of its end.
+  returnedRejections,
   serverRequests,
   datagramMessages,
   serviceCommands,

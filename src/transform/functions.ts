@@ -1,7 +1,7 @@
 // Probes of async functions: a task starts when the body is entered, and ends when it returns or throws.
 //
 //   async function f(x) {                        body                                                   }
-//                        const task=e(site);try{      }catch(error){c(task);throw error}finally{x(task)}
+//                        const task=e(site);try{      }catch(error){E(…);c(task);throw error}finally{x(task)}
 
 import { taskVariable as c } from '../model/contract/debugging.ts';
 import { runtimeGlobal as G } from '../model/contract/launch.ts';
@@ -11,11 +11,12 @@ import { forEachChild } from './children.ts';
 import { hasAwaitUsing } from './cleanups.ts';
 import { wrapDebuggedBody } from './debuggedFunctions.ts';
 import { boundNames, canBeBlock } from './declarations.ts';
+import { errorVariable, leavingProbe } from './errors/errorProbes.ts';
 import { visitGenerator } from './generators.ts';
 import { findInstantProbes } from './instantProbes.ts';
 import { declaredName, factsOfCallback, lastSegment } from './names.ts';
 import { planObstacleProbe } from './obstacles.ts';
-import { isPassedToPackage, measureCallback } from './packageCallbacks.ts';
+import { isMeasured, isPassedToPackage, measuringProbes } from './packageCallbacks.ts';
 import { probeReturnedQuery } from './returnedQueries.ts';
 import type { FunctionNode } from './syntax.ts';
 import { is, isFunction, type Node, type NodeOf, unwrap } from './syntax.ts';
@@ -40,8 +41,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
       'it is an async generator compiled for a target before ES2018',
     );
   if (node.generator && !node.async && is(node.body, 'BlockStatement') && visitGenerator(node, node.body, scope.className, walk)) return;
-  if (!node.async || walk.isLibrary(node))
-    return measureCallback(node, node.body, walk, (start) => visitBody(node, node.body!, inner, walk, start));
+  if (!node.async || walk.isLibrary(node)) return visitSynchronousBody(node, node.body, parent, scope.className, inner, walk);
   const name = declaredName(node, parent, scope.className, walk.source);
   if (!canBeBlock(node)) {
     walk.edits.skip(name, node, 'it declares the name of an inner function twice');
@@ -62,15 +62,34 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   else wrapExpression(node.body, node, site, task, walk);
 }
 
+/** A callback of a package is measured, and the error that leaves the handler of a request is reported. */
+function visitSynchronousBody(node: FunctionNode, body: Node, parent: Node, className: string, scope: Scope, walk: Walk): void {
+  const isHandler = walk.requestHandlers.has(node);
+  const canWrap = (isHandler || isMeasured(node, walk)) && !walk.isLibrary(node) && canBeBlock(node) && !walk.statements.has(body);
+  if (!canWrap) return visitBody(node, body, scope, walk, walk.statements.opensBodyOf(node) ? 'return ' : '');
+  const measure = isMeasured(node, walk) ? measuringProbes(node, walk) : { begin: '', end: '', sites: [] };
+  const name = (): string => declaredName(node, parent, className, walk.source).replace('async …)', '…)');
+  const left = isHandler ? leavingProbe(node, walk.edits.site('error', name(), node), '0', walk) : undefined;
+  const onError = left === undefined ? '' : `catch(${errorVariable}){${left.text}throw ${errorVariable}}`;
+  const isBlock = is(body, 'BlockStatement');
+  if (isBlock) walk.edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${measure.begin}try{`, ...measure.sites);
+  else walk.edits.insert(body.start, `{${measure.begin}try{`, ...measure.sites);
+  visitBody(node, body, scope, walk, 'return ');
+  const sites = [...(left?.sites ?? []), ...measure.sites];
+  walk.edits.insert(isBlock ? body.end - 1 : body.end, `}${onError}${measure.end}${isBlock ? '' : '}'}`, ...sites);
+}
+
 /** `b` instead of `e` for an instant probe: see instantProbes.ts. */
 const startTask = (isInstant: boolean): string => `const ${c}=${G}.${isInstant ? 'b' : 'e'}(\0);try{`;
 
 /** `isResumed`: the function may have suspended without a probe. */
-function endTask(body: Node, node: Node, isResumed: boolean, { keepsResult }: Scope, walk: Walk): void {
-  const { text = '', sites = [] } = walk.onThrow.get(node) ?? {};
+function endTask(body: Node, node: Node, site: number, isResumed: boolean, { keepsResult }: Scope, walk: Walk): void {
+  const left = walk.isOfPackage ? { text: '', sites: [] } : leavingProbe(node, site, c, walk);
+  const { text = '', sites: ownSites = [] } = walk.onThrow.get(node) ?? {};
+  const sites = [...left.sites, ...ownSites];
   const [forget, record] = keepsResult ? [`;var ${resultVariable}=0;`, `${G}.t(${c},${resultVariable});`] : ['', ''];
   const exit = `${isResumed ? `${G}.r(${c});` : ''}${record}${G}.x(${c})`;
-  const end = `${forget}}catch(${G}e){${forget}${G}.c(${c});${text}throw ${G}e}finally{${exit}}`;
+  const end = `${forget}}catch(${errorVariable}){${forget}${left.text}${G}.c(${c});${text}throw ${errorVariable}}finally{${exit}}`;
   if (is(body, 'BlockStatement')) walk.edits.insert(body.end - 1, end, ...sites);
   else walk.edits.insert(body.end, `${end}}`, ...sites);
 }
@@ -82,7 +101,7 @@ function wrapBlock(body: NodeOf<'BlockStatement'>, node: Node, site: number, tas
   if (directive === undefined) walk.edits.insert(body.start + 1, begin, site);
   else walk.edits.insert(directive.end, `;${begin}`, site);
   visitBody(node, body, task, walk);
-  endTask(body, node, hasAwaitUsing(body), task, walk);
+  endTask(body, node, site, hasAwaitUsing(body), task, walk);
 }
 
 function wrapExpression(body: Node, arrow: Node, site: number, task: Scope, walk: Walk): void {
@@ -91,7 +110,7 @@ function wrapExpression(body: Node, arrow: Node, site: number, task: Scope, walk
   const query = probeReturnedQuery(body, task, walk);
   const [start, end] = awaited ? ['return ', ''] : [`return ${G}.t(${c},${query.text}`, `${query.end})`];
   visitBody(arrow, body, task, walk, start, end, query.sites);
-  endTask(body, arrow, false, task, walk);
+  endTask(body, arrow, site, false, task, walk);
 }
 
 // Probes of an async function that was compiled to ES5. Only the code that drives its state machine knows when it resumes and ends.

@@ -8,7 +8,6 @@ import { innermostPackageOf } from '../model/packageName.ts';
 import { testRunners } from '../model/testRunners.ts';
 import { type Bindings, isOwnModule, originsOf } from './bindings.ts';
 import { forEachChild } from './children.ts';
-import { canBeBlock } from './declarations.ts';
 import { escapeNonAscii } from './editList.ts';
 import { calleeName, declaredName, withoutReceiver } from './names.ts';
 import { type CallNode, type FunctionNode, is, isFunction, type Node, unwrap } from './syntax.ts';
@@ -118,19 +117,18 @@ function comesFromPackage(call: CallNode, bindings: Bindings, derivations: numbe
   );
 }
 
-/** Surrounds the visit of the body, if the function is such a callback, or the stage of a stream. */
-export function measureCallback(node: FunctionNode, body: Node, walk: Walk, visitBody: (start: string) => void): void {
+/** Whether a function is such a callback, or the stage of a stream. */
+export function isMeasured(node: FunctionNode, walk: Walk): boolean {
+  return walk.streamStages.has(node) || walk.packageCallbacks.has(node);
+}
+
+/** The code before and after the `try` block around its body. Each has the site once. */
+export function measuringProbes(node: FunctionNode, walk: Walk): { begin: string; end: string; sites: readonly number[] } {
   const stage = walk.streamStages.get(node);
-  const name = stage ?? walk.packageCallbacks.get(node);
-  if (name === undefined || walk.isLibrary(node) || !canBeBlock(node) || walk.statements.has(body))
-    return visitBody(walk.statements.opensBodyOf(node) ? 'return ' : '');
-  const { edits } = walk;
-  const site = edits.site('call', name, node);
-  const begin = `const ${G}m=${G}.M(\0${stage ? ',true' : ''});try{`;
-  const end = `}finally{${G}m&&${G}.O(\0,${G}m,${stage ? 'null' : escapeNonAscii(JSON.stringify(name))})}`;
-  if (is(body, 'BlockStatement')) edits.insert(body.directives.at(-1)?.end ?? body.start + 1, `;${begin}`, site);
-  else edits.insert(body.start, `{${begin}`, site);
-  visitBody('return ');
-  if (is(body, 'BlockStatement')) edits.insert(body.end - 1, end, site);
-  else edits.insert(body.end, `${end}}`, site);
+  const name = stage ?? walk.packageCallbacks.get(node)!;
+  return {
+    begin: `const ${G}m=${G}.M(\0${stage ? ',true' : ''});`,
+    end: `finally{${G}m&&${G}.O(\0,${G}m,${stage ? 'null' : escapeNonAscii(JSON.stringify(name))})}`,
+    sites: [walk.edits.site('call', name, node)],
+  };
 }

@@ -5,6 +5,7 @@ import { callbackApiName } from './awaits/callbackApis.ts';
 import { keepResult } from './canceledReturns.ts';
 import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
+import { probeCatchClause } from './errors/errorProbes.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
 import { isInCountedLoop } from './loops.ts';
@@ -142,7 +143,10 @@ export function visitTry(node: NodeOf<'TryStatement'>, _parent: Node, scope: Sco
   walk.visit(node.block, node, scope);
   if (is(node.handler, 'CatchClause')) {
     const { param, body } = node.handler;
-    insertResumeProbe(body, before, scope, walk);
+    // A generator's probe of the error can't resume it.
+    if (scope.isGenerator) insertResumeProbe(body, before, scope, walk);
+    probeCatchClause(node.handler, scope.suspensions !== before, scope, walk);
+    if (!scope.isGenerator) insertResumeProbe(body, before, scope, walk);
     if (param) walk.visit(param, node.handler, scope);
     walk.visit(body, node.handler, scope);
   }

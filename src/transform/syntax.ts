@@ -132,6 +132,7 @@ interface Syntax {
   TaggedTemplateExpression: { readonly tag: Node };
   TemplateLiteral: { readonly quasis: readonly { readonly value: { readonly cooked: string } }[]; readonly expressions: readonly Node[] };
   ThisExpression: object;
+  ThrowStatement: { readonly argument: Node };
   TryStatement: { readonly block: Node; readonly handler: Maybe<Node>; readonly finalizer: Maybe<Node> };
   TSAsExpression: ExpressionParts;
   TSEnumDeclaration: {

@@ -13,6 +13,7 @@ import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts'
 import { markDrivers } from './drivers.ts';
 import { addDutyProbes } from './duties/addDutyProbes.ts';
 import { EditList } from './editList.ts';
+import { planErrorProbes } from './errors/errorProbes.ts';
 import { addHandlerProbes } from './handlers.ts';
 import { addFrameProbes } from './instances/frameProbes.ts';
 import { addPassingProbes } from './instances/passingProbes.ts';
@@ -115,6 +116,8 @@ function findEdits(program: NodeOf<'Program'>, request: TransformRequest, option
   optional('the senders of messages', () => planLateSendProbes(walk));
   optional('the variables of --node-state', () => planStateProbes(stateFields, walk));
   if (request.findsStates) optional('the states of nodes', () => planSpelledStateProbes(walk));
+  // Under a debugger, each of these probes would be a stop.
+  if (!isDebugged && !request.isOfPackage) optional('the errors', () => planErrorProbes(walk));
   walk.visit(program, program, moduleScope());
   endFrames?.();
   for (const alias of walk.aliases) desugarAlias(alias, walk);
@@ -183,6 +186,8 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     wrappers: new Map(),
     bodyProbes: new Map(),
     onThrow: new Map(),
+    requestHandlers: new Map(),
+    caughtVariables: new Map(),
     imports: [],
     visit(node, parent, scope) {
       if (!existsAtRuntime(node)) return;

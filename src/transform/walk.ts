@@ -108,6 +108,10 @@ export interface Walk {
   readonly isOfPackage: boolean | undefined;
   /** By async function: the statements to run when it throws. See duties/. */
   readonly onThrow: Map<Node, Code>;
+  /** With the name of their response, if they have one: see errors/. */
+  readonly requestHandlers: Map<Node, string | undefined>;
+  /** By `catch` clause that gets a probe: the variable of its error. */
+  readonly caughtVariables: Map<Node, string>;
   readonly imports: NodeOf<'ImportDeclaration'>[];
   readonly compiled: CompiledFunctions;
   /** Whether a bundler has copied the node from a library, or a compiler has added it. */

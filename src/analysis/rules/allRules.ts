@@ -29,6 +29,7 @@ import { pendingPromisesGrow } from './pending-promises-grow/rule.ts';
 import { poolSize } from './pool-size/rule.ts';
 import { possibleDeadlock } from './possible-deadlock/rule.ts';
 import { readAwaitWrite } from './read-await-write/rule.ts';
+import { requestFailed } from './request-failed/rule.ts';
 import { resourceExhausted } from './resource-exhausted/rule.ts';
 import { sequentialAwaits } from './sequential-awaits/rule.ts';
 import { sharedTransaction } from './shared-transaction/rule.ts';
@@ -67,6 +68,7 @@ export const rules: readonly Rule[] = [
   messageRace,
   answeredTwice,
   closedByPeer,
+  requestFailed,
   // Harm.
   ignoredBackpressure,
   pendingPromisesGrow,

@@ -13,6 +13,7 @@ import { isUserCall, isUserTask } from '../../model/userCode.ts';
 import { exactSourceOf } from '../attribution/commandCalls.ts';
 import { commandsOf, sentAt } from '../attribution/commandFacts.ts';
 import { statementName, taskOfCommand } from '../databases/describeCommands.ts';
+import { rejectionOf } from '../errors/recordedErrors.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { never } from '../waitGraph/lock.ts';
 import { locksOf } from '../waitGraph/lockUses.ts';
@@ -81,10 +82,20 @@ function* eventEffects(trace: Trace): Generator<Effect> {
   for (let event = 0; event < events.count; event++) {
     const kind = kindOfEvent(trace, event);
     if (kind === undefined) continue;
-    // The source of a rejection is that of its function.
-    const location = kind === 'reject' ? null : sourceLocation(trace, events.source[event]);
-    yield { kind, text: strings[events.name[event]], task: events.task[event], atNs: events.timeNs.at(event), location };
+    const at = { kind, task: events.task[event], atNs: events.timeNs.at(event) };
+    if (kind === 'reject') yield { ...at, ...describeRejection(trace, at.task) };
+    else yield { ...at, text: strings[events.name[event]], location: sourceLocation(trace, events.source[event]) };
   }
+}
+
+/** The line is that of the throw in the call where the error began, and that of the `await` in those that it has passed. */
+function describeRejection(trace: Trace, task: TaskIndex): Pick<Effect, 'text' | 'location'> {
+  const error = rejectionOf(trace, task);
+  if (error === undefined) return { text: '', location: null };
+  const [first] = error.steps;
+  const own = error.steps.filter((step) => step.task === task);
+  const source = first.task === task ? error.thrownAt : (own.findLast(({ step }) => step === 'thrown')?.source ?? own[0].awaitSource);
+  return { text: error.facts.className, location: sourceLocation(trace, source) };
 }
 
 function kindOfEvent(trace: Trace, event: EventIndex): EffectKind | undefined {

@@ -36,7 +36,7 @@ import { tellSimulation } from '../../report/simulatedRun.ts';
 import { describeValues } from '../../report/valueTexts.ts';
 import { withOffCpu } from '../../text/describeOffCpu.ts';
 import { displayName } from '../../text/displayName.ts';
-import { formatCount, formatDuration } from '../../text/format.ts';
+import { formatDuration } from '../../text/format.ts';
 import { translateText } from '../../text/translate.ts';
 import { type ComputedReport, reportComputed } from './computedReport.ts';
 import { type ReportedParty, reportParty } from './cycleText.ts';
@@ -176,12 +176,6 @@ export function withoutFindings(report: CheckReport): string {
 /** The results of the invariants that are not findings. */
 export function invariantTexts({ invariants = [] }: CheckReport): readonly string[] {
   return invariants.filter(({ result }) => result === 'holds' || result === 'unknown').map(({ message }) => message);
-}
-
-/** `2 requests to GET /cart failed with HTTP 500` */
-export function failedRequestsText({ route, status, count }: FailedRequests): string {
-  const requests = count === 1 ? '1 request' : `${formatCount(count)} requests`;
-  return route === '' ? `${requests} failed without a record of the route` : `${requests} to ${route} failed${status && ` with ${status}`}`;
 }
 
 interface CheckOptions {

@@ -9,13 +9,12 @@ import { formatCount, formatDuration, formatPercent } from '../../text/format.ts
 import { type NextStep, nextStepLines } from '../summary/nextStep.ts';
 import { missingSection } from '../summary/summaryText.ts';
 import { printable } from '../terminal/printable.ts';
-import { formatLocation, indent, indented, moreLines, type TextStyle, textSection, wrap } from '../terminal/style.ts';
+import { formatLocation, indent, indented, type TextStyle, textSection, wrap } from '../terminal/style.ts';
 import { type Column, tableLines } from '../terminal/table.ts';
 import {
   type CheckReport,
   caveatsOf,
   extentOfPath,
-  failedRequestsText,
   invariantTexts,
   isHang,
   isUndecided,
@@ -28,7 +27,6 @@ import { findingLines } from './findingLines.ts';
 import { leftSection } from './leftText.ts';
 import { sumByLine } from './pathLines.ts';
 
-const maxSteps = 20;
 const maxPathLines = 10;
 const stepColumns: readonly Column[] = [
   { title: '', align: 'right' },
@@ -50,7 +48,6 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
     ...outcomeLines,
     ...(findings.length === 0 && !isUndecided(report) ? ['', withoutFindings(report), ...advice] : []),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
-    ...textSection(failedRequestLines(report, maxSteps, style), style),
     ...textSection(invariants, style),
     ...textSection(memoryLines(report, style), style),
     ...waitingSection(report, false, style),
@@ -68,13 +65,6 @@ export function checkLines(report: CheckReport, style: TextStyle, next?: NextSte
       style,
     ),
     ...textSection(nextStepLines(next, style), style),
-  ];
-}
-
-export function failedRequestLines({ failedRequests }: CheckReport, max: number, style: TextStyle): readonly string[] {
-  return [
-    ...failedRequests.slice(0, max).flatMap((each) => wrap(`${printable(failedRequestsText(each))}.`, style.width)),
-    ...moreLines(failedRequests.length - max, style, ' kinds of failed requests'),
   ];
 }
 

@@ -9,7 +9,6 @@ import {
   type CheckReport,
   caveatsOf,
   extentOfPath,
-  failedRequestsText,
   invariantTexts,
   isUndecided,
   type ReportedFinding,
@@ -41,7 +40,7 @@ const limits = {
   missing: 280,
   waiting: 200,
   left: 300,
-  failed: 120,
+  invariants: 120,
   gap: 200,
   message: 280,
   suggestion: 180,
@@ -80,11 +79,10 @@ export function checkMarkdown(report: CheckReport, command: readonly string[], p
 }
 
 function noteLists(report: CheckReport): readonly string[] {
-  const { failedRequests, waiting = [], left, overlap, leftNotes } = report;
+  const { waiting = [], left, overlap, leftNotes } = report;
   const unusual = waiting.filter(({ mayBeIdle }) => !mayBeIdle).map(({ message }) => message);
   return [
-    listOf('Failed requests', failedRequests.map(failedRequestsText), limits.failed, limits.command),
-    listOf('Invariants', invariantTexts(report), limits.failed, limits.command),
+    listOf('Invariants', invariantTexts(report), limits.invariants, limits.command),
     listOf('Waiting now', unusual, limits.waiting, limits.name),
     listOf('What is left', [...left, ...(overlap === undefined ? [] : [overlap]), ...leftNotes], limits.left, limits.name),
   ];

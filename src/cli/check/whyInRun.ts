@@ -9,7 +9,7 @@ import { attempt } from '../../model/attempt.ts';
 import { countRecords, type RecordedRun } from '../../model/stored/recordedRun.ts';
 import { divideRun, endOfRun, excerptOf } from '../../model/trace/excerpt.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { questionOf, reportWhy, type WhyReport, type WhyRequest } from './whyReport.ts';
+import { questionOf, reportError, reportWhy, type WhyReport, type WhyRequest } from './whyReport.ts';
 
 /** `onLoaded` gets the trace from which the answer comes. @throws UsageError if the run has no values for the request */
 export function reportWhyInRun(
@@ -48,6 +48,7 @@ function choosePart(count: number, request: WhyRequest, load: (part: number) => 
 /** `run`: the line has run, but has neither thrown nor printed. */
 function search(trace: Trace, request: WhyRequest): 'symptom' | 'run' | 'nothing' {
   const log = valueLogOf(trace);
+  if (log === null && reportError(trace, request) !== undefined) return 'symptom';
   // It throws if this part lacks the file or the output.
   const question = log && attempt(() => questionOf(log, request));
   if (!log || !question) return 'nothing';

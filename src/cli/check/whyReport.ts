@@ -3,6 +3,8 @@
 import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { errorAtLine } from '../../analysis/errors/errorAtLine.ts';
+import type { ErrorLine } from '../../analysis/errors/errorPath.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { isOutput, matcherOf, runsOfLine } from '../../analysis/origins/findRows.ts';
@@ -27,6 +29,8 @@ import { showPath } from '../terminal/style.ts';
 export interface WhyReport {
   readonly version: 1;
   readonly title: string;
+  /** Only if the line has thrown an error. `related`: its causes, and the lines that it has passed. */
+  readonly error?: ReportedLine & { readonly related: readonly ReportedLine[] };
   /** The values that were followed. `name` is empty for an expression that has none. */
   readonly values: readonly { readonly id: string; readonly name: string; readonly value: string }[];
   /** Only if the chain ends at a package or at the budget. `option`: of `run`, with which it goes further; empty if none helps. */
@@ -52,6 +56,11 @@ export interface WhyReport {
   readonly hasMore: boolean;
 }
 
+interface ReportedLine {
+  readonly message: string;
+  readonly place: SourceLocation;
+}
+
 export interface WhyRequest {
   /** `FILE:LINE`, or an id. */
   readonly target?: string | undefined;
@@ -61,8 +70,26 @@ export interface WhyRequest {
   readonly steps?: number | undefined;
 }
 
-/** @throws UsageError if the trace has no values for the request */
+/** @throws UsageError if the trace has neither values nor an error for the request */
 export function reportWhy(trace: Trace, request: WhyRequest): WhyReport {
+  const error = reportError(trace, request);
+  if (error === undefined) return reportValues(trace, request);
+  if (valueLogOf(trace) !== null) return { ...reportValues(trace, request), error };
+  const title = 'To see where the values of this line came from, repeat the run with --variables.';
+  return { version: 1, title, error, values: [], origins: [], hasMore: false };
+}
+
+/** Only for a whole line: one execution of it may not have thrown. */
+export function reportError(trace: Trace, { target, value, output, nth }: WhyRequest): WhyReport['error'] {
+  const place = target === undefined || (value ?? output ?? nth) !== undefined ? null : parseLine(target);
+  if (place === null) return undefined;
+  const path = resolve(attempt(() => fileURLToPath(place.name)) ?? place.name);
+  const found = errorAtLine(trace, (file) => file === path || endsWithPath(file, place.name), place.line);
+  const report = ({ message, location }: ErrorLine): ReportedLine => ({ message: translateText(message), place: location });
+  return found === null ? undefined : { ...report(found), related: found.related.map(report) };
+}
+
+function reportValues(trace: Trace, request: WhyRequest): WhyReport {
   const log = valueLogOf(trace);
   if (log === null)
     throw new UsageError(

@@ -24,6 +24,9 @@ Says where the values of a line came from, in a trace that was recorded with
 --variables. A race is listed first, with the steps of both calls. Each origin
 has an id such as @120, which you can pass to trace it further.
 
+If the line threw an error, it also shows that error and the calls that it
+passed. That needs no --variables.
+
 If the line ran several times, it uses the last execution that threw, else the
 last that printed, else the last one.
 
@@ -62,7 +65,18 @@ function readCount(option: string, text: string | undefined): number | undefined
   throw new UsageError(`--${option}: expected a whole number from 1, found ${JSON.stringify(text)}`);
 }
 
-function whyText(trace: Trace, { title, limit, story, values, origins, hasMore }: WhyReport, style: TextStyle): string {
+function whyText(trace: Trace, report: WhyReport, style: TextStyle): string {
+  const { error, title } = report;
+  if (error === undefined) return valuesText(trace, report, style);
+  return [
+    ...wrap(printable(error.message), style.width).map((line) => style.colors.heading(line)),
+    ...error.related.map(({ place, message }) => style.colors.dim(`  ${formatLocation(place, style)}: ${printable(message)}`)),
+    '',
+    ...(trace.values === undefined ? wrap(title, style.width) : [valuesText(trace, report, style)]),
+  ].join('\n');
+}
+
+function valuesText(trace: Trace, { title, limit, story, values, origins, hasMore }: WhyReport, style: TextStyle): string {
   const { colors, width } = style;
   const storyStep = story === undefined ? -1 : origins.findIndex(({ kind }) => kind !== 'appeared');
   const table = story && storyTable(trace, story, { ...style, width: width - 4 });

@@ -19,7 +19,7 @@ import { describeEmptyRun, describeUnseenMessages, missingTexts, uninstrumentedT
 import { describeExit } from '../../report/outcome.ts';
 import { formatBytes, formatDuration, formatQuantity } from '../../text/format.ts';
 import { type CheckReport, caveatsOf, createCheckReport } from '../check/checkReport.ts';
-import { failedRequestLines, memoryLines } from '../check/checkText.ts';
+import { memoryLines } from '../check/checkText.ts';
 import { computedLines } from '../check/computedReport.ts';
 import { findingLines } from '../check/findingLines.ts';
 import { leftAfterRun } from '../check/leftText.ts';
@@ -37,7 +37,6 @@ const maxFindings = 5;
 const otherLines = 17;
 const minFindings = 3;
 const maxMissing = 2;
-const maxFailedRoutes = 2;
 const maxComputed = 3;
 
 export type RunWithTrace = PackedRun & { readonly trace: string; readonly found?: FoundNodes | undefined };
@@ -98,7 +97,6 @@ export function reportRun(
     ...(empty === null ? [] : [empty]),
     ...excerptLines(header, showPath(result.trace), style),
     ...findingSection(report, showPath(result.trace), style, maxLines, outcome.length - 1),
-    ...failedRequestLines(report, maxFailedRoutes, style),
     ...memoryLines(report, style),
     ...leftAfterRun(
       report,

@@ -5,6 +5,7 @@
 import { accessKinds, contextSteps } from '../kinds/accessKinds.ts';
 import { claimKinds } from '../kinds/claimKinds.ts';
 import { drivers } from '../kinds/drivers.ts';
+import { errorSteps } from '../kinds/errorSteps.ts';
 import { exitKinds } from '../kinds/exitKinds.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
 import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
@@ -562,6 +563,23 @@ const rows = {
   testDefined: {},
   /** The thread loads its first file of the user while code coverage is collected, so the file gets no probes. */
   coverageCollected: {},
+  /**
+   * Describes an error before its first step, and again if its message has changed. The site is where it was created. `error` counts the
+   * errors of the thread. With a `depth`, the row describes a cause of that error. `table` and `constraint`: of a database's error.
+   */
+  error: { error: 'number', depth: 'number', className: 'text', errorCode: 'text', text: 'text', table: 'text', constraint: 'text' },
+  /**
+   * What the code at the site has done with an error. `isAwaited`: an `await` has just thrown it. `arrivalNs`: of the activity for which
+   * the code works, if the tracer knows that. It is exact if the activity has no record yet. `returnedNs`: when a handler returned the promise.
+   */
+  errorStep: {
+    error: 'number',
+    step: errorSteps as typeof errorSteps,
+    isAwaited: 'flag',
+    arrivalNs: 'time',
+    isArrivalExact: 'flag',
+    returnedNs: 'time',
+  },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -12,6 +12,7 @@ const tasks = new RegExp(
     String.raw`\(['"](?:message|data|connection)['"],|\bcreateServer\(|\.onmessage\b`,
     String.raw`, ?_?(?:res|response|reply)[,:)]|\w\((?:null|undefined|err|error)[,)]|\b(?:cb|callback|done|next)\(`,
     String.raw`\.(?:writeHead|setHeader|statusCode|sendStatus)\b|\.(?:status|json|redirect|end)\(`,
+    String.raw`\bcatch\b|\.(?:use|route)\(|\.(?:get|head|post|put|patch|delete|options|all)\(\s*['"\x60][/*]|\.prototype, ?['"]|\b(?:GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS) ?[(=]`,
     String.raw`\.connect\(|\bwatch\(`,
     String.raw`['":-]stream['"]|\b(?:Readable|Writable|Transform)Stream\b`,
     '__awaiter|__async|[aA]sync(?:To)?Generator|async_(?:to_)?generator',

@@ -32,6 +32,11 @@ type PatternName =
   | 'sourceLocation'
   | 'segment'
   | 'mailAddress'
+  | 'mailAddresses'
+  | 'quotedName'
+  | 'quote'
+  | 'listedValues'
+  | 'leadingStatement'
   | 'randomText'
   | 'dateWithTime'
   | 'openShape';
@@ -90,6 +95,17 @@ const written: Record<PatternName, RegExp> = {
   sourceLocation: /\.[cm]?[jt]sx?(?::\d+){0,2}:?$/,
   segment: /[^/]{7,}/g,
   mailAddress: new RegExp(mailAddress),
+  /** Without a quote before it. */
+  mailAddresses: new RegExp(`(?!')${mailAddress}`, 'g'),
+  /** In the message of a database: a quoted name, after the word for what it names. The group makes `split` keep it. */
+  quotedName:
+    /(\b(?:relation|table|column|constraint|for key|index|schema|database|function|sequence|field|fields:|path|model) \(?["'`][\w.$]{1,130}["'`](?:, ?`\w{1,64}`){0,16}\)?)/i,
+  /** Not the apostrophe of `doesn't`. */
+  quote: /["`]|(?<![a-z])'|'(?![a-z])/gi,
+  /** Values without quotes: a document, the row of a key, and the parameters of a statement. The group is what precedes them. */
+  listedValues: /(\{|\)=\(|\bcontains \(|\bparams: )[\s\S]*/,
+  /** Query builders put the statement, with its values, before the message of the server. */
+  leadingStatement: /^(?:select|insert|update|delete|with|replace|call)\b[\s\S]* - |(?<=^Failed query: )[\s\S]*/i,
   /** Hexadecimal digits, a UUID, letters mixed with digits, letters of mixed case that form no words, or too many letters for a word. */
   randomText:
     /(?=\d{0,11}[a-f])[\da-f]{12}|\d{16}|[\dA-F]{16}|[\da-fA-F]{8}(?:-[\da-fA-F]{4}){3}|^(?=[^.]{12})(?:.{0,40}?\d[A-Za-z]){2}|\b(?=[A-Za-z\d]{16})[A-Za-z\d]{0,40}\d[A-Za-z]|^(?=.{16})(?:.{0,40}?[a-z](?=[A-Z][a-z]?(?![a-z]))){3}|[a-z]{24}|[A-Z]{24}/,

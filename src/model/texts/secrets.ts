@@ -96,10 +96,14 @@ export function maskStart(text: string, length: number, kind: TextKind = 'text')
   return maskSecrets(text.slice(0, length + maxReadLength), kind).slice(0, length);
 }
 
-/** For the message of an error, which may have been cut within a secret. */
+/** For the message of an error, which may have been cut within a secret. Mail addresses are masked too. */
 export function maskMessage(message: string): string {
-  const masked = maskSecrets(message);
+  const masked = maskMailAddresses(maskSecrets(message));
   return message.length < minCutLength ? masked : withoutOpenSecret(masked);
+}
+
+export function maskMailAddresses(text: string): string {
+  return text.includes('@') || text.includes('%40') ? text.replaceAll(patterns.mailAddresses, mask) : text;
 }
 
 /** For a line that is written in parts: the masked text without an end that the next part could make a secret. */

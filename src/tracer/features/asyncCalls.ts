@@ -6,6 +6,7 @@ import { createHookEnabler } from '../tasks/programHooks.ts';
 import { installPromiseHooks } from '../tasks/promiseHooks.ts';
 import { callersOf } from './callers/callers.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
+import { createErrorProbes } from './errors/errorProbes.ts';
 import { createGeneratorProbes } from './generators/generatorProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
 import { callStackOf, withInstances } from './instances/installInstances.ts';
@@ -39,7 +40,8 @@ export const asyncCalls: Feature = {
     const debugging = contract.isDebugged ? createDebugging(tracer, probes) : undefined;
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
     const H = createHandlerProbe(tracer);
-    installProbes({ ...(debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer)), G, H }, loading?.instrumentBundled);
+    const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
+    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       checkpoint: () => spelledStatesOf(tracer)?.repeat(),

@@ -25,7 +25,7 @@ const maxSourceBytes = 64 * 1024 * 1024;
 /** Errors that were passed to the program's `unhandledRejection` listeners. If one arrives as an exception, a listener has thrown it. */
 export type ReportedRejections = WeakSet<object>;
 
-/** Errors of native functions that the tracer wraps. V8's own excerpt would show the wrapper. */
+/** Errors that have left a function which the tracer wraps, such as a native one or the handler of a request. V8's own excerpt would show the wrapper. */
 export const thrownInWrappers: WeakSet<object> = new WeakSet();
 
 export function installFatalExcerpt(files: LoadedSources, reportedRejections: ReportedRejections): void {
@@ -134,8 +134,13 @@ function hasBlankLineAfterCaret(): boolean {
 function readUneditedSource({ name }: StackLocation, files: LoadedSources): ShownSource | undefined {
   const file = files.get(name);
   if (file !== undefined) return { originalText: file.loaded.source, executed: executedText(file), suffix: '' };
-  const text = attempt(() => readRegularFile(name.startsWith('file:') ? fileURLToPath(name) : name, maxSourceBytes));
+  const text = attempt(() => readScript(name));
   return text ? { originalText: text, executed: text, suffix: '' } : undefined;
+}
+
+function readScript(name: string): string {
+  if (name.startsWith('node:')) return Reflect.get(bindingWithoutWarning('natives'), name.slice('node:'.length));
+  return readRegularFile(name.startsWith('file:') ? fileURLToPath(name) : name, maxSourceBytes);
 }
 
 /**

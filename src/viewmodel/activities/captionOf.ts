@@ -13,7 +13,7 @@ import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
-import { describeThrow } from './describeThrow.ts';
+import { errorCaption } from '../detail/describeErrors.ts';
 
 interface Part extends TimeWindow {
   readonly text: string;
@@ -27,7 +27,7 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const stall = stallBeforeRequest(trace, span);
   // The status of a request is in its label.
   const detail = isFailedActivity(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
-  const error = detail || (calls.length === 0 ? '' : describeThrow(trace, span));
+  const error = detail || errorCaption(trace, span);
   if (stall >= 0) {
     const unreadFromNs = spans.startNs.at(stall);
     const blocked = formatDuration(spans.endNs.at(stall) - unreadFromNs);

@@ -18,10 +18,10 @@ import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
-import { describeThrow } from '../activities/describeThrow.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
+import { errorLead } from './describeErrors.ts';
 import { describePause } from './describePause.ts';
 import { describeWork } from './describeWork.ts';
 import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
@@ -61,9 +61,9 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
 /** The first lines about a request or test. */
 export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
   const traceId = index.trace.strings[index.trace.spans.traceId[span]];
-  const thrown = describeThrow(index.trace, span);
   const lines = [
-    [...outcomePhrases(index, span), ...(thrown === '' ? [] : [{ text: ` · ${thrown}` }])],
+    outcomePhrases(index, span),
+    ...errorLead(index.trace, span),
     ...retryLead(index, span),
     arrivalPhrases(index, span),
     traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }],

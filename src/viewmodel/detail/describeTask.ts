@@ -21,6 +21,7 @@ import { taskKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskName, taskPhrase, taskTitle, threadPhrase } from '../labels.ts';
 import { receivingTask } from '../swimLanes/callArrows.ts';
 import { translatePhrases } from '../translatePhrases.ts';
+import { errorFactsOfTask } from './describeErrors.ts';
 import { describePause } from './describePause.ts';
 import { type Description, fact, sourceOrTask } from './description.ts';
 import { historyOfTask } from './history.ts';
@@ -110,6 +111,7 @@ function taskFacts(index: TraceIndex, task: TaskIndex): Facts {
   facts.push({ name: t('thread'), value: [threadPhrase(trace, tasks.thread[task])] });
   facts.push(fact(t('ran'), ranText(index, task)), fact(t('all waits'), waitedText(index, task)));
   facts.push(fact(t('lifetime'), livedText(index, task)), fact(t('outcome'), t(outcomes[tasks.outcome[task]])));
+  facts.push(...errorFactsOfTask(trace, task));
   if (tasks.parent[task] >= 0) facts.push({ name: t('created by'), value: [taskPhrase(index, tasks.parent[task])] });
   const open = openWaitOf(trace, task);
   if (open >= 0) facts.push({ name: isDebuggerWait(index, open) ? t('paused') : t('waiting'), value: describeWaitTarget(index, open) });

@@ -4,7 +4,7 @@ import type { EffectKind } from '../../analysis/steps/effects.ts';
 import type { Ending } from '../../analysis/steps/endings.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
-import { type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { displayName } from '../../text/displayName.ts';
@@ -18,7 +18,7 @@ export interface Words {
   readonly isEnding?: true;
 }
 
-const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => string>> = {
+const effectTexts: Readonly<Record<EffectKind, (text: string, location: SourceLocation | null) => string>> = {
   print: (text) => `“${text.replaceAll(/\s+/g, ' ')}”`,
   read: (place) => t('reads {0}', place),
   write: (place) => t('writes {0}', place),
@@ -26,11 +26,16 @@ const effectTexts: Readonly<Record<EffectKind, (text: string, step: Step) => str
   request: (lock) => t('wants {0}', lock),
   acquire: (lock) => t('gets {0}', lock),
   release: (lock) => t('releases {0}', lock),
-  // The line that throws has no record, and the line of the step must not be taken for it.
-  reject: (_, { location }) => (location === null ? t('throws') : t('throws after line {0}', String(location.line))),
+  reject: describeRejection,
   throw: () => t('throws'),
   note: (text) => text,
 };
+
+/** The line of the step is where it has resumed, which can be before the throw. */
+function describeRejection(className: string, location: SourceLocation | null): string {
+  if (className === '') return t('throws');
+  return location === null ? t('throws {0}', className) : t('throws {0} at {1}', className, shortLocation(location));
+}
 
 /** Each of these has one record, so that two equal ones have happened twice. */
 const countedKinds: ReadonlySet<EffectKind> = new Set(['print', 'statement']);
@@ -82,6 +87,6 @@ function withCounts(words: readonly Words[]): readonly Words[] {
 
 /** One access can have several records, as the second of its own pair and as the write between those of another. */
 function wordsOfEffects(step: Step): readonly Words[] {
-  const words = step.effects.map(({ kind, text, atNs }) => ({ atNs, text: effectTexts[kind](text, step).trim() }));
+  const words = step.effects.map(({ kind, text, atNs, location }) => ({ atNs, text: effectTexts[kind](text, location).trim() }));
   return words.filter(({ text }, at) => countedKinds.has(step.effects[at].kind) || text !== words[at - 1]?.text);
 }

@@ -1,5 +1,6 @@
 // Answers a view's question about a value, with the places of the steps on the timeline.
 
+import { errorAtLine } from '../../analysis/errors/errorAtLine.ts';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { askWhy, type Question } from '../../analysis/origins/askWhy.ts';
 import { historyOfObject } from '../../analysis/origins/objectHistory.ts';
@@ -21,7 +22,12 @@ type Content = Omit<WhyAnswer, 'numbering'>;
 
 /** Where nothing is known, the answer has no steps, and its note says why. */
 export function answerWhy(open: OpenTrace, question: WhyQuestion, findings: readonly Finding[]): WhyAnswer {
-  return { numbering: open.origin.numbering, ...contentOf(open, question, findings) };
+  const content = contentOf(open, question, findings);
+  // Without a title, the line may have moved since the run.
+  const isAboutLine = question.kind === 'line' && content.title !== '';
+  const error = isAboutLine ? errorAtLine(open.index.trace, (file) => question.files.includes(file), question.line) : null;
+  const title = error === null ? content.title : `${translateText(error.message)} · ${content.title}`;
+  return { numbering: open.origin.numbering, ...content, title };
 }
 
 function contentOf(open: OpenTrace, question: WhyQuestion, findings: readonly Finding[]): Content {

@@ -8,6 +8,7 @@ import { sourceLocation } from '../../../src/model/trace/sourceLocation.ts';
 import type { Trace } from '../../../src/model/trace/trace.ts';
 import { taskKinds } from '../../../src/model/vocabulary.ts';
 import { commandLine } from '../../e2e/support/runs.ts';
+import { compareFailures } from '../announcedFailures.ts';
 import type { DevServer } from './devServers.ts';
 import { useDevServer } from './useDevServer.ts';
 
@@ -29,10 +30,12 @@ export async function checkDevServer(server: DevServer, installation: string, op
   );
   const recordedQueries = trace.lanes.filter(({ name }) => name.includes('secret'));
   deepEqual(recordedQueries, []);
+  const failures = compareFailures(trace, server.failingFiles?.map((name) => join(folder, name)) ?? []);
+  deepEqual(failures.found, failures.announced);
   // On a busy machine, any code can cause a short stall, which is only information.
   deepEqual(
     createCheckReport(trace, damage)
-      .findings.filter(({ severity }) => severity !== 'information')
+      .findings.filter(({ severity, rule }) => severity !== 'information' && rule !== 'request-failed')
       .map(({ message }) => message),
     [],
   );

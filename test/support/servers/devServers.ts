@@ -8,10 +8,17 @@ export interface DevServer {
   readonly route: string;
   /** All async functions that run, except `loadItem`. */
   readonly functions: readonly string[];
+  /** The files of routes that fail, with comments as in announcedFailures.ts. */
+  readonly failingFiles?: readonly string[];
 }
 
 const vite = 'vite --host 127.0.0.1 --port PORT';
-const next = { project: 'next', route: 'GET /items/[name]', functions: ['GET app/items/[name]/route.js:3', 'Home app/page.js:3'] };
+const next = {
+  project: 'next',
+  route: 'GET /items/[name]',
+  functions: ['GET app/items/[name]/route.js:3', 'Home app/page.js:3', ...['async', 'caught', 'package'].map((name) => `GET app/${name}/route.js:3`)],
+  failingFiles: ['sync', 'async', 'caught', 'package'].map((name) => `app/${name}/route.js`),
+};
 
 /** Their packages are installed with this project. */
 export const smallServers: readonly DevServer[] = [

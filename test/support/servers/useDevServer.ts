@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { basename, delimiter, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePort } from '../freePort.ts';
 import type { DevServer } from './devServers.ts';
@@ -30,7 +30,10 @@ export async function useDevServer(server: DevServer, folder: string, launcher: 
   child.on('exit', () => exited.abort());
   const timer = setTimeout(() => exited.abort(), timeoutMs);
   try {
-    return await requestAndEdit(`http://127.0.0.1:${port}`, join(folder, 'src/items.ts'), exited.signal);
+    const origin = `http://127.0.0.1:${port}`;
+    const responses = [...(await requestAndEdit(origin, join(folder, 'src/items.ts'), exited.signal))];
+    for (const file of server.failingFiles ?? []) responses.push(await request(`${origin}/${basename(dirname(file))}`, exited.signal));
+    return responses;
   } catch (cause) {
     throw new Error(`${server.command} did not answer as expected:\n${Buffer.concat(output)}`, { cause });
   } finally {

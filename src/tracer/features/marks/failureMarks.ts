@@ -1,6 +1,5 @@
 // Records uncaught exceptions, unhandled rejections, signals and calls that end the process as marks.
 
-import { maskMessage } from '../../../model/texts/secrets.ts';
 import { codeOf, type MarkKind, markKinds } from '../../../model/vocabulary.ts';
 import { describeError, nameError } from '../../base/describeError.ts';
 import { guarded } from '../../base/guard.ts';
@@ -19,7 +18,7 @@ function installFailureMarks(tracer: Tracer): Listening {
   const recordFailure = (kind: MarkKind, error: unknown): void => {
     const stack =
       guarded('failures', () => stacks.places?.find(error, recordsMessages, maxFrames).map((place) => stacks.sites.siteOf(place))) ?? [];
-    const text = maskMessage(describe(error));
+    const text = describe(error);
     recorder.mark(codeOf(markKinds, kind), text, stack[0] ?? 0);
     recorder.triggers.onError(text);
     recorder.lookCloser('error');

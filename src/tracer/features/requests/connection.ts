@@ -59,10 +59,15 @@ export class Connection extends ReturnsItsArgument {
 
   /** When the request of a response arrived; 0 unless it is the oldest one of its connection. */
   static arrivalOf(response: object): number {
+    return Connection.requestOf(response)?.startNs ?? 0;
+  }
+
+  /** Undefined unless it is the oldest request of its connection. */
+  static requestOf(response: unknown): OpenRequest | undefined {
     const socket = dataProperty(dataProperty(response, 'req'), 'socket');
     const handle = typeof socket === 'object' && socket !== null ? getSymbolProperty(socket, 'kHandle') : null;
     const first = typeof handle === 'object' && handle !== null && #first in handle ? handle.#first : undefined;
-    return first?.exchange.response === response ? first.startNs : 0;
+    return first?.exchange.response === response ? first : undefined;
   }
 
   /** Removes all requests. @returns the oldest one */

@@ -1,6 +1,6 @@
 // Reduces the message of a failed test to one line that keeps the compared values.
 
-import { maskSecrets } from '../../../model/texts/secrets.ts';
+import { maskMailAddresses, maskSecrets } from '../../../model/texts/secrets.ts';
 import { util } from '../../base/nodeUtil.ts';
 
 const maxLength = 300;
@@ -26,7 +26,7 @@ export function failureText(message: string, compared: Compared): string {
 }
 
 function toLine(parts: readonly string[], length: number): string {
-  const text = maskSecrets(parts.join(' ').replaceAll(/\s+/g, ' ').trim());
+  const text = maskMailAddresses(maskSecrets(parts.join(' ').replaceAll(/\s+/g, ' ').trim()));
   return text.length > length ? `${text.slice(0, length - 1)}…` : text;
 }
 

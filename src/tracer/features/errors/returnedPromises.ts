@@ -1,0 +1,98 @@
+// Finds the errors of the promises that request handlers return. Only the framework awaits such a promise, so no probe sees its error.
+//
+// A reaction would cost each request, and would hide an unhandled rejection. So the promises are only looked at when a request fails.
+
+import { getPrototypeOf, SafeWeakRef } from '../../base/intrinsics.ts';
+import { util } from '../../base/nodeUtil.ts';
+import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
+import { arrivalOf } from './arrivals.ts';
+import { errorRecorderOf } from './errorRecorder.ts';
+
+interface Returned {
+  readonly site: number;
+  readonly timeNs: number;
+  readonly contextId: number;
+  readonly promise: WeakRef<object>;
+}
+
+type State = { readonly kind: 'pending' | 'other' } | { readonly kind: 'rejected'; readonly reason: unknown };
+
+/** A later promise takes the slot of an earlier one. */
+const slots = 512;
+const promisePrototype: object = Promise.prototype;
+const { inspect } = util;
+const { isPromise } = util.types;
+
+export const returnedPromisesOf: (tracer: Tracer) => ReturnedPromises = shared((tracer) => new ReturnedPromises(tracer));
+
+export const returnedRejections: Feature = {
+  name: 'errors',
+  level: 'watch',
+  start(tracer) {
+    const errors = errorRecorderOf(tracer);
+    return {
+      requestReceived() {
+        errors.isServer = true;
+      },
+      responseSent({ response }) {
+        if (response.statusCode >= 500) returnedPromisesOf(tracer).recordRejections();
+      },
+    };
+  },
+};
+
+export class ReturnedPromises {
+  readonly #tracer: Tracer;
+  readonly #returned: (Returned | undefined)[] = [];
+  #count = 0;
+
+  constructor(tracer: Tracer) {
+    this.#tracer = tracer;
+  }
+
+  add(site: number, value: unknown): void {
+    // Inspecting an instance of a subclass could run its code.
+    if (!isPromise(value) || getPrototypeOf(value) !== promisePrototype) return;
+    const { recorder } = this.#tracer;
+    const contextId = recorder.sampler?.activity.contextId ?? 0;
+    this.#returned[this.#count++ % slots] = { site, timeNs: recorder.now(), contextId, promise: new SafeWeakRef(value) };
+  }
+
+  recordRejections(): void {
+    const errors = errorRecorderOf(this.#tracer);
+    this.#returned.forEach((returned, slot) => {
+      const promise = returned?.promise.deref();
+      if (returned === undefined || promise === undefined) return;
+      const state = stateOf(promise);
+      if (state.kind !== 'pending') this.#returned[slot] = undefined;
+      if (state.kind !== 'rejected' || !errors.takeBudget(returned.site)) return;
+      errors.record(returned.site, 'returned', state.reason, {
+        isAwaited: false,
+        ...arrivalOf(undefined, returned.contextId),
+        returnedNs: returned.timeNs,
+      });
+    });
+  }
+}
+
+/**
+ * Node.js shows the result of a promise only through `inspect`. Before that formats an object, it asks its list `seen` whether the object
+ * is a circular reference. Answering yes gives us the result, and keeps `inspect` from reading it. Styling a function gives us the list.
+ */
+function stateOf(promise: object): State {
+  let state: State = { kind: 'other' };
+  let result: unknown;
+  const includes = (value: unknown): boolean => {
+    if (value !== promise) result = value;
+    return value !== promise;
+  };
+  function stylize(this: { readonly seen?: { includes: unknown } } | undefined, text: string): string {
+    if (this?.seen !== undefined) this.seen.includes = includes;
+    if (text === '<pending>') state = { kind: 'pending' };
+    if (text === '<rejected>' && result !== undefined) state = { kind: 'rejected', reason: result };
+    return '';
+  }
+  const options = { stylize, depth: 1, colors: false, customInspect: false, getters: false, showHidden: false, maxStringLength: 0 };
+  inspect([stateOf, promise], { ...options, maxArrayLength: 2 });
+  return state;
+}

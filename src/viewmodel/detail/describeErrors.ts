@@ -1,0 +1,68 @@
+// Describes the errors of a request, a test or a call: the one that has made it fail, and those that it has handled.
+
+import { errorBehind } from '../../analysis/errors/errorBehind.ts';
+import { causesOfError, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
+import { errorsOfActivity, errorsOfTask, errorText, type RecordedError, rejectionOf } from '../../analysis/errors/recordedErrors.ts';
+import { activityCode, spanCode } from '../../model/codes.ts';
+import { translatableText } from '../../model/texts/translatableText.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Detail, Phrase } from '../../protocol/timelineSource.ts';
+import { formatCount } from '../../text/format.ts';
+import { t, translateText } from '../../text/translate.ts';
+import { sourcePhrases } from '../labels.ts';
+
+const maxListed = 5;
+
+/** `shop.mjs:4 threw TypeError: …`. The line comes first, because a lane cuts the text. Empty if no error is known. */
+export function errorCaption(trace: Trace, span: SpanIndex): string {
+  const error = errorOfRequest(trace, span);
+  if (error === null) return '';
+  const location = sourceLocation(trace, error.thrownAt);
+  return location === null ? errorText(error.facts) : t('{0} threw {1}', shortLocation(location), errorText(error.facts));
+}
+
+/** The first lines about a request: its error with the lines that this has passed, and then its other errors. */
+export function errorLead(trace: Trace, span: SpanIndex): Phrase[][] {
+  const { kind, outcome } = trace.spans;
+  if (kind[span] !== spanCode.request) return [];
+  const error = errorOfRequest(trace, span);
+  const unknown = outcome[span] === activityCode.failed ? [[{ text: t('No error is known to have caused this status.') }]] : [];
+  const others = errorsOfActivity(trace, span).filter((each) => each !== error);
+  return [
+    ...(error === null ? unknown : [errorPhrases(trace, error), ...pathPhrases(trace, error)]),
+    ...otherErrorFacts(trace, others).map(({ name, value }) => [{ text: `${name}: ` }, ...value]),
+  ];
+}
+
+export function errorFactsOfTask(trace: Trace, task: TaskIndex): Detail['facts'] {
+  const rejection = rejectionOf(trace, task);
+  const others = errorsOfTask(trace, task).filter((each) => each !== rejection);
+  return [...(rejection ? [{ name: t('error'), value: errorPhrases(trace, rejection) }] : []), ...otherErrorFacts(trace, others)];
+}
+
+function errorOfRequest(trace: Trace, span: SpanIndex): RecordedError | null {
+  return trace.spans.kind[span] === spanCode.request ? errorBehind(trace, span) : null;
+}
+
+function errorPhrases(trace: Trace, { facts, thrownAt }: RecordedError): Phrase[] {
+  return [{ text: translateText(translatableText('{0}', errorTextWithTable(facts))) }, ...sourcePhrases(trace, thrownAt)];
+}
+
+function pathPhrases(trace: Trace, error: RecordedError): Phrase[][] {
+  return [...causesOfError(trace, error), ...pathOfError(trace, error)].map(({ message, location }) => [
+    { text: `${translateText(message)}: ` },
+    { text: shortLocation(location), source: location },
+  ]);
+}
+
+function otherErrorFacts(trace: Trace, errors: readonly RecordedError[]): Detail['facts'] {
+  const kinds = [...Map.groupBy(errors, ({ thrownAt, facts }) => `${thrownAt} ${facts.className} ${facts.errorCode}`).values()];
+  const listed = kinds.slice(0, maxListed).map((alike) => ({
+    name: alike[0].steps.at(-1)!.step === 'caught' ? t('handled error') : t('other error'),
+    value: [...errorPhrases(trace, alike[0]), ...(alike.length > 1 ? [{ text: ` ×${formatCount(alike.length)}` }] : [])],
+  }));
+  const more = kinds.length - maxListed;
+  return more > 0 ? [...listed, { name: t('further errors'), value: [{ text: formatCount(more) }] }] : listed;
+}
