@@ -1,7 +1,7 @@
 // The pictures of the how-tos: the first screen of each run, or the dialog that its guide is about.
 
 import { recordFlight, recordGuide, recordMachines, recordTutorial } from './recordings.mjs';
-import { openTimeline, takeScreenshot } from './timelinePage.mjs';
+import { openTimeline, pressKeys, takeScreenshot } from './timelinePage.mjs';
 
 const width = 1200;
 const recordTests = (name, file, variables) => recordGuide(name, ['--', process.execPath, '--test', file], variables);
@@ -30,10 +30,17 @@ async function showComparison(browser) {
   return takeScreenshot(page);
 }
 
+async function showFailedRequest(browser) {
+  const page = await openTimeline(browser, recordGuide('failed', ['server.mjs']), { width, height: 460 });
+  await pressKeys(page, 'n');
+  return takeScreenshot(page);
+}
+
 export const guidePictures = {
   'docs/how-to/diff': showComparison,
   'docs/how-to/exit': firstScreen(() => recordGuide('exit', ['save.mjs'])),
   'docs/how-to/export': showExport,
+  'docs/how-to/failed': showFailedRequest,
   'docs/how-to/hang': firstScreen(() => recordGuide('hang', ['bank.mjs'])),
   'docs/how-to/machines': showMachines,
   'docs/how-to/memory': firstScreen(() => recordGuide('memory', ['--level', 'full', 'prices.mjs']), 320),

@@ -36,7 +36,11 @@ const tiers = {
   integration: [
     [
       { name: 'integration/templates', workers: 1, needs: ['redis'] },
-      { name: 'integration/packages', workers: 2, needs: ['loaders', 'frameworks', 'libraries', 'mappers', 'runners', 'redis', 'postgres'] },
+      {
+        name: 'integration/packages',
+        workers: 2,
+        needs: ['loaders', 'frameworks', 'libraries', 'mappers', 'runners', 'redis', 'postgres'],
+      },
       { name: 'integration/nodes', workers: 2, needs: [], env: { TEST_OTHER_NODES: 'true' } },
       { name: 'integration/programs', workers: 3, needs: [] },
     ],

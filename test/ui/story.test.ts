@@ -14,7 +14,7 @@ let pageErrors: readonly string[];
 beforeAll(async () => {
   fixture = await createUiFixture();
   ({ page, pageErrors } = await fixture.openSample());
-  await page.locator('.page-heading', { hasText: /^2 findings.*went into/ }).waitFor();
+  await page.locator('.page-heading', { hasText: /^3 findings.*went into/ }).waitFor();
 });
 afterEach(async () => {
   await page.locator('.timeline').press('Escape');
@@ -48,7 +48,7 @@ it('a finding leads to its evidence and back by keyboard, and keeps its line and
 });
 
 it('the first tab counts the findings, and does not list the wait of one again', async () => {
-  expect(await page.getByRole('tab', { selected: true }).textContent()).toBe('Findings 2');
+  expect(await page.getByRole('tab', { selected: true }).textContent()).toBe('Findings 3');
   expect((await page.locator('.panel').textContent())!.match(/watchForChanges/g)).toHaveLength(1);
 });
 
@@ -67,17 +67,17 @@ it('the arrow keys change the tab and keep the selection, whose finding leads ba
 });
 
 it('a flag selects the finding with its number, and N and Shift+N continue from there', async () => {
-  await page.locator('.flags').getByText('2').click();
-  await waitForCard(/^2rankPages blocked/);
+  await page.locator('.flags').getByText('3').click();
+  await waitForCard(/^3rankPages blocked/);
   await page.keyboard.press('n');
   await waitForCard(/^1watchForChanges/);
   await page.keyboard.press('Shift+N');
-  await waitForCard(/^2rankPages blocked/);
+  await waitForCard(/^3rankPages blocked/);
 });
 
 it('Enter goes to the line of the finding, which its card names once', async () => {
-  await page.locator('.flags').getByText('2').click();
-  await waitForCard(/^2rankPages blocked/);
+  await page.locator('.flags').getByText('3').click();
+  await waitForCard(/^3rankPages blocked/);
   await page.locator('.timeline').press('Enter');
   expect.soft(await page.locator('.toast', { hasText: 'crawler.ts' }).textContent()).toContain('crawler.ts:78');
   expect(await page.locator('.current-finding').getByText('crawler.ts:78').count()).toBe(1);

@@ -35,7 +35,7 @@ it('findings are lines above the lanes, which have the whole width and most of t
   const [lines, lanes] = [await boxOf('.finding-lines'), await boxOf('.lanes')];
   expect(lines.y + lines.height).toBeLessThan(lanes.y);
   expect(lanes.width).toBe(viewport.width);
-  expect(lanes.height / viewport.height).toBeGreaterThan(0.65);
+  expect(lanes.height / viewport.height).toBeGreaterThan(0.6);
 });
 
 it('a warning and an information have their own colors, in their lines and on their flags', async () => {

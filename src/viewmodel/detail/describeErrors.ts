@@ -3,7 +3,7 @@
 import { errorBehind } from '../../analysis/errors/errorBehind.ts';
 import { causesOfError, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
 import { errorsOfActivity, errorsOfTask, errorText, type RecordedError, rejectionOf } from '../../analysis/errors/recordedErrors.ts';
-import { activityCode, spanCode } from '../../model/codes.ts';
+import { spanCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -25,13 +25,11 @@ export function errorCaption(trace: Trace, span: SpanIndex): string {
 
 /** The first lines about a request: its error with the lines that this has passed, and then its other errors. */
 export function errorLead(trace: Trace, span: SpanIndex): Phrase[][] {
-  const { kind, outcome } = trace.spans;
-  if (kind[span] !== spanCode.request) return [];
+  if (trace.spans.kind[span] !== spanCode.request) return [];
   const error = errorOfRequest(trace, span);
-  const unknown = outcome[span] === activityCode.failed ? [[{ text: t('No error is known to have caused this status.') }]] : [];
   const others = errorsOfActivity(trace, span).filter((each) => each !== error);
   return [
-    ...(error === null ? unknown : [errorPhrases(trace, error), ...pathPhrases(trace, error)]),
+    ...(error === null ? [] : [errorPhrases(trace, error), ...pathPhrases(trace, error)]),
     ...otherErrorFacts(trace, others).map(({ name, value }) => [{ text: `${name}: ` }, ...value]),
   ];
 }

@@ -1,6 +1,6 @@
 // Says in words what a step has done.
 
-import type { EffectKind } from '../../analysis/steps/effects.ts';
+import type { Effect, EffectKind } from '../../analysis/steps/effects.ts';
 import type { Ending } from '../../analysis/steps/endings.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import { assertUnreachable } from '../../model/assertUnreachable.ts';
@@ -18,7 +18,7 @@ export interface Words {
   readonly isEnding?: true;
 }
 
-const effectTexts: Readonly<Record<EffectKind, (text: string, location: SourceLocation | null) => string>> = {
+const effectTexts: Readonly<Record<EffectKind, (text: string, effect: Effect, step: Step) => string>> = {
   print: (text) => `“${text.replaceAll(/\s+/g, ' ')}”`,
   read: (place) => t('reads {0}', place),
   write: (place) => t('writes {0}', place),
@@ -31,10 +31,11 @@ const effectTexts: Readonly<Record<EffectKind, (text: string, location: SourceLo
   note: (text) => text,
 };
 
-/** The line of the step is where it has resumed, which can be before the throw. */
-function describeRejection(className: string, location: SourceLocation | null): string {
-  if (className === '') return t('throws');
-  return location === null ? t('throws {0}', className) : t('throws {0} at {1}', className, shortLocation(location));
+/** Without a record of the error, as under a debugger, the line of the step must not be taken for that of the throw. */
+function describeRejection(className: string, { location }: Effect, step: Step): string {
+  if (location !== null) return t('throws {0} at {1}', className, shortLocation(location));
+  if (className !== '') return t('throws {0}', className);
+  return step.location === null ? t('throws') : t('throws after line {0}', String(step.location.line));
 }
 
 /** Each of these has one record, so that two equal ones have happened twice. */
@@ -87,6 +88,6 @@ function withCounts(words: readonly Words[]): readonly Words[] {
 
 /** One access can have several records, as the second of its own pair and as the write between those of another. */
 function wordsOfEffects(step: Step): readonly Words[] {
-  const words = step.effects.map(({ kind, text, atNs, location }) => ({ atNs, text: effectTexts[kind](text, location).trim() }));
+  const words = step.effects.map((effect) => ({ atNs: effect.atNs, text: effectTexts[effect.kind](effect.text, effect, step).trim() }));
   return words.filter(({ text }, at) => countedKinds.has(step.effects[at].kind) || text !== words[at - 1]?.text);
 }

@@ -144,7 +144,7 @@ const server = createServer((_, response) => response.writeHead(500).end()).list
   get({ port: server.address().port, host: '127.0.0.1', path: '/cart', agent: false }, (response) => response.resume().on('end', () => server.close())));`);
     expect(JSON.parse((await check('--json')).stdout).failedRequests).toEqual([{ route: 'GET /cart', status: 'HTTP 500', count: 1 }]);
     for (const format of [[], ['--markdown']])
-      expect((await check(...format)).stdout).toContain('1 request to GET /cart failed with HTTP 500');
+      expect((await check(...format)).stdout).toContain('GET /cart responded with 500. No error is known');
   });
 
   it('prints a list with --markdown, in which names of the program are only text', async () => {

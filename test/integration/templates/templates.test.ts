@@ -61,11 +61,11 @@ const appOutputs: Readonly<Record<string, RegExp>> = {
 
 const catalog = readCatalog(join(root, 'dist/templates.json'));
 
-/** These examples cut connections on purpose, and one origin of `fetch` never responds. The clients of `raft` repeat a request that takes too long. */
+/** These examples cut connections on purpose, and the origins of `fetch` fail or never respond. The clients of `raft` repeat a request that takes too long, or that a server without a leader refuses. */
 const intendedFindings: Readonly<Record<string, readonly string[]>> = {
   rpc: ['closed-by-peer'],
-  raft: ['closed-by-peer', 'continues-after-timeout'],
-  fetch: ['closed-by-peer', 'never-settled'],
+  raft: ['closed-by-peer', 'continues-after-timeout', 'request-failed'],
+  fetch: ['closed-by-peer', 'never-settled', 'request-failed'],
 };
 
 /** The leader that `raft` cuts off can't answer, and a patient client waits long enough for that to be reported. */

@@ -16,7 +16,11 @@ const vite = 'vite --host 127.0.0.1 --port PORT';
 const next = {
   project: 'next',
   route: 'GET /items/[name]',
-  functions: ['GET app/items/[name]/route.js:3', 'Home app/page.js:3', ...['async', 'caught', 'package'].map((name) => `GET app/${name}/route.js:3`)],
+  functions: [
+    'GET app/items/[name]/route.js:3',
+    'Home app/page.js:3',
+    ...['async', 'caught', 'package'].map((name) => `GET app/${name}/route.js:3`),
+  ],
   failingFiles: ['sync', 'async', 'caught', 'package'].map((name) => `app/${name}/route.js`),
 };
 

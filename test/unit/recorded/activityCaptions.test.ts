@@ -43,12 +43,19 @@ async function lanesOf(name: string, source: string) {
   return { trace, index, layout, lane };
 }
 
-it('a failed request names the call that has thrown, on its lane and when it is selected', async () => {
+it('a failed request has its error and the line that threw, on its lane and when it is selected', async () => {
   const { trace, lane } = await lanesOf('shop.mjs', shop);
   const { caption, item } = lane('GET /price');
-  expect(caption.text).toBe('priceOf threw an error after shop.mjs:4');
+  expect(caption.text).toBe('shop.mjs:4 threw Error: no price');
   const { lead } = await sourceOfTrace(trace).detail(item);
-  expect(lead[0].map(({ text }) => text).join('')).toBe('failed · HTTP 500 · priceOf threw an error after shop.mjs:4');
+  expect(lead.map((line) => line.map(({ text }) => text).join(''))).toEqual([
+    'GET /price responded with 500: Error: no price',
+    'failed · HTTP 500',
+    'Error: no price shop.mjs:4',
+    'The error passed route here: shop.mjs:7',
+    'The error passed createServer(async …) here: shop.mjs:11',
+    'The error was caught here: shop.mjs:13',
+  ]);
 });
 
 it('a 404 is no failure of the server', async () => {

@@ -84,8 +84,8 @@ it('each callback of the event loop has a bracket of its own', async () => {
   expect((await open(generator)).heads.map(queuePath)).toEqual(['script', 'immediates → microtasks', 'immediates → microtasks']);
 });
 
-it('Promise.race is named, and a throw is not put on the line of the await before it', async () => {
-  expect((await open(timers)).words).toEqual(expect.arrayContaining(['awaits Promise.race', 'throws after line 4']));
+it('Promise.race is named, and a throw has its error and its own line', async () => {
+  expect((await open(timers)).words).toEqual(expect.arrayContaining(['awaits Promise.race', 'throws Error at main.mjs:5']));
 });
 
 it('the callback of readFile waits from its call, although it takes several operations', async () => {

@@ -196,7 +196,7 @@ describe('the picture', () => {
   });
 
   it.each([
-    ['has failed', "throw new Error('jammed')", 'throws after line 2', 0],
+    ['has failed', "throw new Error('jammed')", 'throws Error at main.mjs:3', 0],
     ['still waits', 'await new Promise(() => {})', 'awaits', 3],
   ])('has the call that %s with its callers, and no other call', async (_, mishap, words, stuckWaits) => {
     const { steps, waits } = await stepsOfFirstFinding(await pathOf('main.mjs', opening(mishap)));

@@ -5,7 +5,8 @@ import { mayHaveDecorators, needsTransform } from '../../../src/model/source/nee
 import { findTransformProblem } from '../../support/transformProblem.ts';
 import { instrument, transformed } from './instrument.ts';
 
-const body = (code: string): string => `try{${code}}catch(__tc$e){__tc$.c(__tc$c);throw __tc$e}finally{__tc$.x(__tc$c)}`;
+const body = (code: string): string =>
+  `try{${code}}catch(__tc$e){try{__tc$.E(1,1,__tc$e,__tc$c)}catch{}__tc$.c(__tc$c);throw __tc$e}finally{__tc$.x(__tc$c)}`;
 
 describe('transform, for probes', () => {
   it.each([
@@ -20,7 +21,7 @@ describe('transform, for probes', () => {
     ],
     [
       'try { await x } catch {} finally {}',
-      'try { __tc$.r(__tc$.m,await __tc$.s(__tc$.m,1,x)) } catch {__tc$.r(__tc$.m);} finally {__tc$.r(__tc$.m);}',
+      'try { __tc$.r(__tc$.m,await __tc$.s(__tc$.m,1,x)) } catch(__tc$e) {try{__tc$.E(2,3,__tc$e,__tc$.m)}catch{}__tc$.r(__tc$.m);} finally {__tc$.r(__tc$.m);}',
     ],
     ['setTimeout(f, 5)', 'setTimeout(f, __tc$.k(1,5))'],
     ['Promise.all(a).then(f)', '__tc$.a(Promise.all(__tc$.p(1,0,a))).then(__tc$.k(2,f))'],
@@ -30,8 +31,8 @@ describe('transform, for probes', () => {
     expect(instrument(source)).toBe(expected);
   });
 
-  it('inserts no probe into a catch block that no rejection can reach', () => {
-    expect(instrument('async () => { try { g(async () => await 1) } catch { void h() } }')).toContain('catch { void h() }');
+  it('resumes no task in a catch block that no rejection can reach', () => {
+    expect(instrument('async () => { try { g(async () => await 1) } catch { void h() } }')).toContain(',__tc$e,0)}catch{} void h() }');
   });
 
   it.each(['queue.push(1)', 'send(...queue)', 'const [to] = queue.shift()'])(
@@ -182,15 +183,10 @@ describe('needsTransform', () => {
     expect([needsTransform(source, true), needsTransform(source, false)]).toEqual([true, false]);
   });
 
-  it.each([
-    'const a: Map<string, number> = new Map<string, number>();',
-    'a < b',
-    'f(x) < b',
-    'a[0] < b',
-    'type A = B;',
-    'catch (e) {}',
-    "import 'a';",
-  ])('is false for: %s', (source) => {
-    expect(needsTransform(source, true)).toBe(false);
-  });
+  it.each(['const a: Map<string, number> = new Map<string, number>();', 'a < b', 'f(x) < b', 'a[0] < b', 'type A = B;', "import 'a';"])(
+    'is false for: %s',
+    (source) => {
+      expect(needsTransform(source, true)).toBe(false);
+    },
+  );
 });

@@ -162,13 +162,16 @@ describe('order', () => {
   });
 });
 
-it('a failed request shows its status first, and is not said to have had no effect', async () => {
+it('a failed request shows its finding and its status first, and is not said to have had no effect', async () => {
   const trace = sampleTrace();
   const source = sourceOfTrace(trace);
   const request: Selection = {
     kind: 'span',
     index: Array.from(trace.spans.detail).findIndex((text) => trace.strings[text].includes('503')),
   };
-  expect((await source.detail(request)).lead).toEqual([[{ text: expect.stringMatching(/^failed.*503/) }]]);
+  expect((await source.detail(request)).lead).toEqual([
+    [{ text: expect.stringContaining('responded with 503') }],
+    [{ text: expect.stringMatching(/^failed.*503/) }],
+  ]);
   expect((await source.causes(request))?.effect.end).not.toContain('No message');
 });

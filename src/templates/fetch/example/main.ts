@@ -22,6 +22,7 @@ const trace = channel('trace-concurrency');
 trace.publish({ title: 'Bulk fetch', view: 'timeline', at: 'fetchFromThreeOrigins' });
 trace.publish({ intended: 'never-settled', reason: 'The faulty origin never answers /silent, so that the deadline ends the request.' });
 trace.publish({ intended: 'closed-by-peer', reason: 'The faulty origin breaks connections, to show that each URL still gets an outcome.' });
+trace.publish({ intended: 'request-failed', reason: 'The faulty origin responds with errors, to show which of them are retried.' });
 trace.publish({ intended: 'left', reason: 'The example kills a download to resume it, and abandons the responses of the faulty origin.' });
 
 const folder = mkdtempSync(join(tmpdir(), 'fetch-example-'));

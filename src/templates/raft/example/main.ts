@@ -23,6 +23,7 @@ trace.publish({ node: 'clients' });
 trace.publish({ title: 'Raft' });
 trace.publish({ intended: 'closed-by-peer', reason: 'The story kills servers and cuts connections.' });
 trace.publish({ intended: 'never-settled', reason: 'A leader that is cut off from the majority must not answer.' });
+trace.publish({ intended: 'request-failed', reason: 'A server refuses a request while it knows no leader, and the client tries again.' });
 trace.publish({ intended: 'continues-after-timeout', reason: 'A client repeats a slow request, and the cluster applies it only once.' });
 const startMs = performance.now();
 const cluster = await Cluster.start(['1', '2', '3', '4', '5'], (server, observation) => {

@@ -9,7 +9,7 @@ import { arrivalOf } from './arrivals.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
 import { returnedPromisesOf } from './returnedPromises.ts';
 
-export interface ErrorProbes {
+interface ErrorProbes {
   /**
    * The code does something with `error`. `step`: a code in `errorSteps`.
    * @param task - the coroutine, if an `await` can have thrown the error, so that the coroutine has not reported that it runs

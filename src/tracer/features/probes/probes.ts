@@ -1,7 +1,6 @@
 // The probes that instrumented source calls: their interface, and the global that holds them.
 
 import { runtimeGlobal } from '../../../model/contract/launch.ts';
-import type { ErrorProbes } from '../errors/errorProbes.ts';
 import type { StateProbes } from '../sharedState/stateProbes.ts';
 import type { LockProbe } from '../synchronization/lockProbe.ts';
 import type { CallbackProbes } from './callbackProbes.ts';
@@ -10,7 +9,7 @@ import type { CallbackProbes } from './callbackProbes.ts';
 export const rootTask = 1;
 
 /** Called by instrumented source. The names have one letter to keep that source small. A probe that takes a value returns it. */
-export interface Probes extends StateProbes, CallbackProbes, Partial<ErrorProbes> {
+export interface Probes extends StateProbes, CallbackProbes {
   /** The body of a coroutine starts. @returns its task id */
   e(site: number): number;
   /** As {@link e}, if the next probe follows without measurable time. */

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 const server = createServer(async (_request, response) => {
-  const timer = setTimeout(() => response.writeHead(503).end('timeout'), 10);
+  const timer = setTimeout(() => response.writeHead(408).end('timeout'), 10);
   await new Promise((resolve) => setTimeout(resolve, 50));
   clearTimeout(timer);
   if (!response.headersSent) response.end('result');

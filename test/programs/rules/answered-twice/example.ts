@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
 const server = createServer(async (_request, response) => {
-  setTimeout(() => response.writeHead(503).end('timeout'), 10);
+  setTimeout(() => response.writeHead(408).end('timeout'), 10);
   await new Promise((resolve) => setTimeout(resolve, 50));
   response.on('error', () => {}).end('result'); // finds: answered-twice: A request got two responses: first at example.ts:7, then at example.ts:9.
 });

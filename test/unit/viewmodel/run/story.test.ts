@@ -124,7 +124,7 @@ describe('the story of the sample', () => {
   });
 
   it('lists a finding only in ranges with its evidence', () => {
-    expect([early, late].map(({ findings }) => findings.map(({ number }) => number))).toEqual([[1], [1, 2]]);
+    expect([early, late].map(({ findings }) => findings.map(({ number }) => number))).toEqual([[1], [1, 2, 3]]);
   });
 });
 
