@@ -31,7 +31,7 @@ async function showComparison(browser) {
 }
 
 async function showFailedRequest(browser) {
-  const page = await openTimeline(browser, recordGuide('failed', ['server.mjs']), { width, height: 460 });
+  const page = await openTimeline(browser, recordGuide('failed', ['server.mjs']), { width: 1400, height: 620 });
   await pressKeys(page, 'n');
   return takeScreenshot(page);
 }

@@ -1,3 +1,4 @@
+// A server whose handler fails for a user that does not exist.
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';

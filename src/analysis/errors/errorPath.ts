@@ -2,9 +2,10 @@
 
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SourceIndex } from '../../model/trace/indexes.ts';
-import { nameOfSource, type SourceLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import { nameOfSource, type SourceLocation, shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
+import type { Access } from '../findings/finding.ts';
 import { type ErrorFacts, errorText, type RecordedError, type StepOfError } from './recordedErrors.ts';
 
 export interface ErrorLine {
@@ -33,6 +34,30 @@ export function pathOfError(trace: Trace, error: RecordedError): readonly ErrorL
     if (location === null || listed.has(keyOf(location))) return [];
     listed.add(keyOf(location));
     return [{ location, message }];
+  });
+}
+
+/** For a picture: the throw in each call that the error has passed, and where it was caught. */
+export function deedsOfError(trace: Trace, { facts, steps, thrownAt }: RecordedError): readonly Access[] {
+  const throwAt = ({ task, timeNs }: StepOfError, source: SourceIndex): Access => {
+    const location = sourceLocation(trace, source);
+    const deed =
+      location === null
+        ? translatableText('throws {0}', facts.className)
+        : translatableText('throws {0} at {1}', facts.className, shortLocation(location));
+    return { task, atNs: timeNs, location, deed };
+  };
+  // The task of a returned promise is the one that has sent the response.
+  const inCalls = steps.slice(0, maxSteps).filter(({ step }) => step !== 'returned');
+  return inCalls.flatMap((each, at): readonly Access[] => {
+    const { step, task, timeNs, source, awaitSource } = each;
+    const isNewCall = at === 0 || (step !== 'caught' && step !== 'responded' && inCalls[at - 1].task !== task);
+    const thrown = isNewCall ? [throwAt(each, at === 0 ? thrownAt : awaitSource)] : [];
+    if (step !== 'caught') return thrown;
+    return [
+      ...thrown,
+      { task, atNs: timeNs, location: sourceLocation(trace, source), deed: translatableText('catches {0}', facts.className) },
+    ];
   });
 }
 

@@ -46,6 +46,8 @@ export interface Finding {
   readonly cycle?: readonly Party[];
   /** What the calls have done to the state that they share. The picture of the finding marks these. */
   readonly accesses?: readonly Access[];
+  /** What the calls have done with an error, from its throw on. The picture of the finding has these calls. */
+  readonly errorSteps?: readonly Access[];
   /** Set for calls that have overlapped in a database, if nothing shows harm. A summary gives all of these one line. */
   readonly isUnproven?: true;
   /** Set if the program has declared that it causes this on purpose. */

@@ -1,7 +1,7 @@
 // Describes the errors of a request, a test or a call: the one that has made it fail, and those that it has handled.
 
 import { errorBehind } from '../../analysis/errors/errorBehind.ts';
-import { causesOfError, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
+import { causesOfError, type ErrorLine, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
 import { errorsOfActivity, errorsOfTask, errorText, type RecordedError, rejectionOf } from '../../analysis/errors/recordedErrors.ts';
 import { spanCode } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
@@ -49,10 +49,10 @@ function errorPhrases(trace: Trace, { facts, thrownAt }: RecordedError): Phrase[
 }
 
 function pathPhrases(trace: Trace, error: RecordedError): Phrase[][] {
-  return [...causesOfError(trace, error), ...pathOfError(trace, error)].map(({ message, location }) => [
-    { text: `${translateText(message)}: ` },
-    { text: shortLocation(location), source: location },
-  ]);
+  const linkOf = ({ location }: ErrorLine): Phrase => ({ text: shortLocation(location), source: location });
+  const causes = causesOfError(trace, error).map((cause) => [{ text: `${translateText(cause.message)} ` }, linkOf(cause)]);
+  const path = pathOfError(trace, error).flatMap((line, at) => [{ text: at === 0 ? `${t('path of the error')}: ` : ' → ' }, linkOf(line)]);
+  return [...causes, path];
 }
 
 function otherErrorFacts(trace: Trace, errors: readonly RecordedError[]): Detail['facts'] {

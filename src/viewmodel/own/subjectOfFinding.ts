@@ -3,6 +3,7 @@
 //     a race       the calls that share the state        a note for each read and write
 //     a deadlock   the parties of its cycle              a note for each lock that they get and want
 //     a failure    the call, and those that wait for it  its last step
+//     an error     the calls that it has passed          a note where it is thrown, and where it is caught
 
 import { ancestorsUpTo } from '../../analysis/ancestors.ts';
 import type { Evidence, Finding, LockCall, Party } from '../../analysis/findings/finding.ts';
@@ -12,7 +13,7 @@ import type { RowSubject } from '../../layout/rows/rowLayout.ts';
 import type { Column, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { isUserTask } from '../../model/userCode.ts';
+import { isUserCall, isUserTask } from '../../model/userCode.ts';
 import { formatCount } from '../../text/format.ts';
 import { t, translateText } from '../../text/translate.ts';
 
@@ -25,10 +26,11 @@ const maxCallers = 4;
 /** A request of the timeline may have no more notes, and no more calls. */
 const maxListed = 100;
 
-/** Whether it is a race, a deadlock, or a failure in a call of the user. Any other finding is shown among all lanes. */
+/** Whether it is a race, a deadlock, or a failure or an error in a call of the user. Any other finding is shown among all lanes. */
 export function hasPicture(trace: Trace, finding: Finding): boolean {
   const hasSeveralCalls = isAboutOrder(finding) && tasksOf(trace, finding).length > 1;
-  return hasSeveralCalls || failedCallsOf(trace, finding).length > 0;
+  const hasErrorInCall = finding.errorSteps?.some(({ task }) => isUserCall(trace, task)) === true;
+  return hasSeveralCalls || hasErrorInCall || failedCallsOf(trace, finding).length > 0;
 }
 
 export function subjectOfFinding(trace: Trace, finding: Finding): RowSubject {
@@ -38,7 +40,8 @@ export function subjectOfFinding(trace: Trace, finding: Finding): RowSubject {
   const cycle = waiters.map((task, at) => ({ task, waitsFor: parties[(at + 1) % parties.length].task! }));
   const ofCycle = [...parties.map(({ task }) => task!), ...waiters];
   const failedCalls = isAboutOrder(finding) ? [] : failedCallsOf(trace, finding);
-  const own = [ofCycle, failedCalls].find(({ length }) => length > 0) ?? tasksOf(trace, finding);
+  const ofError = finding.errorSteps?.map(({ task }) => task) ?? [];
+  const own = [ofCycle, ofError, failedCalls].find(({ length }) => length > 0) ?? tasksOf(trace, finding);
   const callers = failedCalls.length > 0 ? callersOf(trace, failedCalls[0]) : [];
   const tasks = [...new Set([...own, ...callers])].slice(0, maxListed);
   const failed = isFailure(finding) ? own.slice(0, maxListed) : [];
@@ -87,8 +90,8 @@ function callersOf(trace: Trace, call: TaskIndex): readonly TaskIndex[] {
   return creators.filter(isCaller).slice(0, maxCallers);
 }
 
-function notesOfAccesses({ accesses = [] }: Finding): Notes {
-  return accesses
+function notesOfAccesses({ accesses = [], errorSteps = [] }: Finding): Notes {
+  return [...accesses, ...errorSteps]
     .slice(0, maxListed)
     .map(({ deed, ...access }) => ({ ...access, text: typeof deed === 'string' ? deed : translateText(deed) }));
 }

@@ -11,7 +11,7 @@ export async function expectRecordingAfterOverflows(level: string, writeMode: st
   const ending = await record(args, { node: process.execPath });
   expect(ending).toMatchObject({ stdout: `${'RangeError\n'.repeat(7)}done\n`, code: 0 });
   const { trace } = loadTrace(ending.trace);
-  expect(trace.header.gaps.filter((gap) => !gap.includes('--level full'))).toEqual([
+  expect(trace.header.gaps.filter((gap) => !gap.includes('--level full') && !gap.startsWith('Some errors were not recorded'))).toEqual([
     expect.stringMatching(/\d+ records .* were lost because .* a stack overflow/),
   ]);
   expect(checkTrace(trace)).toEqual([]);

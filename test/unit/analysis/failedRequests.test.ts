@@ -8,6 +8,7 @@ import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { otlpBatches } from '../../../src/interchange/otlp.ts';
 import { decodeProtobuf, encodeProtobuf, otlpMessages } from '../../../src/interchange/otlpProtobuf.ts';
 import { translateText } from '../../../src/text/translate.ts';
+import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { storedPathOf } from '../../support/storedRuleTraces.ts';
 
@@ -23,6 +24,12 @@ it('the finding of the first error lists the services that have failed after it'
     '23 Its caller GET /order then responded with 500: Error: The service responded with 500',
     '23 Its caller GET /checkout then responded with 500: Error: The service responded with 500',
   ]);
+});
+
+it('the picture of the finding has the throw and the call that has caught it', async () => {
+  const { stdout } = await runCliHere(import.meta.dirname, 'steps', storedPathOf('request-failed/example.ts'), '--finding', '1', '--json');
+  const marked = JSON.parse(stdout).steps.filter(({ isMarked }) => isMarked);
+  expect(marked.map(({ effects }) => effects[0])).toEqual(['throws TypeError at example.ts:10', 'catches TypeError']);
 });
 
 it('the details of a request list the error that it has handled', async () => {

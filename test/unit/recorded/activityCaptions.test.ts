@@ -52,9 +52,7 @@ it('a failed request has its error and the line that threw, on its lane and when
     'GET /price responded with 500: Error: no price',
     'failed · HTTP 500',
     'Error: no price shop.mjs:4',
-    'The error passed route here: shop.mjs:7',
-    'The error passed createServer(async …) here: shop.mjs:11',
-    'The error was caught here: shop.mjs:13',
+    'path of the error: shop.mjs:7 → shop.mjs:11 → shop.mjs:13',
   ]);
 });
 

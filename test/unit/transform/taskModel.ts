@@ -54,6 +54,7 @@ export function createTaskModel(): TaskModel {
     I: (site: number): number => site,
     J: (_site: number, value: unknown): unknown => value,
     j: (_site: number, value: unknown): unknown => value,
+    E: (_site: number, _step: number, error: unknown): unknown => error,
     k: (_site: number, value: unknown): unknown => value,
     p: (_site: number, _mode: number, value: unknown): unknown => value,
     a: (value: unknown): unknown => value,

@@ -8,7 +8,7 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { omittedRequests } from '../../activities/omittedRequests.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { callerOf } from '../../calls/outgoingCalls.ts';
-import { causesOfError, errorTextWithTable, pathOfError } from '../../errors/errorPath.ts';
+import { causesOfError, deedsOfError, errorTextWithTable, pathOfError } from '../../errors/errorPath.ts';
 import { errorText } from '../../errors/recordedErrors.ts';
 import { type Evidence, type Finding, findingId } from '../../findings/finding.ts';
 import { isProvokedByHook, isProvokedByTest } from '../../findings/provoked.ts';
@@ -60,6 +60,7 @@ function describeFailures(trace: Trace, id: string, all: readonly Failure[], cal
     count: alike.length,
     evidence: [...alike, ...later].map(({ span }): Evidence => ({ kind: 'span', index: span })),
     message: describeOutcome(trace, first, describeRequests(trace, alike)),
+    ...(error !== null && { errorSteps: deedsOfError(trace, error) }),
     related: [
       ...(error === null ? [] : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
       ...describeFailedCall(trace, first),

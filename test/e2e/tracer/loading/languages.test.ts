@@ -152,6 +152,7 @@ describe.each(nodes)('the module loader, under Node $version', ({ path: node }) 
     rmSync(folder, { recursive: true });
     expect(instrumented).toEqual({ stdout: plain.stdout, stderr: plain.stderr, status: 1 });
     expect(report.sources[0].sites.map(({ name, line, column }) => [name, line, column])).toEqual([
+      ['', 4, 13],
       ['f', 3, 1],
       ['f', 3, 48],
       ['catch', 4, 6],
