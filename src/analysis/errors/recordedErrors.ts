@@ -9,7 +9,6 @@ import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
-import { findArrivedRequest } from '../activities/arrivedRequest.ts';
 import { activitiesOf } from '../activities/taskActivities.ts';
 import { ownerAt, ownerOfMoment } from '../attribution/owners.ts';
 import { observationsOf } from '../observations.ts';
@@ -128,7 +127,8 @@ function findThrow(trace: Trace, created: ErrorFacts, first: StepOfError): Sourc
 function activityOfStep(trace: Trace, { task, timeNs, arrivalNs, isArrivalExact, returnedNs }: Observation<'errorStep'>): SpanIndex {
   const thread = trace.tasks.thread[task];
   if (arrivalNs > 0) {
-    const span = findArrivedRequest(trace, thread, arrivalNs - roundingNs);
+    const own = activitiesOf(trace)[thread];
+    const span = own[countBefore(own.length, (at) => trace.spans.startNs.at(own[at]) < arrivalNs - roundingNs)] ?? -1;
     // Under load, a request that succeeds can remain without a record.
     return span >= 0 && isArrivalExact && trace.spans.startNs.at(span) > arrivalNs + roundingNs ? -1 : span;
   }

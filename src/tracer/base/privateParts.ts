@@ -7,6 +7,7 @@
 //     name?     may be missing, because only some versions or some states of the object have it
 //
 // Not checked: the binding `natives`, whose source of Node.js decides only about one blank line of a fatal error.
+// Nor is the list `seen` of `util.inspect`, through which errors/returnedPromises.ts reads a promise. Without it, that error is unknown.
 // The check of a shape can't see that a function takes other arguments. Only the tests of behavior on each version find that.
 
 const streamMethods = 'writeBuffer() writev() writeUtf8String() writeLatin1String() writeAsciiString() writeUcs2String() shutdown()';

@@ -5,6 +5,7 @@
 import { getPrototypeOf, SafeWeakRef } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
+import { Connection } from '../requests/connection.ts';
 import { arrivalOf } from './arrivals.ts';
 import { errorRecorderOf } from './errorRecorder.ts';
 
@@ -12,13 +13,17 @@ interface Returned {
   readonly site: number;
   readonly timeNs: number;
   readonly contextId: number;
-  readonly promise: WeakRef<object>;
+  /** Null once it is weakly referenced. */
+  promise: object | null;
+  reference: WeakRef<object> | null;
 }
 
 type State = { readonly kind: 'pending' | 'other' } | { readonly kind: 'rejected'; readonly reason: unknown };
 
 /** A later promise takes the slot of an earlier one. */
 const slots = 512;
+/** A rejected promise is garbage before its response is sent. But the tracer must not be what retains the promise of a request that hangs. */
+const retainedNs = 1e9;
 const promisePrototype: object = Promise.prototype;
 const { inspect } = util;
 const { isPromise } = util.types;
@@ -30,13 +35,16 @@ export const returnedRejections: Feature = {
   level: 'watch',
   start(tracer) {
     const errors = errorRecorderOf(tracer);
+    const returned = returnedPromisesOf(tracer);
     return {
       requestReceived() {
         errors.isServer = true;
       },
       responseSent({ response }) {
-        if (response.statusCode >= 500) returnedPromisesOf(tracer).recordRejections();
+        if (response.statusCode >= 500) returned.recordRejections();
       },
+      afterActivity: () => returned.release(retainedNs),
+      beforeEnd: () => returned.release(0),
     };
   },
 };
@@ -45,6 +53,7 @@ export class ReturnedPromises {
   readonly #tracer: Tracer;
   readonly #returned: (Returned | undefined)[] = [];
   #count = 0;
+  #retainsAny = false;
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
@@ -55,13 +64,32 @@ export class ReturnedPromises {
     if (!isPromise(value) || getPrototypeOf(value) !== promisePrototype) return;
     const { recorder } = this.#tracer;
     const contextId = recorder.sampler?.activity.contextId ?? 0;
-    this.#returned[this.#count++ % slots] = { site, timeNs: recorder.now(), contextId, promise: new SafeWeakRef(value) };
+    this.#returned[this.#count++ % slots] = { site, timeNs: recorder.now(), contextId, promise: value, reference: null };
+    this.#retainsAny = true;
+  }
+
+  /** Lets the promises of at least this age be collected, or all if no request is open. @returns whether it still retains any */
+  release(ageNs: number): boolean {
+    if (!this.#retainsAny) return false;
+    const { clock } = this.#tracer.recorder;
+    const nowNs = clock.keepingReading(() => clock.read());
+    this.#retainsAny = false;
+    if (Connection.listedCount === 0) this.#returned.length = this.#count = 0;
+    for (const returned of this.#returned) {
+      if (!returned?.promise) continue;
+      if (nowNs - returned.timeNs < ageNs) this.#retainsAny = true;
+      else {
+        returned.reference = new SafeWeakRef(returned.promise);
+        returned.promise = null;
+      }
+    }
+    return this.#retainsAny;
   }
 
   recordRejections(): void {
     const errors = errorRecorderOf(this.#tracer);
     this.#returned.forEach((returned, slot) => {
-      const promise = returned?.promise.deref();
+      const promise = returned?.promise ?? returned?.reference?.deref();
       if (returned === undefined || promise === undefined) return;
       const state = stateOf(promise);
       if (state.kind !== 'pending') this.#returned[slot] = undefined;
