@@ -7,8 +7,8 @@ import { reportWhy } from '../../../src/cli/check/whyReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { otlpBatches } from '../../../src/interchange/otlp.ts';
 import { decodeProtobuf, encodeProtobuf, otlpMessages } from '../../../src/interchange/otlpProtobuf.ts';
+import { newViewOptions } from '../../../src/layout/rows.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { runCliHere } from '../../e2e/support/runCliHere.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
 import { storedPathOf } from '../../support/storedRuleTraces.ts';
 
@@ -27,8 +27,10 @@ it('the finding of the first error lists the services that have failed after it'
 });
 
 it('the picture of the finding has the throw and the call that has caught it', async () => {
-  const { stdout } = await runCliHere(import.meta.dirname, 'steps', storedPathOf('request-failed/example.ts'), '--finding', '1', '--json');
-  const marked = JSON.parse(stdout).steps.filter(({ isMarked }) => isMarked);
+  const source = sourceOfTrace(traceOf('example.ts'));
+  const [{ subject }] = (await source.runStory()).findings;
+  const { picture } = (await source.rows({ ...newViewOptions, axis: 'auto', subject })).swimLanes;
+  const marked = picture.steps.filter(({ isMarked }) => isMarked);
   expect(marked.map(({ effects }) => effects[0])).toEqual(['throws TypeError at example.ts:10', 'catches TypeError']);
 });
 
