@@ -10,7 +10,7 @@ let remembered: readonly { readonly message: string; readonly masked: string }[]
 /** `Duplicate entry '***' for key 'users.email'`. O(length). */
 export function maskDatabaseMessage(message: string): string {
   const withoutLists = reasonIn(message).replace(patterns.leadingStatement, `${mask} `).replace(patterns.listedValues, `$1${mask}`);
-  const masked = maskQuoted(withoutLists).trimEnd();
+  const masked = maskQuoted(withoutLists.replace(patterns.unknownColumn, mask)).trimEnd();
   const isNew = masked !== message && !remembered.some((each) => each.message === message);
   if (isNew) remembered = [{ message, masked }, ...remembered.slice(0, maxRemembered - 1)];
   return masked;

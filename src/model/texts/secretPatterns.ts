@@ -35,6 +35,7 @@ type PatternName =
   | 'mailAddresses'
   | 'quotedName'
   | 'quote'
+  | 'unknownColumn'
   | 'listedValues'
   | 'leadingStatement'
   | 'randomText'
@@ -100,6 +101,8 @@ const written: Record<PatternName, RegExp> = {
   /** In the message of a database: a quoted name, after the word for what it names. The group makes `split` keep it. */
   quotedName:
     /(\b(?:relation|table|column|constraint|for key|index|schema|database|function|sequence|field|fields:|path|model) \(?["'`][\w.$]{1,130}["'`](?:, ?`\w{1,64}`){0,16}\)?)/i,
+  /** A database takes a value without quotes for the name of a column. */
+  unknownColumn: /(?<=\bno such column: )[\s\S]+|(?<=\bUnknown column ')[^']+|(?<=\bcolumn ")[^"]{1,200}(?=" does not exist)/,
   /** Not the apostrophe of `doesn't`. */
   quote: /["`]|(?<![a-z])'|'(?![a-z])/gi,
   /** Values without quotes: a document, the row of a key, and the parameters of a statement. The group is what precedes them. */

@@ -39,7 +39,7 @@ for (let count = 0; count < 200_000; count++) try { throw error; } catch {}`;
   const { trace } = loadTrace(path);
   expect(textsIn(path)).toEqual(['TypeError [E_LOOP]']);
   expect(readFileSync(path, 'latin1')).not.toContain('private text');
-  expect(recordedErrorsOf(trace)[0].steps.length).toBeLessThan(2000);
+  expect(recordedErrorsOf(trace)[0].steps.length).toBeLessThan(10_000);
   expect(missingTexts(trace).join()).toContain('Some errors were not recorded, because a line records at most 100 errors a second');
   expect(extentOf(trace)).not.toBe('incomplete');
 });

@@ -15,6 +15,7 @@ export async function expectUnchangedValues(path: string, share: number): Promis
   expect(alone.stdout).toContain('[ undefined, undefined ]');
   expect(traced).toEqual(alone);
   const { header, values } = loadTrace(trace).trace;
-  expect(header.gaps).toEqual([]);
+  // Hot code that throws exceeds the budget for errors.
+  expect(header.gaps.filter((gap) => !gap.startsWith('Some errors were not recorded'))).toEqual([]);
   expect(values.previews).toContain('Proxy');
 }

@@ -163,7 +163,12 @@ export async function runPlain({ plain }: GeneratedProgram, node: string): Promi
 export async function runWith(options: readonly string[], { traced }: GeneratedProgram, node: string): Promise<Observed> {
   const { code, stdout, stderr, trace } = await record(['--level', 'full', ...options, 'main.mjs'], { cwd: traced, node, env });
   const { gaps } = loadTrace(trace).trace.header;
-  return { code, stderr, lines: stdout.split('\n'), gaps: gaps.filter((gap) => !gap.startsWith('--node-state')) };
+  return {
+    code,
+    stderr,
+    lines: stdout.split('\n'),
+    gaps: gaps.filter((gap) => !/^(?:--node-state|Some errors were not recorded)/.test(gap)),
+  };
 }
 
 const env = { ...process.env, NODE_NO_WARNINGS: '1' };

@@ -11,6 +11,8 @@ it.each([
   ["Incorrect integer value: 'abc' for column 'age' at row 1", "Incorrect integer value: '***' for column 'age' at row 1"],
   ["Duplicate entry 'cut off", "Duplicate entry '***"],
   ['E11000 duplicate key error index: name_1 dup key: { age: 42 }', 'E11000 duplicate key error index: name_1 dup key: {***'],
+  ['no such column: ada', 'no such column: ***'],
+  ['column "ada" does not exist', 'column "***" does not exist'],
   ['Key (name)=(ada) already exists.', 'Key (name)=(***'],
   ['insert into `users` (`age`) values (42) - Deadlock found', '*** Deadlock found'],
   ['Failed query: select 42\nparams: ada', 'Failed query: ***'],

@@ -21,6 +21,8 @@ type StepFacts = Omit<FieldsOf<'errorStep'>, 'error' | 'step'>;
 
 /** For each probe. Reading a stack takes about 50 µs. A server gets more, because each of its failed requests needs its error. */
 const maxPerSecond = { program: 100, server: 1000 };
+/** So many steps of a thread need no budget, so that a short burst is complete. */
+const freeSteps = 2000;
 const noFacts: StepFacts = { isAwaited: false, arrivalNs: 0, isArrivalExact: false, returnedNs: 0 };
 const maxFrames = 6;
 const maxNameLength = 128;
@@ -36,6 +38,7 @@ export class ErrorRecorder {
   /** A primitive has no identity. */
   #lastPrimitive: Described | undefined;
   #lastId = 0;
+  #steps = 0;
   #budgets: Readonly<Record<keyof typeof maxPerSecond, SiteBudgets>> | undefined;
   #notedAtCheckpoint = -1;
 
@@ -53,6 +56,7 @@ export class ErrorRecorder {
   takeBudget(site: number): boolean {
     const { recorder } = this.#tracer;
     if (recorder.isBusy || recorder.hasEnded) return false;
+    if (this.#steps++ < freeSteps) return true;
     const { clock } = recorder;
     this.#budgets ??= { program: new SiteBudgets(clock, maxPerSecond.program), server: new SiteBudgets(clock, maxPerSecond.server) };
     if ((this.isServer ? this.#budgets.server : this.#budgets.program).take(site)) return true;
