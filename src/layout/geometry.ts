@@ -54,6 +54,8 @@ export interface Row {
   /** On the lane of a request or test: its status, such as `500`. A refusal, such as `404`, is no failure of the server. */
   readonly result?: { readonly text: string; readonly isFailure: boolean; readonly isRefusal: boolean };
   readonly caption?: RowCaption;
+  /** From when its caller gave up until its work ended. */
+  readonly gaveUp?: TimeWindow;
 }
 
 /** What matters about a request or test. `text` can be empty. */

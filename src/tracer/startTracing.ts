@@ -55,6 +55,7 @@ import { levelChanges } from './features/watch/installLevels.ts';
 import type { ModuleScope } from './loading/moduleScope.ts';
 import { recordOwnWork } from './recording/ownWork.ts';
 import type { Recorder } from './recording/recorder.ts';
+import { shutdownCloses } from './features/process/shutdownCloses.ts';
 import { aborts } from './sources/aborts.ts';
 import { addonSockets } from './sources/addonSockets.ts';
 import { channelSource } from './sources/channels.ts';
@@ -125,6 +126,7 @@ const features: readonly Feature[] = [
   fileWatchers,
   fileAccesses,
   aborts,
+  shutdownCloses,
   workerSource,
   outgoingCalls,
   portMessages,

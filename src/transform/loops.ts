@@ -26,6 +26,12 @@ export function isInCountedLoop(node: Node, walk: Walk): boolean {
   return hasLoop;
 }
 
+/** Whether its function has any loop around it. */
+export function isInLoop(path: Path | undefined): boolean {
+  const around = closest(path, (each) => isFunction(each) || isLoop(each));
+  return around !== undefined && isLoop(around.node);
+}
+
 /** Whether its function has a loop such as `while (true)` around it. */
 export function isInEndlessLoop(path: Path | undefined): boolean {
   const around = closest(path, (each) => isFunction(each) || isEndless(each));

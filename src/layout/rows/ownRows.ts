@@ -1,5 +1,6 @@
 // Builds a row list from chosen calls and activities, each on a row of its own.
 
+import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import type { Step } from '../../analysis/steps/findSteps.ts';
 import type { EventIndex, MessageIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
@@ -111,7 +112,10 @@ function swimLaneSizes(
 
 function addItemRow(builder: RowBuilder, { trace }: TraceIndex, { calls, sharedBy: _, ...row }: ChosenItem, size: RowSize): void {
   const { item } = row;
-  const shared = { key: itemKey(item), ...row, ...size, collapsed: true };
+  const marks = giveUpMarksOf(trace);
+  const mark = marks[item.kind].get(item.index) ?? calls?.tasks.map((task) => marks.task.get(task)).find(Boolean);
+  const gaveUp = mark && { gaveUp: { fromNs: mark.fromNs, toNs: mark.toNs } };
+  const shared = { key: itemKey(item), ...row, ...size, ...gaveUp, collapsed: true };
   if (item.kind === 'task') {
     const callKeys = calls?.tasks.map((index) => itemKey({ kind: 'task', index }));
     builder.add(

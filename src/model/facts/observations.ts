@@ -562,6 +562,12 @@ const rows = {
   testDefined: {},
   /** The thread loads its first file of the user while code coverage is collected, so the file gets no probes. */
   coverageCollected: {},
+  /** The site is about to abort a controller whose `signal` was read at `readNs`. One for each of its first and last reads; 0 if it has none. */
+  signalAborted: { readNs: 'time' },
+  /** The running code has checked a signal, and found it aborted. */
+  abortNoticed: {},
+  /** After a signal to stop, the site closes a pipe or the socket of a client, or ends its writing. */
+  closedAtShutdown: {},
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -122,6 +122,10 @@ const types = {
   /** Of an `await`: see resultUses.ts. It has a `position` if any of its function has uses. */
   resultUses: 'text',
   position: 'number',
+  /** Of an `await`: its function has a loop around it. */
+  isInLoop: 'flag',
+  /** Of an `await`: identifies the `catch`, `finally`, or branch that ends with a jump, in which it is. */
+  exitBlock: 'number',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

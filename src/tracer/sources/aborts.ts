@@ -8,6 +8,7 @@ import { intercept, observe } from '../base/patch.ts';
 import { getterOf } from '../base/properties.ts';
 import { lowerLimit, raiseLimit } from '../base/stackTraceLimit.ts';
 import type { Feature, Tracer } from './feature.ts';
+import { SignalUses } from './signalUses.ts';
 
 // Captured at startup, because the program may replace it, and the tracer does.
 const { getCallSites } = util;
@@ -17,14 +18,20 @@ const callDepth = 10;
 export const aborts: Feature = { name: 'aborts', level: 'watch', start: installAborts };
 
 /** Aborting a signal that is already aborted has no effect, and is not recorded. */
-function installAborts({ recorder, resources }: Tracer): void {
+function installAborts(tracer: Tracer): void {
+  const { recorder, resources } = tracer;
   const signalOf = getterOf<AbortSignal>(AbortController.prototype, 'signal');
   const isAborted = getterOf<boolean>(AbortSignal.prototype, 'aborted');
+  const uses = new SignalUses(tracer, isAborted);
   const begin = (controller: unknown): boolean => {
     // Not at level `watch`: reading the stack takes longer than a request, and each `pipeline` calls `abort`.
     if (!recorder.hasFullDetail) return false;
     // The getter throws for an invalid receiver, as `abort` is about to.
-    if (attempt(() => apply(isAborted, apply(signalOf, controller, []), [])) !== false || isNodeInternal()) return false;
+    if (attempt(() => apply(isAborted, apply(signalOf, controller, []), [])) !== false) return false;
+    const script = callingScript();
+    // `fetch` and web streams use internal controllers to forward an abort.
+    if (/^node:internal\/(?:deps|webstreams)\//.test(script)) return false;
+    if (!script.startsWith('node:')) uses.recordAbort(controller as object);
     recorder.begin().abort(recorder.now());
     return true;
   };
@@ -38,13 +45,18 @@ function installAborts({ recorder, resources }: Tracer): void {
       if (isOpen) guarded('aborts', () => recorder.begin().abortEnd(recorder.now()));
     }
   });
-  // The newest async resource is the signal's timer.
-  observe('aborts', AbortSignal, 'timeout', { after: () => resources.isEnabled && recorder.begin().asyncAborts(resources.lastAsyncId) });
+  observe('aborts', AbortSignal, 'timeout', {
+    after() {
+      if (!resources.isEnabled) return;
+      // The newest async resource is the signal's timer.
+      recorder.begin().asyncAborts(resources.lastAsyncId);
+      uses.watchChecks();
+    },
+  });
 }
 
-/** Whether Node itself called `abort`: `fetch` and web streams use internal controllers to forward an abort. */
-function isNodeInternal(): boolean {
+/** The script that has called `abort`; empty if unknown. */
+function callingScript(): string {
   const sites = getCallSites(callDepth);
-  const caller = sites.find(({ scriptName }) => scriptName !== sites[0]?.scriptName);
-  return caller !== undefined && /^node:internal\/(?:deps|webstreams)\//.test(caller.scriptName);
+  return sites.find(({ scriptName }) => scriptName !== sites[0]?.scriptName)?.scriptName ?? '';
 }

@@ -1,5 +1,6 @@
 // Lays out a lane for each request or test, which unfolds into its calls.
 
+import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
 import { waterfallOf } from '../../analysis/attribution/waterfall.ts';
@@ -68,8 +69,10 @@ function hasOmittedAfter(trace: Trace, lives: readonly { readonly to: number }[]
   return observationsOf(trace, 'omittedRequests').some(({ timeNs }) => timeNs > lastNs);
 }
 
+/** A life includes the work that went on after a caller gave up. */
 function livesOf(index: TraceIndex, spans: readonly SpanIndex[]): readonly { readonly from: number; readonly to: number }[] {
-  return spans.map((span) => ({ from: index.trace.spans.startNs.at(span), to: endOfSpan(index, span) }));
+  const marks = giveUpMarksOf(index.trace).span;
+  return spans.map((span) => ({ from: index.trace.spans.startNs.at(span), to: Math.max(endOfSpan(index, span), marks.get(span)?.toNs ?? 0) }));
 }
 
 function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOptions): readonly ChosenRow[] {

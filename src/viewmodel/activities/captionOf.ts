@@ -1,5 +1,6 @@
 // Says in a few words what matters about a request or test: why it has failed, or what it has waited for longest.
 
+import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { awaitedCall, textsOfWait } from '../../layout/calls/labelWaits.ts';
@@ -34,6 +35,8 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
     return { bar, unreadFromNs, text: error || t('may have waited up to {0} for the blocked event loop', blocked) };
   }
   if (error !== '') return { bar, text: error };
+  const mark = giveUpMarksOf(trace).span.get(span);
+  if (mark !== undefined) return { bar: { ...bar, toNs: Math.max(bar.toNs, mark.toNs) }, text: describeMark(mark), part: mark };
 
   // Code that blocks also lengthens the wait around it, and explains that wait.
   const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);
@@ -41,6 +44,22 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
   const part = isMostlyBlocked ? blocked : waited;
   return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
+}
+
+function describeMark(mark: GiveUpMark): string {
+  const duration = formatDuration(spanOf(mark));
+  switch (mark.kind) {
+    case 'timeout':
+      return t('timed out; work went on for {0}', duration);
+    case 'abort':
+      return t('aborted; work went on for {0}', duration);
+    case 'disconnect':
+      return t('client disconnected; work went on for {0}', duration);
+    case 'close':
+      return t('connection closed; work went on for {0}', duration);
+    case 'shutdown':
+      return t('cut short by the shutdown');
+  }
 }
 
 function longestFirst(one: TimeWindow, other: TimeWindow): number {

@@ -6,6 +6,7 @@
 // A gap is a time in which no shown call runs. It has up to two stretches: threads start, and then all wait. A stretch that is long
 // beside the rest of the run becomes a fold, which is drawn narrow.
 
+import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { busyTime } from '../../analysis/blocks/blocks.ts';
 import type { Fold } from '../../layout/folds.ts';
 import { mergeLives } from '../../layout/threads/threadLives.ts';
@@ -67,14 +68,15 @@ function foldOf({ kind, fromNs, toNs }: Stretch, shownNs: Nanoseconds): Fold {
   return { kind, fromNs: fromNs === 0 ? 0 : fromNs + edgeNs, toNs: toNs - edgeNs, shownNs };
 }
 
-/** The times in which none of the calls runs, and nothing is sent or received. */
+/** The times in which none of the calls runs, nothing is sent or received, and no work goes on after its caller gave up. */
 function gapsBetween(trace: Trace, calls: readonly TaskIndex[], events: readonly EventIndex[]): readonly TimeRange[] {
   const { startNs, endNs } = trace.slices;
   const moments = [0, trace.header.durationNs, ...events.map((event) => trace.events.timeNs.at(event))];
   const ran = calls.flatMap((call) =>
     Array.from(slicesOf(trace, call), (slice) => ({ from: Math.max(startNs.at(slice), startOfCall(trace, call)), to: endNs.at(slice) })),
   );
-  const busy = mergeLives([...ran.filter(({ from, to }) => from <= to), ...moments.map((ns) => ({ from: ns, to: ns }))], 0);
+  const abandoned = giveUpMarksOf(trace).all.map(({ fromNs, toNs }) => ({ from: fromNs, to: toNs }));
+  const busy = mergeLives([...ran.filter(({ from, to }) => from <= to), ...abandoned, ...moments.map((ns) => ({ from: ns, to: ns }))], 0);
   return busy.slice(1).map(({ from }, at) => ({ fromNs: busy[at].to, toNs: from }));
 }
 

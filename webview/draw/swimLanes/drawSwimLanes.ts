@@ -13,6 +13,7 @@ import { messagePaths } from '../threads/messagePaths.ts';
 import type { Tag } from '../threads/tags.ts';
 import { drawCaptions } from './drawCaptions.ts';
 import { drawFolds } from './drawFolds.ts';
+import { drawGiveUps } from './drawGiveUps.ts';
 import { drawRowCaptions } from './drawRowCaptions.ts';
 import { foldTile } from './foldTile.ts';
 
@@ -29,6 +30,7 @@ export function drawSwimLanes(
   for (const draw of [drawThreadTints, drawThreadColumns, drawWaits, drawStrips, drawSlices, drawSpans])
     draw(ctx, { ...tile, waitLabels: [] }, scale, theme);
   drawFolds(ctx, screen, theme);
+  drawGiveUps(ctx, screen, theme);
   drawRowCaptions(ctx, screen, theme);
   drawMarks(ctx, tile, scale, theme);
   const wakeUps = tile.wakeUps ? [{ lines: tile.wakeUps, paths: messagePaths({ ...tile, messages: tile.wakeUps }, scale) }] : [];

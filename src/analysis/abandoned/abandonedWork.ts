@@ -1,0 +1,212 @@
+// The law of abandoned work: says what became of the work of each caller that gave up.
+
+import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
+import { descendsFrom } from '../ancestors.ts';
+import { endOfWait } from '../attribution/libraryWaits.ts';
+import { findWaitCauses, wakerOf } from '../blocks/waitCauses.ts';
+import type { Evidence } from '../findings/finding.ts';
+import { observationsOf } from '../observations.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { findAborts } from './aborts.ts';
+import { shutdownOf } from './cutShort.ts';
+import { isCommit, isEffect, type Operation, operationOf, operationsOf } from './effects.ts';
+import { awaitedBy, followWork, isCleanupWait, type Worker, waitsEndedBy } from './followWork.ts';
+import type { GiveUp } from './giveUp.ts';
+import { findRequestEnds } from './requestEnds.ts';
+import { retryOfCall, retryOfHandler, retryOfRequest } from './secondRuns.ts';
+import { isCall, isPendingAt, waitFrom } from './taskFacts.ts';
+import { thresholds } from './thresholds.ts';
+import { findTimeouts } from './timeouts.ts';
+
+export interface AbandonedWork {
+  readonly giveUp: GiveUp;
+  readonly workers: readonly Worker[];
+  /** When the last of it ended, without its cleanup. */
+  readonly untilNs: Nanoseconds;
+  /** The innermost wait that was not ended by the moment, and lasted longest after it; −1 if there is none. */
+  readonly wait: WaitIndex;
+  /** The wait in which the caller still had to wait for the work; otherwise −1. */
+  readonly callerWait: WaitIndex;
+  /** Those that ended after the moment, in the order of their starts. */
+  readonly operations: readonly Operation[];
+  /** The one that matters most; null if all of them only read. */
+  readonly effect: Operation | null;
+  readonly retry: Evidence | null;
+  /** Whether the work has begun an effect, or has run twice, without any sign that the program has provided for that. */
+  readonly isHarmful: boolean;
+}
+
+interface Step extends Operation {
+  /** Null if the caller has started it itself. */
+  readonly worker: Worker | null;
+}
+
+const repeatingCodes: readonly number[] = [taskCode.interval, taskCode.promise];
+
+/** Only work that did not end promptly. O(events + overtaken work) if nobody gives up. */
+export const abandonedWorkOf: (trace: Trace) => readonly AbandonedWork[] = oncePerTrace((trace) => {
+  const aborts = findAborts(trace);
+  const timeouts = findTimeouts(trace, new Map(aborts.map((each) => [each.block, each])));
+  const followed = new Set<TaskIndex>();
+  // One cause often leads to others, as a disconnect does to an abort. The first one counts.
+  const giveUps = [...findRequestEnds(trace), ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
+  return giveUps.flatMap((all) => {
+    const giveUp = { ...all, tasks: all.tasks.filter((task) => !followed.has(task)) };
+    if (giveUp.tasks.length === 0 && (all.tasks.length > 0 || all.spans.length === 0)) return [];
+    const work = judge(trace, giveUp, followWork(trace, giveUp));
+    for (const { task } of work?.workers ?? []) followed.add(task);
+    return work ?? [];
+  });
+});
+
+function judge(trace: Trace, giveUp: GiveUp, all: readonly Worker[]): AbandonedWork | null {
+  const { atNs } = giveUp;
+  const working = all.filter(({ isCleanup }) => !isCleanup);
+  const steps = stepsOf(trace, giveUp, working);
+  const waits = innermostWaits(trace, giveUp, working);
+  const callerWait = waitOfCaller(trace, giveUp);
+  const ends = [...waits.map((wait) => lastKnownEnd(trace, giveUp, wait, callerWait)), ...steps.map(({ endNs }) => endNs)];
+  const untilNs = [...ends, ...lastRuns(trace, working), ...waitInPackage(trace, giveUp, callerWait, working)].reduce((a, b) => Math.max(a, b), atNs);
+  if (untilNs - atNs <= thresholds.promptNs.value) return null;
+
+  const begun = effectsBegun(trace, giveUp, steps);
+  const unprovided = begun.find((step) => !isProvidedFor(trace, giveUp, step));
+  const effect = unprovided ?? begun[0] ?? steps.find((step) => step.hasSucceeded && isEffect(trace, step)) ?? null;
+  const retry = findRetry(trace, giveUp, working, steps);
+  if (begun.length === 0 && retry === null && untilNs - atNs < thresholds.noticeableNs.value) return null;
+
+  const lengthOf = (wait: WaitIndex): number => lastKnownEnd(trace, giveUp, wait, callerWait) - Math.max(atNs, trace.waits.startNs.at(wait));
+  const wait = waits.length === 0 ? callerWait : waits.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
+  // A program that shuts down is right to finish its work, and a caller that waits for it after a timeout gets its result.
+  const isDraining = (shutdownOf(trace, giveUp.thread)?.atNs ?? Infinity) <= atNs;
+  const isResumed = callerWait >= 0 && trace.waits.startNs.at(callerWait) > atNs;
+  const ranTwice = retry !== null && hasTakenEffect(trace, giveUp, steps);
+  const isHarmful = !isDraining && (ranTwice || (unprovided !== undefined && !isResumed));
+  return { giveUp, workers: working, untilNs, wait, callerWait, operations: steps, effect, retry, isHarmful };
+}
+
+function stepsOf(trace: Trace, { spans, caller, atNs }: GiveUp, workers: readonly Worker[]): readonly Step[] {
+  const direct = spans.map((span): Step => ({ ...operationOf(trace, span, caller), worker: null }));
+  const isAwaited = ({ task, caller: call }: Worker, startNs: Nanoseconds): boolean => {
+    const own = isCall(trace, task) ? task : call;
+    if (own < 0) return true;
+    const wait = waitFrom(trace, own, startNs);
+    return (own === task || isPendingAt(trace, own, startNs)) && !isCleanupWait(trace, wait, atNs);
+  };
+  const later = workers.flatMap((worker) =>
+    operationsOf(trace, worker.task)
+      .filter(({ startNs }) => isAwaited(worker, startNs))
+      .map((each): Step => ({ ...each, worker })),
+  );
+  const all = [...direct, ...later].sort((a, b) => a.startNs - b.startNs);
+  // A write in a transaction takes effect with its commit.
+  const commit = all.find((step) => step.startNs > atNs && isCommit(trace, step));
+  const write = commit && all.findLast(({ kind, startNs }) => kind === 'write' && startNs < commit.startNs);
+  return all.map((step) => (step === commit && write ? { ...step, kind: write.kind, name: write.name } : step)).filter(({ endNs }) => endNs > atNs);
+}
+
+/** The waits of the calls that last beyond the moment, and are neither for other calls nor cleanup. */
+function innermostWaits(trace: Trace, { atNs }: GiveUp, workers: readonly Worker[]): readonly WaitIndex[] {
+  const calls = workers.map(({ task }) => task).filter((task) => isCall(trace, task));
+  const isOwn = (wait: WaitIndex): boolean =>
+    trace.waits.reason[wait] !== reasonCode.yield && !awaitedBy(trace, wait).some((task) => isCall(trace, task)) && !isEndedByCallee(trace, wait);
+  return calls.flatMap((call) => [...waitsOf(trace, call)].filter((wait) => endOfWait(trace, wait) > atNs && isOwn(wait) && !isCleanupWait(trace, wait, atNs)));
+}
+
+/** As through `fill().finally(…)`, or a package. */
+function isEndedByCallee(trace: Trace, wait: WaitIndex): boolean {
+  const waker = findWaitCauses(trace, wait).find(({ task }) => trace.tasks.kind[task] !== taskCode.promise)?.task ?? -1;
+  return isCall(trace, waker) && waker !== trace.waits.task[wait] && descendsFrom(trace, waker, trace.waits.task[wait]);
+}
+
+/** A wait that never ends is no work, but it keeps a caller waiting. */
+function lastKnownEnd(trace: Trace, { atNs, thread }: GiveUp, wait: WaitIndex, callerWait: WaitIndex): Nanoseconds {
+  if (endOfWait(trace, wait) < Infinity) return endOfWait(trace, wait);
+  return callerWait >= 0 ? trace.threads[thread].endNs : Math.max(atNs, trace.waits.startNs.at(wait));
+}
+
+/** When the user's intervals and reactions last ran. */
+function lastRuns(trace: Trace, workers: readonly Worker[]): readonly Nanoseconds[] {
+  const { tasks, slices } = trace;
+  const callbacks = workers.filter(({ task, caller }) => caller < 0 && isUserCall(trace, task) && repeatingCodes.includes(tasks.kind[task]));
+  return callbacks.flatMap(({ task }) => (tasks.lastSlice[task] < 0 ? [] : [slices.startNs.at(tasks.lastSlice[task])]));
+}
+
+/** The end of the caller's own wait, if the work is that of a package. */
+function waitInPackage(trace: Trace, giveUp: GiveUp, callerWait: WaitIndex, workers: readonly Worker[]): readonly Nanoseconds[] {
+  const isDirect = callerWait >= 0 && !giveUp.tasks.some((task) => isCall(trace, task)) && workers.length > 0;
+  return isDirect ? [lastKnownEnd(trace, giveUp, callerWait, callerWait)] : [];
+}
+
+function waitOfCaller(trace: Trace, { caller, tasks, atNs }: GiveUp): WaitIndex {
+  if (caller < 0) return -1;
+  const call = tasks.find((task) => isCall(trace, task));
+  const ended = call === undefined ? undefined : waitsEndedBy(trace, call).find((wait) => descendsFrom(trace, call, trace.waits.task[wait]));
+  if (ended !== undefined) return ended;
+  const wait = waitFrom(trace, caller, atNs);
+  const isOutlasting = wait >= 0 && trace.waits.startNs.at(wait) <= atNs && endOfWait(trace, wait) - atNs > thresholds.promptNs.value;
+  const isForWork = call === undefined || awaitedBy(trace, wait).includes(call);
+  return isOutlasting && isForWork ? wait : -1;
+}
+
+/** A request with a safe method is an effect only if the work keeps sending it. */
+function effectsBegun(trace: Trace, { atNs }: GiveUp, steps: readonly Step[]): readonly Step[] {
+  const begun = steps.filter(({ startNs }) => startNs > atNs);
+  const fetches = begun.filter(({ kind, span }) => kind === 'fetch' && trace.spans.status[span] > 0);
+  const repeated = [...Map.groupBy(fetches, ({ name }) => name).values()].filter((alike) => alike.length > 1);
+  return [...begun.filter((step) => isEffect(trace, step)), ...repeated.map(([first]) => first)];
+}
+
+const checksByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'abortNoticed'), ({ task }) => task));
+
+/** Whether a task that has led to it knew of the moment or stopped at its next chance, or may be background work. */
+function isProvidedFor(trace: Trace, { atNs }: GiveUp, { worker, startNs }: Step): boolean {
+  const { tasks } = trace;
+  let stepNs = startNs;
+  for (let at = worker; at !== null; at = at.creator) {
+    const { task } = at;
+    const isTimer = tasks.kind[task] === taskCode.timer || tasks.kind[task] === taskCode.interval;
+    if (at.creator === null && isTimer && isUserCall(trace, task)) return true;
+    if (hasNoticed(trace, task, atNs) || (isCall(trace, task) && finishesRound(trace, task, atNs, stepNs))) return true;
+    stepNs = tasks.createdNs.at(task);
+  }
+  return false;
+}
+
+function hasNoticed(trace: Trace, task: TaskIndex, atNs: Nanoseconds): boolean {
+  const lastCheck = checksByTask(trace).get(task)?.at(-1);
+  const wait = isCall(trace, task) ? waitFrom(trace, task, atNs) : -1;
+  return (lastCheck?.timeNs ?? 0) >= atNs || (wait >= 0 && trace.events.kind[wakerOf(trace, wait)] === eventCode.abort);
+}
+
+/** Whether the call was in a loop at the moment, and has not begun the step from `stepNs` or any further round in that loop. */
+function finishesRound(trace: Trace, call: TaskIndex, atNs: Nanoseconds, stepNs: Nanoseconds): boolean {
+  const { waits, sources } = trace;
+  const interrupted = waitFrom(trace, call, atNs);
+  const source = waits.source[interrupted];
+  if (!isPendingAt(trace, call, atNs) || !factsAt(trace, source).isInLoop) return false;
+  const isNextRound = stepNs > atNs && sources.line[waits.source[waitFrom(trace, call, stepNs)]] < sources.line[source];
+  return !isNextRound && waitsOf(trace, call).findLast((wait) => waits.source[wait] === source) === interrupted;
+}
+
+function findRetry(trace: Trace, giveUp: GiveUp, workers: readonly Worker[], steps: readonly Step[]): Evidence | null {
+  const pending = workers.map(({ task }) => task).filter((task) => isCall(trace, task) && isPendingAt(trace, task, giveUp.atNs));
+  if (giveUp.request >= 0) return pending.length === 0 ? null : retryOfHandler(trace, giveUp, pending.at(-1)!);
+  // After an abort, the next call is mostly for newer input.
+  if (giveUp.kind !== 'timeout') return null;
+  if (pending.length > 0) return retryOfCall(trace, giveUp, pending[0]);
+  const request = steps.find(({ kind, startNs }) => startNs <= giveUp.atNs && (kind === 'request' || kind === 'fetch'));
+  return request === undefined ? null : retryOfRequest(trace, giveUp, request);
+}
+
+/** If the work has no recorded operations, only its result shows that. */
+function hasTakenEffect(trace: Trace, { tasks, atNs }: GiveUp, steps: readonly Step[]): boolean {
+  if (steps.length > 0) return steps.some((step) => step.hasSucceeded && isEffect(trace, step));
+  return tasks.some((task) => isCall(trace, task) && trace.tasks.outcome[task] === outcomeCode.fulfilled && !hasNoticed(trace, task, atNs));
+}

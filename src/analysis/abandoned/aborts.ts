@@ -1,0 +1,80 @@
+// Finds the aborts of signals, and the work to which each signal was passed.
+
+import { eventCode, taskCode } from '../../model/codes.ts';
+import type { SliceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isPlainCall, isUserCall } from '../../model/userCode.ts';
+import { endOfWait, isLibraryWait } from '../attribution/libraryWaits.ts';
+import { nextInBlock, pointOfEvent, pointOfTask, pointOfThread } from '../blocks/blocks.ts';
+import { observationsOf } from '../observations.ts';
+import type { GiveUp } from './giveUp.ts';
+import { childrenOf, isCall, spansOf, waitFrom } from './taskFacts.ts';
+
+type Work = Pick<GiveUp, 'tasks' | 'spans' | 'caller'>;
+
+const noWork: Work = { tasks: [], spans: [], caller: -1 };
+const maxNestedSlices = 1000;
+
+/** One for each time that an aborted signal was taken from its controller. O(events). */
+export function findAborts(trace: Trace): readonly GiveUp[] {
+  const { tasks, slices } = trace;
+  const called = observationsOf(trace, 'signalAborted').map(({ task, timeNs, source, readNs }): GiveUp => {
+    const thread = tasks.thread[task];
+    const block = pointOfTask(trace, task, timeNs)?.block ?? -1;
+    const work = readNs === 0 ? workOfTimer(trace, task, timeNs) : workAfter(trace, runningAt(trace, thread, readNs), readNs, timeNs);
+    return { kind: 'abort', thread, atNs: timeNs, source, block, request: -1, ...work };
+  });
+  const timedOut = timersOfSignals(trace).map((block): GiveUp => {
+    const [timer, atNs] = [slices.task[block], slices.startNs.at(block)];
+    return { kind: 'timeout', thread: tasks.thread[timer], atNs, source: 0, block, request: -1, ...workOfTimer(trace, timer, atNs) };
+  });
+  return [...called, ...timedOut];
+}
+
+/** The callbacks of `AbortSignal.timeout`, whose abort starts with them. */
+function timersOfSignals(trace: Trace): readonly SliceIndex[] {
+  const { events, tasks, slices } = trace;
+  const blocks: SliceIndex[] = [];
+  for (let event = 0; event < events.count; event++) {
+    if (events.kind[event] !== eventCode.abort || events.cause[event] >= 0) continue;
+    const task = events.task[event];
+    const block = tasks.kind[task] === taskCode.timer && tasks.source[task] === 0 ? (pointOfEvent(trace, event)?.block ?? -1) : -1;
+    if (block >= 0 && slices.startNs.at(block) === events.timeNs.at(event)) blocks.push(block);
+  }
+  return blocks;
+}
+
+/** A timer that aborts is the limit for what its creator starts next. */
+function workOfTimer(trace: Trace, timer: TaskIndex, atNs: Nanoseconds): Work {
+  const { kind, parent, createdNs } = trace.tasks;
+  return kind[timer] === taskCode.timer ? workAfter(trace, parent[timer], createdNs.at(timer), atNs) : noWork;
+}
+
+/** The innermost task; −1 if unknown. */
+function runningAt(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): TaskIndex {
+  const { startNs, endNs, task } = trace.slices;
+  let running = -1;
+  let slice = pointOfThread(trace, thread, atNs)?.block ?? -1;
+  for (let count = 0; slice >= 0 && startNs.at(slice) < atNs; slice = nextInBlock(trace, slice), count++) {
+    if (count === maxNestedSlices) return -1;
+    if (endNs.at(slice) >= atNs) running = task[slice];
+  }
+  return running;
+}
+
+/** What a task starts right after it has taken a signal: its next call, or else the operation of a package for which it waits. */
+function workAfter(trace: Trace, caller: TaskIndex, sinceNs: Nanoseconds, atNs: Nanoseconds): Work {
+  if (caller < 0) return noWork;
+  const { waits, spans, slices } = trace;
+  const wait = waitFrom(trace, caller, sinceNs);
+  const block = pointOfTask(trace, caller, sinceNs)?.block ?? -1;
+  const untilNs = Math.min(atNs, slices.endNs.at(block));
+  const started = [...childrenOf(trace, caller, sinceNs, untilNs)];
+  const own = spansOf(trace, caller).filter((span) => sinceNs <= spans.startNs.at(span) && spans.startNs.at(span) <= atNs);
+  const call = started.find((task) => isCall(trace, task));
+  const isCallFirst = call !== undefined && own.every((span) => spans.startNs.at(span) > trace.tasks.createdNs.at(call));
+  const isInPackage = isLibraryWait(trace, wait, isPlainCall) && waits.startNs.at(wait) <= untilNs && endOfWait(trace, wait) > atNs;
+  const internal = isInPackage ? started.filter((task) => !isUserCall(trace, task)) : [];
+  return { tasks: isCallFirst ? [call, ...internal] : internal, spans: isInPackage ? own : [], caller };
+}

@@ -1,0 +1,25 @@
+// The moment at which a caller gives up, with the work that it had started.
+
+import type { SliceIndex, SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+
+export type GiveUpKind = 'timeout' | 'abort' | 'disconnect' | 'close';
+
+export interface GiveUp {
+  /** `close`: the server has closed the connection of a request. */
+  readonly kind: GiveUpKind;
+  readonly thread: ThreadIndex;
+  readonly atNs: Nanoseconds;
+  /** The timer or the call of `abort`; 0 if unknown. */
+  readonly source: SourceIndex;
+  /** The callback in which it happened; −1 for a request. */
+  readonly block: SliceIndex;
+  /** −1 unless a request has ended with it. */
+  readonly request: SpanIndex;
+  /** The calls, reactions and timers that the caller had started for its result. */
+  readonly tasks: readonly TaskIndex[];
+  /** The commands and outgoing calls that it had started itself. */
+  readonly spans: readonly SpanIndex[];
+  /** The call that has started them; −1 for a request. */
+  readonly caller: TaskIndex;
+}

@@ -1,0 +1,45 @@
+// Looks up what a task has started, and where it was waiting at a time.
+
+import { functionCodes } from '../../model/codes.ts';
+import { countBefore } from '../../model/columns/binarySearch.ts';
+import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
+import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
+import { waitsOf } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
+import { endOfWait } from '../attribution/libraryWaits.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+
+const childrenByTask = oncePerTrace(({ tasks }) => sortIntoBuckets(tasks.count, tasks.count, (task) => tasks.parent[task]));
+const startsByTask = oncePerTrace((trace) => Map.groupBy(startsOf(trace).values(), ({ task }) => task));
+
+/** In the order of their creation. */
+export function childrenOf(trace: Trace, task: TaskIndex, fromNs: Nanoseconds = 0, toNs: Nanoseconds = Infinity): Uint32Array {
+  const { createdNs } = trace.tasks;
+  const all = childrenByTask(trace)(task);
+  const first = countBefore(all.length, (at) => createdNs.at(all[at]) < fromNs);
+  const end = countBefore(all.length, (at) => createdNs.at(all[at]) <= toNs);
+  return all.subarray(first, end);
+}
+
+/** Its commands and outgoing calls. */
+export function spansOf(trace: Trace, task: TaskIndex): readonly SpanIndex[] {
+  return (startsByTask(trace).get(task) ?? []).map(({ span }) => span);
+}
+
+/** Whether it is a call of an async function or generator of the user. */
+export function isCall(trace: Trace, task: TaskIndex): boolean {
+  return functionCodes.has(trace.tasks.kind[task]) && isUserCall(trace, task);
+}
+
+export function isPendingAt({ tasks }: Trace, task: TaskIndex, atNs: Nanoseconds): boolean {
+  return tasks.createdNs.at(task) <= atNs && !(tasks.settledNs.at(task) <= atNs);
+}
+
+/** The wait that lasts at this time, or else the next one; −1 if there is none. */
+export function waitFrom(trace: Trace, task: TaskIndex, atNs: Nanoseconds): WaitIndex {
+  const own = waitsOf(trace, task);
+  return own[countBefore(own.length, (at) => endOfWait(trace, own[at]) <= atNs)] ?? -1;
+}

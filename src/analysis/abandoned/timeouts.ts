@@ -1,0 +1,66 @@
+// Finds the waits for work that a timer or an abort has ended while the work was still pending.
+
+import { eventCode, outcomeCode, taskCode } from '../../model/codes.ts';
+import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import type { OvertakenWork } from '../../model/trace/promiseFacts.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isPlainCall, isUserCall } from '../../model/userCode.ts';
+import { pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
+import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
+import type { GiveUp } from './giveUp.ts';
+import { childrenOf, isCall, isPendingAt, spansOf } from './taskFacts.ts';
+
+const maxBlocks = 12;
+
+/** `aborts`: by their block. O(overtaken work × log slices). */
+export function findTimeouts(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveUp>): readonly GiveUp[] {
+  const { tasks, slices, events, promises } = trace;
+  return promises.overtaken.flatMap((each): GiveUp[] => {
+    const start = each.creator < 0 ? null : pointOfTask(trace, each.creator, each.subscribedNs);
+    if (start === null) return [];
+    for (const block of localCauses(trace, pointOfEvent(trace, each.settleEvent), maxBlocks)) {
+      const task = slices.task[block];
+      const isTimer = isTimerBlock(trace, block);
+      const abort = aborts.get(block);
+      const isAborted = events.kind[events.cause[each.settleEvent]] === eventCode.abort;
+      if (abort !== undefined && (isTimer || isAborted)) return [{ ...abort, ...workOf(trace, each, start.block) }];
+      if (tasks.kind[task] === taskCode['async function'] && isPlainCall(trace, task) && !isOnlyDelay(trace, task, each.work)) break;
+      if (!isTimer) continue;
+      const isItsOwn = pointOfEvent(trace, tasks.createEvent[task])?.block === start.block;
+      // One deadline can serve several steps.
+      const isDeadline = isUserCall(trace, task) && tasks.createdNs.at(task) < each.subscribedNs && isCall(trace, each.work);
+      if (!isItsOwn && !isDeadline) break;
+      const moment = { thread: tasks.thread[task], atNs: slices.startNs.at(block), source: tasks.source[task], block, request: -1 };
+      return [{ kind: 'timeout', ...moment, ...workOf(trace, each, start.block) }];
+    }
+    return [];
+  });
+}
+
+/** If the promise is not that of a call, the work is what was started for it in the callback that has subscribed to it. */
+function workOf(trace: Trace, { work, creator, subscribedNs, settleEvent }: OvertakenWork, start: SliceIndex): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
+  const { tasks, slices, spans, events } = trace;
+  if (isCall(trace, work)) return { tasks: [work], spans: [], caller: tasks.parent[work] };
+  const [fromNs, atNs] = [slices.startNs.at(start), events.timeNs.at(settleEvent)];
+  const starters = tasks.createdNs.at(creator) >= fromNs && tasks.parent[creator] >= 0 ? [tasks.parent[creator], creator] : [creator];
+  const started = starters.flatMap((task) => [...childrenOf(trace, task, fromNs, subscribedNs)]).filter((task) => task !== creator);
+  // A package calls the user's function last, and subscribes to its result.
+  const call = started.findLast((task) => isCall(trace, task));
+  const own = starters.flatMap((task) => spansOf(trace, task).map((span) => ({ task, span })));
+  const direct = own.filter(({ span }) => fromNs <= spans.startNs.at(span) && spans.startNs.at(span) <= atNs);
+  const isWrapped = call !== undefined && direct.length === 0 && isPendingAt(trace, call, atNs) && isObservedByPackage(trace, call);
+  const isOwn = (task: TaskIndex): boolean => !isUserCall(trace, task) || tasks.kind[task] === taskCode.promise || (task === call && isWrapped);
+  return { tasks: started.filter(isOwn), spans: direct.map(({ span }) => span), caller: direct[0]?.task ?? starters[0] };
+}
+
+/** As `await sleep(ms); throw …` is. Any other function that wins a race has done work of its own. */
+function isOnlyDelay({ tasks, waits }: Trace, task: TaskIndex, work: TaskIndex): boolean {
+  return tasks.outcome[task] === outcomeCode.rejected && waits.previous[tasks.lastWait[task]] < 0 && tasks.lane[task] !== tasks.lane[work];
+}
+
+/** Not if the user has given it a handler, as in `audit().catch(log)`. */
+function isObservedByPackage(trace: Trace, call: TaskIndex): boolean {
+  const { parent, createdNs, kind, isObserved } = trace.tasks;
+  const next = childrenOf(trace, parent[call], createdNs.at(call)).find((task) => task > call);
+  return isObserved[call] === 1 && !(next !== undefined && kind[next] === taskCode.promise && isUserCall(trace, next));
+}
