@@ -54,7 +54,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   });
   const machine = walk.compiled.restored.get(node);
   if (machine) return probeStateMachine(node, machine, name, site, walk);
-  const task = taskScope(name, node.generator);
+  const task = { ...taskScope(name, node.generator), site };
   if (walk.isDebugged) return wrapDebuggedBody(node, node.body, site, task, walk);
   if (!node.generator) findInstantProbes(node.body, node, walk.knownFunctions, walk.instantProbes);
   const keepsResult = !node.generator && canCancelReturn(node, walk.tree);

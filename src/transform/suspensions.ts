@@ -76,6 +76,9 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
   const { edits, probes, isDebugged } = walk;
   if (isSynchronousGenerator(scope)) return visitGeneratorReturn(node, scope, walk);
   if (task === null || !scope.isAsyncFunction) return walk.visitChildren(node, scope);
+  const isCall = argument && is(unwrap(argument), 'CallExpression');
+  if (isCall && scope.site !== undefined && exitBlockOf(walk.tree.pathOf(node)) !== 0)
+    edits.describe(scope.site, { returnsFromExitBlock: true });
   if (scope.keepsResult) return keepResult(node, parent, scope, walk);
   if (!argument) return isDebugged ? probeEmptyReturn(node, scope, walk) : undefined;
   const opened = isDebugged ? [probes.open(isGenerator ? 'v' : 'u', task, scope.cleanup)] : [];

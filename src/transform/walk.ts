@@ -24,6 +24,8 @@ export interface Scope {
   readonly isGenerator: boolean;
   /** See canceledReturns.ts. */
   readonly keepsResult: boolean;
+  /** The site of the async function. */
+  readonly site?: number;
   /** The function's name. */
   readonly name: string;
   /** The class name, if the node is a class member; else empty. */

@@ -13,6 +13,7 @@ import { drawWaits } from './drawWaits.ts';
 import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
 import { heightOf, yOf } from './scale.ts';
+import { drawGiveUps } from './swimLanes/drawGiveUps.ts';
 import { drawSwimLanes } from './swimLanes/drawSwimLanes.ts';
 import { paintSteps } from './swimLanes/paintSteps.ts';
 import { drawLabels } from './threads/drawLabels.ts';
@@ -64,6 +65,7 @@ export function createCanvasRenderer(scene: HTMLCanvasElement, focus: HTMLCanvas
       tags = [];
       const selected = { step: selectedStep, messages: selectedMessages };
       const taken = scale.picture ? paintSteps(sceneContext, scale.picture, selected, scale, theme) : [];
+      if (scale.picture) drawGiveUps(sceneContext, scale, theme);
       if (tile === null) return taken;
       const texts = scale.picture ? { labels: [], names: taken } : drawTile(sceneContext, tile, scene, scale, theme);
       drawPinned(sceneContext, tile, scale, theme, (pinned, own) => this.drawScene({ ...scene, tile: pinned }, own, theme));

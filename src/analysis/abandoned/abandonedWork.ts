@@ -3,12 +3,13 @@
 import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
-import { waitsOf } from '../../model/trace/taskHistory.ts';
+import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { isUserCall } from '../../model/userCode.ts';
+import { isPlainCall, isUserCall } from '../../model/userCode.ts';
+import { aggregateModes } from '../../model/vocabulary.ts';
 import { descendsFrom } from '../ancestors.ts';
-import { endOfWait } from '../attribution/libraryWaits.ts';
+import { endOfWait, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
 import { findWaitCauses, wakerOf } from '../blocks/waitCauses.ts';
 import type { Evidence } from '../findings/finding.ts';
 import { observationsOf } from '../observations.ts';
@@ -57,7 +58,8 @@ export const abandonedWorkOf: (trace: Trace) => readonly AbandonedWork[] = onceP
   // One cause often leads to others, as a disconnect does to an abort. The first one counts.
   const giveUps = [...findRequestEnds(trace), ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
   return giveUps.flatMap((all) => {
-    const giveUp = { ...all, tasks: all.tasks.filter((task) => !followed.has(task)) };
+    const isOver = (task: TaskIndex): boolean => isCall(trace, task) && !isPendingAt(trace, task, all.atNs);
+    const giveUp = { ...all, tasks: all.tasks.filter((task) => !followed.has(task) && !isOver(task)) };
     if (giveUp.tasks.length === 0 && (all.tasks.length > 0 || all.spans.length === 0)) return [];
     const work = judge(trace, giveUp, followWork(trace, giveUp));
     for (const { task } of work?.workers ?? []) followed.add(task);
@@ -72,51 +74,69 @@ function judge(trace: Trace, giveUp: GiveUp, all: readonly Worker[]): AbandonedW
   const waits = innermostWaits(trace, giveUp, working);
   const callerWait = waitOfCaller(trace, giveUp);
   const ends = [...waits.map((wait) => lastKnownEnd(trace, giveUp, wait, callerWait)), ...steps.map(({ endNs }) => endNs)];
-  const untilNs = [...ends, ...lastRuns(trace, working), ...waitInPackage(trace, giveUp, callerWait, working)].reduce((a, b) => Math.max(a, b), atNs);
-  if (untilNs - atNs <= thresholds.promptNs.value) return null;
+  const untilNs = [...ends, ...lastRuns(trace, working), ...waitInPackage(trace, giveUp, callerWait, working)].reduce(
+    (a, b) => Math.max(a, b),
+    atNs,
+  );
+  const completed = steps.find((step) => step.hasSucceeded && isEffect(trace, step));
+  const isPrompt = untilNs - atNs <= thresholds.promptNs.value;
+  if (isPrompt && completed === undefined) return null;
+  const retry = findRetry(trace, giveUp, working, steps);
+  if (isPrompt && retry === null) return null;
+  // A caller that races the work again, as to show its progress, has not given up.
+  const isResumed = callerWait >= 0 && trace.waits.startNs.at(callerWait) > atNs;
+  if (isResumed && aggregateModes[trace.aggregates.mode[aggregateOfWait(trace, callerWait)]] === 'race') return null;
 
   const begun = effectsBegun(trace, giveUp, steps);
   const unprovided = begun.find((step) => !isProvidedFor(trace, giveUp, step));
-  const effect = unprovided ?? begun[0] ?? steps.find((step) => step.hasSucceeded && isEffect(trace, step)) ?? null;
-  const retry = findRetry(trace, giveUp, working, steps);
+  const effect = unprovided ?? begun[0] ?? completed ?? null;
   if (begun.length === 0 && retry === null && untilNs - atNs < thresholds.noticeableNs.value) return null;
 
-  const lengthOf = (wait: WaitIndex): number => lastKnownEnd(trace, giveUp, wait, callerWait) - Math.max(atNs, trace.waits.startNs.at(wait));
+  const lengthOf = (wait: WaitIndex): number =>
+    lastKnownEnd(trace, giveUp, wait, callerWait) - Math.max(atNs, trace.waits.startNs.at(wait));
   const wait = waits.length === 0 ? callerWait : waits.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
   // A program that shuts down is right to finish its work, and a caller that waits for it after a timeout gets its result.
   const isDraining = (shutdownOf(trace, giveUp.thread)?.atNs ?? Infinity) <= atNs;
-  const isResumed = callerWait >= 0 && trace.waits.startNs.at(callerWait) > atNs;
   const ranTwice = retry !== null && hasTakenEffect(trace, giveUp, steps);
-  const isHarmful = !isDraining && (ranTwice || (unprovided !== undefined && !isResumed));
+  const isHarmful = !isDraining && !giveUp.isPresumed && (ranTwice || (unprovided !== undefined && !isResumed));
   return { giveUp, workers: working, untilNs, wait, callerWait, operations: steps, effect, retry, isHarmful };
 }
 
 function stepsOf(trace: Trace, { spans, caller, atNs }: GiveUp, workers: readonly Worker[]): readonly Step[] {
   const direct = spans.map((span): Step => ({ ...operationOf(trace, span, caller), worker: null }));
-  const isAwaited = ({ task, caller: call }: Worker, startNs: Nanoseconds): boolean => {
-    const own = isCall(trace, task) ? task : call;
-    if (own < 0) return true;
-    const wait = waitFrom(trace, own, startNs);
-    return (own === task || isPendingAt(trace, own, startNs)) && !isCleanupWait(trace, wait, atNs);
-  };
   const later = workers.flatMap((worker) =>
     operationsOf(trace, worker.task)
-      .filter(({ startNs }) => isAwaited(worker, startNs))
+      .filter((each) => isPartOfResult(trace, worker, each, atNs))
       .map((each): Step => ({ ...each, worker })),
   );
   const all = [...direct, ...later].sort((a, b) => a.startNs - b.startNs);
   // A write in a transaction takes effect with its commit.
   const commit = all.find((step) => step.startNs > atNs && isCommit(trace, step));
   const write = commit && all.findLast(({ kind, startNs }) => kind === 'write' && startNs < commit.startNs);
-  return all.map((step) => (step === commit && write ? { ...step, kind: write.kind, name: write.name } : step)).filter(({ endNs }) => endNs > atNs);
+  return all
+    .map((step) => (step === commit && write ? { ...step, kind: write.kind, name: write.name } : step))
+    .filter(({ endNs }) => endNs > atNs);
+}
+
+/** False for cleanup, and for an operation that its call does not wait for. */
+function isPartOfResult(trace: Trace, { task, caller }: Worker, { startNs, isBlocking }: Operation, atNs: Nanoseconds): boolean {
+  const call = isCall(trace, task) ? task : caller;
+  if (call < 0 || isBlocking) return true;
+  const wait = waitFrom(trace, call, startNs);
+  const isForIt = aggregateOfWait(trace, wait) >= 0 || (isLibraryWait(trace, wait, isPlainCall) && !isSleep(trace, wait));
+  return (call === task ? isForIt : wait >= 0) && !isCleanupWait(trace, wait, atNs);
 }
 
 /** The waits of the calls that last beyond the moment, and are neither for other calls nor cleanup. */
 function innermostWaits(trace: Trace, { atNs }: GiveUp, workers: readonly Worker[]): readonly WaitIndex[] {
   const calls = workers.map(({ task }) => task).filter((task) => isCall(trace, task));
   const isOwn = (wait: WaitIndex): boolean =>
-    trace.waits.reason[wait] !== reasonCode.yield && !awaitedBy(trace, wait).some((task) => isCall(trace, task)) && !isEndedByCallee(trace, wait);
-  return calls.flatMap((call) => [...waitsOf(trace, call)].filter((wait) => endOfWait(trace, wait) > atNs && isOwn(wait) && !isCleanupWait(trace, wait, atNs)));
+    trace.waits.reason[wait] !== reasonCode.yield &&
+    !awaitedBy(trace, wait).some((task) => isCall(trace, task)) &&
+    !isEndedByCallee(trace, wait);
+  return calls.flatMap((call) =>
+    [...waitsOf(trace, call)].filter((wait) => endOfWait(trace, wait) > atNs && isOwn(wait) && !isCleanupWait(trace, wait, atNs)),
+  );
 }
 
 /** As through `fill().finally(…)`, or a package. */
@@ -134,7 +154,9 @@ function lastKnownEnd(trace: Trace, { atNs, thread }: GiveUp, wait: WaitIndex, c
 /** When the user's intervals and reactions last ran. */
 function lastRuns(trace: Trace, workers: readonly Worker[]): readonly Nanoseconds[] {
   const { tasks, slices } = trace;
-  const callbacks = workers.filter(({ task, caller }) => caller < 0 && isUserCall(trace, task) && repeatingCodes.includes(tasks.kind[task]));
+  const callbacks = workers.filter(
+    ({ task, caller }) => caller < 0 && isUserCall(trace, task) && repeatingCodes.includes(tasks.kind[task]),
+  );
   return callbacks.flatMap(({ task }) => (tasks.lastSlice[task] < 0 ? [] : [slices.startNs.at(tasks.lastSlice[task])]));
 }
 
@@ -147,7 +169,8 @@ function waitInPackage(trace: Trace, giveUp: GiveUp, callerWait: WaitIndex, work
 function waitOfCaller(trace: Trace, { caller, tasks, atNs }: GiveUp): WaitIndex {
   if (caller < 0) return -1;
   const call = tasks.find((task) => isCall(trace, task));
-  const ended = call === undefined ? undefined : waitsEndedBy(trace, call).find((wait) => descendsFrom(trace, call, trace.waits.task[wait]));
+  const ended =
+    call === undefined ? undefined : waitsEndedBy(trace, call).find((wait) => descendsFrom(trace, call, trace.waits.task[wait]));
   if (ended !== undefined) return ended;
   const wait = waitFrom(trace, caller, atNs);
   const isOutlasting = wait >= 0 && trace.waits.startNs.at(wait) <= atNs && endOfWait(trace, wait) - atNs > thresholds.promptNs.value;

@@ -19,11 +19,16 @@ const maxNestedSlices = 1000;
 /** One for each time that an aborted signal was taken from its controller. O(events). */
 export function findAborts(trace: Trace): readonly GiveUp[] {
   const { tasks, slices } = trace;
-  const called = observationsOf(trace, 'signalAborted').map(({ task, timeNs, source, readNs }): GiveUp => {
+  const called = observationsOf(trace, 'signalAborted').map(({ task, timeNs, source, readNs, isForCall }): GiveUp => {
     const thread = tasks.thread[task];
     const block = pointOfTask(trace, task, timeNs)?.block ?? -1;
-    const work = readNs === 0 ? workOfTimer(trace, task, timeNs) : workAfter(trace, runningAt(trace, thread, readNs), readNs, timeNs);
-    return { kind: 'abort', thread, atNs: timeNs, source, block, request: -1, ...work };
+    const moment = { kind: 'abort', thread, atNs: timeNs, source, block, request: -1 } as const;
+    if (readNs === 0) return { ...moment, ...workOfTimer(trace, task, timeNs) };
+    const reader = runningAt(trace, thread, readNs);
+    const work = workAfter(trace, reader, readNs, timeNs, isForCall);
+    // A call can take the signal first, and set its time limit later.
+    const isOwnLimit = work.tasks.length + work.spans.length === 0 && tasks.parent[task] === reader && tasks.createdNs.at(task) > readNs;
+    return isOwnLimit ? { ...moment, ...workOfTimer(trace, task, timeNs), isPresumed: true } : { ...moment, ...work };
   });
   const timedOut = timersOfSignals(trace).map((block): GiveUp => {
     const [timer, atNs] = [slices.task[block], slices.startNs.at(block)];
@@ -48,7 +53,7 @@ function timersOfSignals(trace: Trace): readonly SliceIndex[] {
 /** A timer that aborts is the limit for what its creator starts next. */
 function workOfTimer(trace: Trace, timer: TaskIndex, atNs: Nanoseconds): Work {
   const { kind, parent, createdNs } = trace.tasks;
-  return kind[timer] === taskCode.timer ? workAfter(trace, parent[timer], createdNs.at(timer), atNs) : noWork;
+  return kind[timer] === taskCode.timer ? workAfter(trace, parent[timer], createdNs.at(timer), atNs, true) : noWork;
 }
 
 /** The innermost task; −1 if unknown. */
@@ -64,16 +69,16 @@ function runningAt(trace: Trace, thread: ThreadIndex, atNs: Nanoseconds): TaskIn
 }
 
 /** What a task starts right after it has taken a signal: its next call, or else the operation of a package for which it waits. */
-function workAfter(trace: Trace, caller: TaskIndex, sinceNs: Nanoseconds, atNs: Nanoseconds): Work {
+function workAfter(trace: Trace, caller: TaskIndex, sinceNs: Nanoseconds, atNs: Nanoseconds, isForCall: boolean): Work {
   if (caller < 0) return noWork;
   const { waits, spans, slices } = trace;
   const wait = waitFrom(trace, caller, sinceNs);
   const block = pointOfTask(trace, caller, sinceNs)?.block ?? -1;
   const untilNs = Math.min(atNs, slices.endNs.at(block));
   const started = [...childrenOf(trace, caller, sinceNs, untilNs)];
-  const own = spansOf(trace, caller).filter((span) => sinceNs <= spans.startNs.at(span) && spans.startNs.at(span) <= atNs);
+  const own = spansOf(trace, caller, sinceNs, atNs);
   const call = started.find((task) => isCall(trace, task));
-  const isCallFirst = call !== undefined && own.every((span) => spans.startNs.at(span) > trace.tasks.createdNs.at(call));
+  const isCallFirst = isForCall && call !== undefined && own.every((span) => spans.startNs.at(span) > trace.tasks.createdNs.at(call));
   const isInPackage = isLibraryWait(trace, wait, isPlainCall) && waits.startNs.at(wait) <= untilNs && endOfWait(trace, wait) > atNs;
   const internal = isInPackage ? started.filter((task) => !isUserCall(trace, task)) : [];
   return { tasks: isCallFirst ? [call, ...internal] : internal, spans: isInPackage ? own : [], caller };

@@ -4,6 +4,7 @@ import { activityCode, eventCode, outcomeCode, spanCode, taskCode } from '../../
 import type { Command } from '../../model/trace/commands.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt, nameOfSource } from '../../model/trace/sourceLocation.ts';
+import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
@@ -12,7 +13,6 @@ import { endOfWait, isLibraryWait, isSleep } from '../attribution/libraryWaits.t
 import { ownerOf } from '../attribution/owners.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { wakerOf } from '../blocks/waitCauses.ts';
-import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { exitCallOf } from '../exitCalls.ts';
 import { stopsHandledBy } from '../handles/handledStop.ts';
@@ -39,8 +39,6 @@ interface Closing {
   /** The call that ends a pool, or the service; empty if unknown. */
   readonly name: string;
   readonly isPool: boolean;
-  /** The id of a stream; otherwise 0. */
-  readonly thing: number;
 }
 
 export interface CutWork {
@@ -57,7 +55,7 @@ export interface CutWork {
   readonly isHarmful: boolean;
 }
 
-const unnamed = { name: '', isPool: false, thing: 0 } as const;
+const unnamed = { name: '', isPool: false } as const;
 const maxBlocks = 32;
 const firstServerError = 500;
 /** With it, a server that shuts down refuses a request on purpose. */
@@ -109,14 +107,20 @@ function findCutWork(trace: Trace, shutdown: Shutdown): readonly CutWork[] {
   const calls: TaskIndex[] = [];
   for (let task = 0; task < tasks.count; task++) {
     const isInProgress = tasks.thread[task] === thread && isPendingAt(trace, task, atNs) && isCall(trace, task);
-    if (isInProgress && !requests.includes(ownerOf(trace, task)?.span ?? -1)) calls.push(task);
+    if (isInProgress && !(spans.endNs.at(requestOf(trace, task)) >= atNs)) calls.push(task);
   }
   const ofCalls = calls.flatMap((call) => cutCall(trace, shutdown, call, resources, exit) ?? []);
   // The callers of a call that was cut short have the same wait.
-  return [...ofRequests, ...new Map(ofCalls.map((each) => [each.wait, each])).values(), ...lateWrites(trace, shutdown, resources)];
+  return [...ofRequests, ...new Map(ofCalls.map((each) => [each.wait, each])).values(), ...lateWrites(trace, shutdown)];
 }
 
-function cutRequest(trace: Trace, shutdown: Shutdown, request: SpanIndex, resources: readonly Closing[], exit: Closing | null): CutWork | null {
+function cutRequest(
+  trace: Trace,
+  shutdown: Shutdown,
+  request: SpanIndex,
+  resources: readonly Closing[],
+  exit: Closing | null,
+): CutWork | null {
   const { spans, threads } = trace;
   const endNs = spans.endNs.at(request);
   const work = workOfRequest(trace, request, Math.max(shutdown.atNs, spans.startNs.at(request)));
@@ -143,7 +147,8 @@ function cutCall(trace: Trace, shutdown: Shutdown, call: TaskIndex, resources: r
   if (failed !== null) return { shutdown, request: -1, call, ...failed, isHarmful: true };
   if (exit === null || shutdown.signal === '' || !isPendingAt(trace, call, exit.atNs) || !isUnitOfWork(trace, call)) return null;
   const wait = innermostWait(trace, call, exit.atNs);
-  if (wait < 0 || isBlocking(trace, wait) || factsAt(trace, waits.source[tasks.lastWait[call]]).role === 'pause' && isOnlyWait(trace, call)) return null;
+  const isPause = factsAt(trace, waits.source[tasks.lastWait[call]]).role === 'pause' && isOnlyWait(trace, call);
+  if (wait < 0 || isBlocking(trace, wait) || isPause) return null;
   const isHalfDone = [call, ...childrenOf(trace, call)].some((task) => operationsOf(trace, task).some((each) => isEffect(trace, each)));
   return { shutdown, closing: exit, request: -1, call, wait, isHarmful: isHalfDone && isAbrupt(trace, shutdown, exit) };
 }
@@ -175,7 +180,8 @@ function commandsIn(trace: Trace, wait: WaitIndex): readonly Command[] {
 /** Follows the awaited calls. −1 if the call does not wait then. */
 function innermostWait(trace: Trace, call: TaskIndex, atNs: Nanoseconds): WaitIndex {
   const wait = call < 0 ? -1 : waitFrom(trace, call, atNs);
-  const inner = wait < 0 ? undefined : awaitedBy(trace, wait).find((task) => task > call && isCall(trace, task) && isPendingAt(trace, task, atNs));
+  const inner =
+    wait < 0 ? undefined : awaitedBy(trace, wait).find((task) => task > call && isCall(trace, task) && isPendingAt(trace, task, atNs));
   return inner === undefined ? wait : innermostWait(trace, inner, atNs);
 }
 
@@ -190,32 +196,44 @@ function failingWait(trace: Trace, call: TaskIndex, sinceNs: Nanoseconds, endNs:
 }
 
 /** The wait for a package with which a call has failed: a closing has lost its response, or it was refused without sending anything. */
-function failedUse(trace: Trace, call: TaskIndex, resources: readonly Closing[], endNs: Nanoseconds): Pick<CutWork, 'closing' | 'wait'> | null {
+function failedUse(
+  trace: Trace,
+  call: TaskIndex,
+  resources: readonly Closing[],
+  endNs: Nanoseconds,
+): Pick<CutWork, 'closing' | 'wait'> | null {
   const { waits, spans } = trace;
   const wait = call < 0 || resources.length === 0 ? -1 : failingWait(trace, call, resources[0].atNs, endNs);
   if (!isLibraryWait(trace, wait) || isSleep(trace, wait) || isBlocking(trace, wait)) return null;
   if (trace.events.kind[wakerOf(trace, wait)] === eventCode.abort) return null;
   const [task, fromNs, toNs] = [waits.task[wait], waits.endNs.at(waits.previous[wait]) || 0, endOfWait(trace, wait)];
-  const sent = spansOf(trace, task).filter((span) => fromNs <= spans.startNs.at(span) && spans.startNs.at(span) <= toNs);
+  const sent = spansOf(trace, task, fromNs, toNs);
   if (sent.some((span) => isAnswered(trace, span))) return null;
   const [afterNs, beforeNs] = sent.length > 0 ? [spans.startNs.at(sent[0]), toNs] : [0, waits.startNs.at(wait)];
   const candidates = resources.filter(({ atNs, task: closer }) => afterNs <= atNs && atNs <= beforeNs && closer !== task);
-  const isPoolUse = observationsOf(trace, 'poolUsed', 'lockRequested').some((row) => row.task === task && fromNs <= row.timeNs && row.timeNs <= toNs);
+  const isPoolUse =
+    poolUses(trace)
+      .get(task)
+      ?.some(({ timeNs }) => fromNs <= timeNs && timeNs <= toNs) === true;
   const closing = candidates.findLast(({ isPool }) => isPool === isPoolUse) ?? candidates.at(-1);
   return closing === undefined ? null : { closing, wait };
 }
 
 /** The writes to a stream that the shutdown had ended. They fail without a wait. */
-function lateWrites(trace: Trace, shutdown: Shutdown, resources: readonly Closing[]): readonly CutWork[] {
-  const ended = new Map(resources.filter(({ thing }) => thing > 0).map((each) => [each.thing, each]));
-  if (ended.size === 0) return [];
-  return observationsOf(trace, 'thingStep').flatMap(({ thing, step, task, timeNs, source }): CutWork[] => {
-    const closing = trace.tasks.thread[task] === shutdown.thread ? ended.get(thing) : undefined;
-    if (closing === undefined || step !== 'write' || timeNs <= closing.atNs || task === closing.task || !isCall(trace, task)) return [];
-    return [{ shutdown, closing, request: -1, call: task, wait: -1, source, isHarmful: true }];
+function lateWrites(trace: Trace, shutdown: Shutdown): readonly CutWork[] {
+  const writes = observationsOf(trace, 'writtenAfterShutdown').filter(({ task }) => trace.tasks.thread[task] === shutdown.thread);
+  return writes.map(({ task, source, endSource, endNs }): CutWork => {
+    const closing: Closing = { kind: 'resource', atNs: endNs, task: -1, source: endSource, ...unnamed };
+    return { shutdown, closing, request: requestOf(trace, task), call: task, wait: -1, source, isHarmful: true };
   });
 }
 
+function requestOf(trace: Trace, task: TaskIndex): SpanIndex {
+  const span = ownerOf(trace, task)?.span ?? -1;
+  return trace.spans.kind[span] === spanCode.request ? span : -1;
+}
+
+const poolUses = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'poolUsed', 'lockRequested'), ({ task }) => task));
 const answered = oncePerTrace((trace) => new Set(commandsOf(trace).flatMap(({ isAnswered, span }) => (isAnswered ? [span] : []))));
 
 function isAnswered(trace: Trace, span: SpanIndex): boolean {
@@ -225,20 +243,26 @@ function isAnswered(trace: Trace, span: SpanIndex): boolean {
 /** In order of time. */
 function closedResources(trace: Trace, { thread, atNs: fromNs }: Shutdown): readonly Closing[] {
   const { tasks } = trace;
-  const observed = observationsOf(trace, 'closedAtShutdown', 'thingStep', 'lockRequested', 'poolUsed').flatMap((row): Closing[] => {
+  const observed = observationsOf(trace, 'closedAtShutdown', 'lockRequested', 'poolUsed').flatMap((row): Closing[] => {
     if (row.timeNs < fromNs || tasks.thread[row.task] !== thread || row.source === 0) return [];
     const closing = { kind: 'resource', atNs: row.timeNs, task: row.task, source: row.source, ...unnamed } as const;
     if (row.kind === 'closedAtShutdown') return [closing];
-    if (row.kind === 'thingStep') return row.step === 'end' || row.step === 'destroy' ? [{ ...closing, thing: row.thing }] : [];
     return factsAt(trace, row.source).lockMethod === 'close' ? [{ ...closing, name: nameOfSource(trace, row.source), isPool: true }] : [];
   });
   const sent = commandsOf(trace)
     .filter((command) => command.role === 'close' && threadOf(trace, command) === thread && sentAt(trace, command) >= fromNs)
     .map((command): Closing => {
       const source = sourceOfCommand(trace, command);
-      return { kind: 'resource', atNs: sentAt(trace, command), task: command.writer?.task ?? -1, source, ...unnamed, name: command.service };
+      return {
+        kind: 'resource',
+        atNs: sentAt(trace, command),
+        task: command.writer?.task ?? -1,
+        source,
+        ...unnamed,
+        name: command.service,
+      };
     });
-  const isOfShutdown = ({ task, source }: Closing): boolean => source !== 0 && trace.spans.kind[ownerOf(trace, task)?.span ?? -1] !== spanCode.request;
+  const isOfShutdown = ({ task, source }: Closing): boolean => source !== 0 && requestOf(trace, task) < 0;
   return [...observed, ...sent].filter(isOfShutdown).sort((a, b) => a.atNs - b.atNs);
 }
 

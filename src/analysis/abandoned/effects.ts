@@ -1,7 +1,7 @@
 // Lists what the work of a caller has done outside of the process: its commands, outgoing calls and writes of files.
 
 import { activityCode } from '../../model/codes.ts';
-import type { Command } from '../../model/trace/commands.ts';
+import { type Command, isSynchronous } from '../../model/trace/commands.ts';
 import type { SourceIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { baseName } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -11,6 +11,7 @@ import { commandsOf, connectionsOf, tableOf } from '../attribution/commandFacts.
 import { findCommits } from '../databases/sessions/commits.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
+import { filesOf } from '../things/files.ts';
 import { spansOf } from './taskFacts.ts';
 
 export interface Operation {
@@ -26,6 +27,8 @@ export interface Operation {
   readonly startNs: Nanoseconds;
   readonly endNs: Nanoseconds;
   readonly hasSucceeded: boolean;
+  /** Whether it has ended before its task went on. */
+  readonly isBlocking: boolean;
 }
 
 const safeMethod = /^(?:GET|HEAD|OPTIONS) /;
@@ -38,10 +41,16 @@ const writtenFiles = oncePerTrace((trace) =>
     ({ task }) => task,
   ),
 );
+/** Only a synchronous write closes its file in the task that has opened it. */
+const closedFiles = oncePerTrace(
+  (trace) =>
+    new Set(filesOf(trace).flatMap(({ name, steps }) => steps.filter(({ step }) => step === 'close').map(({ task }) => `${task} ${name}`))),
+);
 
 export function operationsOf(trace: Trace, task: TaskIndex): readonly Operation[] {
   const files = (writtenFiles(trace).get(task) ?? []).map(({ path, source, timeNs }): Operation => {
-    return { kind: 'write', name: baseName(path), task, span: -1, source, startNs: timeNs, endNs: timeNs, hasSucceeded: true };
+    const times = { startNs: timeNs, endNs: timeNs, isBlocking: closedFiles(trace).has(`${task} ${path}`) };
+    return { kind: 'write', name: baseName(path), task, span: -1, source, ...times, hasSucceeded: true };
   });
   return [...spansOf(trace, task).map((span) => operationOf(trace, span, task)), ...files];
 }
@@ -50,8 +59,9 @@ export function operationOf(trace: Trace, span: SpanIndex, task: TaskIndex): Ope
   const { spans, strings } = trace;
   const name = strings[spans.name[span]];
   const hasSucceeded = spans.outcome[span] === activityCode.succeeded;
-  const common = { task, span, startNs: spans.startNs.at(span), endNs: spans.endNs.at(span), hasSucceeded };
   const command = commandsBySpan(trace).get(span);
+  const isBlocking = command !== undefined && isSynchronous(command);
+  const common = { task, span, startNs: spans.startNs.at(span), endNs: spans.endNs.at(span), hasSucceeded, isBlocking };
   if (command === undefined) return { ...common, kind: safeMethod.test(name) ? 'fetch' : 'request', name, source: 0 };
   const source = sourceOfCommand(trace, command);
   if (!hasChangedData(trace, command)) return { ...common, kind: 'read', name, source };

@@ -65,6 +65,8 @@ export function followWork(trace: Trace, { tasks: first, atNs }: GiveUp): readon
 export function isCleanupWait(trace: Trace, wait: WaitIndex, atNs: Nanoseconds): boolean {
   if (wait < 0) return false;
   const { source, task, startNs } = trace.waits;
+  // The wait for a returned promise has no site.
+  if (source[wait] === 0) return startNs.at(wait) > atNs && factsAt(trace, trace.tasks.source[task[wait]]).returnsFromExitBlock === true;
   const { exitBlock } = factsAt(trace, source[wait]);
   const interrupted = waitFrom(trace, task[wait], atNs);
   return exitBlock !== undefined && !(startNs.at(interrupted) <= atNs && factsAt(trace, source[interrupted]).exitBlock === exitBlock);

@@ -22,4 +22,6 @@ export interface GiveUp {
   readonly spans: readonly SpanIndex[];
   /** The call that has started them; −1 for a request. */
   readonly caller: TaskIndex;
+  /** Set if only the order of their starts connects the tasks with the moment. */
+  readonly isPresumed?: true;
 }

@@ -14,7 +14,7 @@ import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
 import type { GiveUp } from './giveUp.ts';
-import { isCall, isPendingAt } from './taskFacts.ts';
+import { isCall, isPendingAt, waitFrom } from './taskFacts.ts';
 
 export const requestsOf: ReturnType<typeof spansByThread> = spansByThread('request');
 
@@ -33,7 +33,9 @@ export function findRequestEnds(trace: Trace): readonly GiveUp[] {
       const moment = { thread, atNs, block: -1, request, spans: [], caller: -1 };
       if (isClosed) {
         const source = closingLineOf(trace, request);
-        return [{ ...moment, kind: source === null ? 'disconnect' : 'close', source: source ?? 0, tasks: workOfRequest(trace, request, atNs) }];
+        const closed = { ...moment, kind: source === null ? 'disconnect' : 'close', source: source ?? 0 } as const;
+        const work = workOfRequest(trace, request, atNs);
+        return [work.length > 0 ? { ...closed, tasks: work } : { ...closed, tasks: loopsOf(trace, request, atNs), isPresumed: true }];
       }
       const causes = [...localCauses(trace, pointOfThread(trace, thread, atNs), maxBlocks)];
       const fired = causes.find((block) => isTimerBlock(trace, block));
@@ -48,7 +50,9 @@ export function findRequestEnds(trace: Trace): readonly GiveUp[] {
 
 const closings = oncePerTrace(
   (trace) =>
-    new Map(observationsOf(trace, 'connectionClosed').map((row) => [pointOfThread(trace, trace.tasks.thread[row.task], row.timeNs)?.block, row])),
+    new Map(
+      observationsOf(trace, 'connectionClosed').map((row) => [pointOfThread(trace, trace.tasks.thread[row.task], row.timeNs)?.block, row]),
+    ),
 );
 
 /** The line with which the server has closed the connection of a request, which can be 0. Null if the client has closed it. */
@@ -78,6 +82,14 @@ export function workOfRequest(trace: Trace, request: SpanIndex, atNs: Nanosecond
     const isCalledBack = caller >= 0 && !isUserCall(trace, tasks.parent[task]) && tasks.isObserved[task] === 1;
     return isCalledBack || factsAt(trace, tasks.source[task]).isPackageCallback === true;
   });
+}
+
+/** If the handler has returned without ending its response, a loop that it has started may be writing that. */
+function loopsOf(trace: Trace, request: SpanIndex, atNs: Nanoseconds): readonly TaskIndex[] {
+  const isLooping = (task: TaskIndex): boolean => factsAt(trace, trace.waits.source[waitFrom(trace, task, atNs)]).isInLoop === true;
+  return [...tasksOfActivity(trace, request)]
+    .filter((task) => isCall(trace, task) && isPendingAt(trace, task, atNs) && isLooping(task))
+    .slice(0, 1);
 }
 
 /** Whether its function is the last one that has received the request. */

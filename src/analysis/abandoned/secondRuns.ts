@@ -36,7 +36,9 @@ export function laterCallsOf(trace: Trace, { atNs }: GiveUp, call: TaskIndex): r
 
 /** A call of the same function that follows from the moment. */
 export function retryOfCall(trace: Trace, giveUp: GiveUp, call: TaskIndex): Evidence | null {
-  const index = laterCallsOf(trace, giveUp, call).find((each) => followsFrom(trace, pointOfEvent(trace, trace.tasks.createEvent[each]), giveUp));
+  const index = laterCallsOf(trace, giveUp, call).find((each) =>
+    followsFrom(trace, pointOfEvent(trace, trace.tasks.createEvent[each]), giveUp),
+  );
   return index === undefined ? null : { kind: 'task', index };
 }
 

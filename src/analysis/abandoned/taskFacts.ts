@@ -13,7 +13,10 @@ import { startsOf } from '../attribution/startedSpans.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 const childrenByTask = oncePerTrace(({ tasks }) => sortIntoBuckets(tasks.count, tasks.count, (task) => tasks.parent[task]));
-const startsByTask = oncePerTrace((trace) => Map.groupBy(startsOf(trace).values(), ({ task }) => task));
+const startsByTask = oncePerTrace((trace) => {
+  const inOrder = [...startsOf(trace).values()].sort((a, b) => trace.spans.startNs.at(a.span) - trace.spans.startNs.at(b.span));
+  return Map.groupBy(inOrder, ({ task }) => task);
+});
 
 /** In the order of their creation. */
 export function childrenOf(trace: Trace, task: TaskIndex, fromNs: Nanoseconds = 0, toNs: Nanoseconds = Infinity): Uint32Array {
@@ -24,9 +27,13 @@ export function childrenOf(trace: Trace, task: TaskIndex, fromNs: Nanoseconds = 
   return all.subarray(first, end);
 }
 
-/** Its commands and outgoing calls. */
-export function spansOf(trace: Trace, task: TaskIndex): readonly SpanIndex[] {
-  return (startsByTask(trace).get(task) ?? []).map(({ span }) => span);
+/** Its commands and outgoing calls, in the order of their starts. */
+export function spansOf(trace: Trace, task: TaskIndex, fromNs: Nanoseconds = 0, toNs: Nanoseconds = Infinity): readonly SpanIndex[] {
+  const { startNs } = trace.spans;
+  const all = startsByTask(trace).get(task) ?? [];
+  const first = countBefore(all.length, (at) => startNs.at(all[at].span) < fromNs);
+  const end = countBefore(all.length, (at) => startNs.at(all[at].span) <= toNs);
+  return all.slice(first, end).map(({ span }) => span);
 }
 
 /** Whether it is a call of an async function or generator of the user. */

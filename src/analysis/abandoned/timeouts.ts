@@ -8,7 +8,7 @@ import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import type { GiveUp } from './giveUp.ts';
-import { childrenOf, isCall, isPendingAt, spansOf } from './taskFacts.ts';
+import { childrenOf, isCall, isPendingAt, spansOf, waitFrom } from './taskFacts.ts';
 
 const maxBlocks = 12;
 
@@ -38,18 +38,22 @@ export function findTimeouts(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveU
 }
 
 /** If the promise is not that of a call, the work is what was started for it in the callback that has subscribed to it. */
-function workOf(trace: Trace, { work, creator, subscribedNs, settleEvent }: OvertakenWork, start: SliceIndex): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
-  const { tasks, slices, spans, events } = trace;
+function workOf(
+  trace: Trace,
+  { work, creator, subscribedNs, settleEvent }: OvertakenWork,
+  start: SliceIndex,
+): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
+  const { tasks, slices, events } = trace;
   if (isCall(trace, work)) return { tasks: [work], spans: [], caller: tasks.parent[work] };
   const [fromNs, atNs] = [slices.startNs.at(start), events.timeNs.at(settleEvent)];
   const starters = tasks.createdNs.at(creator) >= fromNs && tasks.parent[creator] >= 0 ? [tasks.parent[creator], creator] : [creator];
   const started = starters.flatMap((task) => [...childrenOf(trace, task, fromNs, subscribedNs)]).filter((task) => task !== creator);
   // A package calls the user's function last, and subscribes to its result.
   const call = started.findLast((task) => isCall(trace, task));
-  const own = starters.flatMap((task) => spansOf(trace, task).map((span) => ({ task, span })));
-  const direct = own.filter(({ span }) => fromNs <= spans.startNs.at(span) && spans.startNs.at(span) <= atNs);
+  const direct = starters.flatMap((task) => spansOf(trace, task, fromNs, atNs).map((span) => ({ task, span })));
   const isWrapped = call !== undefined && direct.length === 0 && isPendingAt(trace, call, atNs) && isObservedByPackage(trace, call);
-  const isOwn = (task: TaskIndex): boolean => !isUserCall(trace, task) || tasks.kind[task] === taskCode.promise || (task === call && isWrapped);
+  const isOwn = (task: TaskIndex): boolean =>
+    !isUserCall(trace, task) || tasks.kind[task] === taskCode.promise || (task === call && isWrapped);
   return { tasks: started.filter(isOwn), spans: direct.map(({ span }) => span), caller: direct[0]?.task ?? starters[0] };
 }
 
@@ -58,9 +62,11 @@ function isOnlyDelay({ tasks, waits }: Trace, task: TaskIndex, work: TaskIndex):
   return tasks.outcome[task] === outcomeCode.rejected && waits.previous[tasks.lastWait[task]] < 0 && tasks.lane[task] !== tasks.lane[work];
 }
 
-/** Not if the user has given it a handler, as in `audit().catch(log)`. */
+/** Not if the user awaits it, or has given it a handler, as in `audit().catch(log)`. */
 function isObservedByPackage(trace: Trace, call: TaskIndex): boolean {
   const { parent, createdNs, kind, isObserved } = trace.tasks;
   const next = childrenOf(trace, parent[call], createdNs.at(call)).find((task) => task > call);
-  return isObserved[call] === 1 && !(next !== undefined && kind[next] === taskCode.promise && isUserCall(trace, next));
+  const hasHandler = next !== undefined && kind[next] === taskCode.promise && isUserCall(trace, next);
+  const isAwaited = trace.waits.awaited[waitFrom(trace, parent[call], createdNs.at(call))] === call;
+  return isObserved[call] === 1 && !hasHandler && !isAwaited;
 }

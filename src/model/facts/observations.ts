@@ -562,12 +562,17 @@ const rows = {
   testDefined: {},
   /** The thread loads its first file of the user while code coverage is collected, so the file gets no probes. */
   coverageCollected: {},
-  /** The site is about to abort a controller whose `signal` was read at `readNs`. One for each of its first and last reads; 0 if it has none. */
-  signalAborted: { readNs: 'time' },
+  /**
+   * The site is about to abort a controller whose `signal` was read at `readNs`: one for each of its first and last reads, or one with 0.
+   * `promise`: the next one after that read. Replay fills in whether that `isForCall`.
+   */
+  signalAborted: { readNs: 'time', promise: 'promise', isForCall: 'flag' },
   /** The running code has checked a signal, and found it aborted. */
   abortNoticed: {},
   /** After a signal to stop, the site closes a pipe or the socket of a client, or ends its writing. */
   closedAtShutdown: {},
+  /** The site writes to a stream that `endSource` has ended at `endNs`, after a signal to stop. */
+  writtenAfterShutdown: { endSource: 'site', endNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

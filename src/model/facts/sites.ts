@@ -124,8 +124,10 @@ const types = {
   position: 'number',
   /** Of an `await`: its function has a loop around it. */
   isInLoop: 'flag',
-  /** Of an `await`: identifies the `catch`, `finally`, or branch that ends with a jump, in which it is. */
+  /** Of an `await`: identifies the `catch`, `finally`, `else`, or branch that ends with a jump, in which it is. */
   exitBlock: 'number',
+  /** Of an async function: it returns the result of a call from such a block. */
+  returnsFromExitBlock: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

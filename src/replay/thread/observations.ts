@@ -24,6 +24,7 @@ export function decodeObservation(
     source: ids.site(site),
   }) as Observation;
   if (Object.values<unknown>(observation).includes(undefined)) return null;
+  if (observation.kind === 'signalAborted') return { ...observation, isForCall: thread.promises.owner[observation.promise] >= 0 };
   // In `limit(() => load(page))`, the job is the call of `load`.
   const owner = observation.kind === 'jobReturned' ? thread.promises.owner[observation.promise] : -1;
   const isCall = observation.kind === 'jobReturned' && thread.tasks.kind[owner] === taskCode['async function'];

@@ -13,6 +13,8 @@ const keptReads = maxReads / 2;
 interface Reads {
   count: number;
   readonly timesNs: number[];
+  /** For each time: the id that the next promise gets. */
+  readonly promises: number[];
 }
 
 export class SignalUses {
@@ -32,19 +34,23 @@ export class SignalUses {
   #noteRead(controller: object): void {
     const { recorder } = this.#tracer;
     if (!recorder.hasFullDetail || recorder.isSuppressed) return;
-    const reads = this.#reads.get(controller) ?? { count: 0, timesNs: [] };
+    const reads = this.#reads.get(controller) ?? { count: 0, timesNs: [], promises: [] };
     if (reads.count === 0) this.#reads.set(controller, reads);
     const at = reads.count < maxReads ? reads.count : keptReads + (reads.count % keptReads);
     reads.timesNs[at] = recorder.now();
+    reads.promises[at] = recorder.promises + 1;
     reads.count++;
   }
 
   /** To be called before the listeners of the signal run. */
   recordAbort(controller: object): void {
     const { recorder, stacks } = this.#tracer;
-    const timesNs = this.#reads.get(controller)?.timesNs ?? [0];
+    const { timesNs, promises } = this.#reads.get(controller) ?? { timesNs: [0], promises: [0] };
     const site = stacks.currentSite('aborts');
-    for (let at = 0; at < timesNs.length; at++) recorder.observe('signalAborted', site, { readNs: timesNs[at]! });
+    for (let at = 0; at < timesNs.length; at++) {
+      const promise = promises[at]! <= recorder.promises ? promises[at]! : 0;
+      recorder.observe('signalAborted', site, { readNs: timesNs[at]!, promise, isForCall: false });
+    }
     this.watchChecks();
   }
 

@@ -72,7 +72,10 @@ function hasOmittedAfter(trace: Trace, lives: readonly { readonly to: number }[]
 /** A life includes the work that went on after a caller gave up. */
 function livesOf(index: TraceIndex, spans: readonly SpanIndex[]): readonly { readonly from: number; readonly to: number }[] {
   const marks = giveUpMarksOf(index.trace).span;
-  return spans.map((span) => ({ from: index.trace.spans.startNs.at(span), to: Math.max(endOfSpan(index, span), marks.get(span)?.toNs ?? 0) }));
+  return spans.map((span) => ({
+    from: index.trace.spans.startNs.at(span),
+    to: Math.max(endOfSpan(index, span), marks.get(span)?.toNs ?? 0),
+  }));
 }
 
 function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOptions): readonly ChosenRow[] {

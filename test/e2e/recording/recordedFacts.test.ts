@@ -53,6 +53,7 @@ const alone = {
   'uncaught-exception/example.ts': ['errorFrame'],
   'answered-twice/example.ts': ['secondAnswer', 'handleCreated'],
   'closed-by-peer/example.ts': ['connectionClosed', 'connectionFailed', 'callFailed'],
+  'continues-after-timeout/closedEarly.ts': ['signalAborted', 'abortNoticed', 'closedAtShutdown', 'writtenAfterShutdown'],
   'closed-by-peer/exit.ts': ['writeCutOff'],
   'resource-exhausted/unreadOutput.ts': ['unreadOutput'],
   'out-of-memory/worker.mjs': ['workerOutOfMemory'],

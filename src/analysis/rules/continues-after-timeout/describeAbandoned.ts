@@ -1,12 +1,12 @@
 // Words the findings about work that went on after its caller had given up.
 
-import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import { taskCode } from '../../../model/codes.ts';
-import { isDeepSource } from '../../../model/userCode.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SourceIndex, TaskIndex } from '../../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
+import { isDeepSource, isUserCall } from '../../../model/userCode.ts';
 import type { AbandonedWork } from '../../abandoned/abandonedWork.ts';
 import { momentClauses } from '../../abandoned/describeGiveUp.ts';
 import type { Operation } from '../../abandoned/effects.ts';
@@ -94,7 +94,10 @@ function subjectOf(trace: Trace, { giveUp, workers, retry, effect, wait }: Aband
   let worker = workers.find(({ task }) => task === inner) ?? null;
   while (worker?.creator && !(isCall(trace, worker.task) && isPendingAt(trace, worker.task, giveUp.atNs))) worker = worker.creator;
   if (worker !== null && isCall(trace, worker.task)) return worker.task;
-  return call < 0 && giveUp.request >= 0 ? workers[0].task : call;
+  if (call >= 0) return call;
+  // Without an async function, the work is that of reactions and timers.
+  const callback = workers.find(({ task }) => isUserCall(trace, task) && (giveUp.request >= 0 || task === inner));
+  return callback?.task ?? -1;
 }
 
 function lineOf(trace: Trace, { source, task, startNs }: Operation): SourceLocation | null {
@@ -113,16 +116,23 @@ function sentencesOf(trace: Trace, work: AbandonedWork, subject: TranslatableTex
   const sentences: TranslatableText[] = [];
   if (effect !== null && effect.startNs > giveUp.atNs) {
     const values = [subject, effect.name, { ns: effect.startNs - giveUp.atNs }, moment] as const;
-    sentences.push(effect.kind === 'write' ? translatableText('{0} wrote to {1} {2} after {3}.', ...values) : translatableText('{0} sent {1} {2} after {3}.', ...values));
+    sentences.push(
+      effect.kind === 'write'
+        ? translatableText('{0} wrote to {1} {2} after {3}.', ...values)
+        : translatableText('{0} sent {1} {2} after {3}.', ...values),
+    );
   } else {
     const first = translatableText('{0} went on for {1} after {2}.', subject, length, moment);
     sentences.push(wait < 0 ? first : withExplanation(trace, first, wait));
-    if (effect !== null) sentences.push(translatableText('{0} was already in progress, and succeeded.', trace.strings[trace.spans.name[effect.span]]));
+    if (effect !== null)
+      sentences.push(translatableText('{0} was already in progress, and succeeded.', trace.strings[trace.spans.name[effect.span]]));
   }
   const later = operations.filter(({ startNs, span }) => startNs > giveUp.atNs && span >= 0);
   if (later.length > 1) {
     const last = trace.strings[trace.spans.name[later.at(-1)!.span]];
-    sentences.push(translatableText('In all, it sent {0} more commands or requests, and the last one was {1}.', { count: later.length }, last));
+    sentences.push(
+      translatableText('In all, it sent {0} more commands or requests, and the last one was {1}.', { count: later.length }, last),
+    );
   }
   if (callerWait >= 0) sentences.push(translatableText('Its caller still had to wait for it.'));
   const isCalledAgain = giveUp.kind === 'timeout' && giveUp.request < 0 && call >= 0 && laterCallsOf(trace, giveUp, call).length > 0;

@@ -5,7 +5,7 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import type { CutWork } from '../../abandoned/cutShort.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
-import { functionName, type Found } from '../../findings/rule.ts';
+import { type Found, functionName } from '../../findings/rule.ts';
 
 export function describeCut(trace: Trace, work: CutWork): Found {
   const { closing, request, call, wait, isHarmful } = work;
@@ -17,7 +17,8 @@ export function describeCut(trace: Trace, work: CutWork): Found {
     { kind: 'span', index: request },
     { kind: 'task', index: call },
   ];
-  const there = closing.kind === 'resource' ? translatableText('The work failed here') : translatableText('The work was still waiting here');
+  const there =
+    closing.kind === 'resource' ? translatableText('The work failed here') : translatableText('The work was still waiting here');
   return {
     id: findingId('cutShort', location, ''),
     severity: isHarmful ? 'warning' : 'information',
@@ -34,10 +35,12 @@ export function describeCut(trace: Trace, work: CutWork): Found {
 function messageOf({ closing, shutdown }: CutWork, victim: TranslatableText | string): TranslatableText {
   const after = { ns: closing.atNs - shutdown.atNs };
   const start = shutdown.signal || translatableText('the start of the shutdown');
-  if (closing.kind === 'exit') return translatableText('The process exited {0} after {1}, while {2} was still in progress.', after, start, victim);
+  if (closing.kind === 'exit')
+    return translatableText('The process exited {0} after {1}, while {2} was still in progress.', after, start, victim);
   if (closing.kind === 'connection')
     return translatableText('The server closed the connection of {0} {1} after {2}, before it had responded.', victim, after, start);
   if (closing.isPool) return translatableText('The shutdown called {0} while {1} still needed the pool.', closing.name, victim);
-  if (closing.name !== '') return translatableText('The shutdown closed the connection to {0} while {1} still needed it.', closing.name, victim);
+  if (closing.name !== '')
+    return translatableText('The shutdown closed the connection to {0} while {1} still needed it.', closing.name, victim);
   return translatableText('The shutdown closed a connection or stream while {0} still needed it.', victim);
 }

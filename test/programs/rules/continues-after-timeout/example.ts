@@ -13,7 +13,7 @@ function timeout(ms: number): Promise<never> {
 
 for (let attempt = 0; attempt < 2; attempt++) {
   try {
-    await Promise.race([charge(), timeout(50)]); // finds: continues-after-timeout: charge timed out after …, but kept running alongside its next call, and succeeded.
+    await Promise.race([charge(), timeout(50)]); // finds: continues-after-timeout: charge went on for … after its timeout had fired. It ran concurrently with its retry.
     break;
   } catch {}
 }

@@ -7,7 +7,7 @@ const steps = new EventEmitter();
 let result: Promise<void> | undefined;
 
 async function charge(signal?: AbortSignal): Promise<void> {
-  await once(steps, 'paid', { signal }); // finds: continues-after-timeout: The client gave up on POST /orders after …, and succeeded.
+  await once(steps, 'paid', { signal }); // finds: continues-after-timeout: charge went on for … after its client had disconnected. It ran concurrently with its retry.
 }
 
 async function handle({ url }: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -20,6 +20,6 @@ function within<T>(ms: number, work: Promise<T>): Promise<T> {
 
 for (const ms of [200, 20_000]) {
   try {
-    await within(ms, fetch(url, { method: 'POST' })); // finds: continues-after-timeout: POST 127.0.0.1:…/orders timed out after …, and succeeded.
+    await within(ms, fetch(url, { method: 'POST' })); // finds: continues-after-timeout: POST 127.0.0.1:…/orders went on for … after its timeout had fired.… It ran concurrently with its retry.
   } catch {}
 }
