@@ -16,6 +16,12 @@ async function showMachines(browser) {
   return takeScreenshot(page);
 }
 
+async function showAbandoned(browser) {
+  const page = await openTimeline(browser, recordGuide('abandoned', ['booking.mjs']), { width, height: 300 });
+  await page.getByRole('button', { name: 'Time', exact: true }).click();
+  return takeScreenshot(page);
+}
+
 async function showExport(browser) {
   const page = await openTimeline(browser, recordGuide('slow', ['cart.mjs']), { width, height: 380 });
   await page.locator('.timeline').press('Shift+E');
@@ -31,6 +37,7 @@ async function showComparison(browser) {
 }
 
 export const guidePictures = {
+  'docs/how-to/abandoned': showAbandoned,
   'docs/how-to/diff': showComparison,
   'docs/how-to/exit': firstScreen(() => recordGuide('exit', ['save.mjs'])),
   'docs/how-to/export': showExport,

@@ -3,6 +3,7 @@
 import { functionCodes } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -13,6 +14,7 @@ import { startsOf } from '../attribution/startedSpans.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
 const childrenByTask = oncePerTrace(({ tasks }) => sortIntoBuckets(tasks.count, tasks.count, (task) => tasks.parent[task]));
+const sortedChildren = oncePerTrace(() => new Map<TaskIndex, Uint32Array>());
 const startsByTask = oncePerTrace((trace) => {
   const inOrder = [...startsOf(trace).values()].sort((a, b) => trace.spans.startNs.at(a.span) - trace.spans.startNs.at(b.span));
   return Map.groupBy(inOrder, ({ task }) => task);
@@ -21,7 +23,9 @@ const startsByTask = oncePerTrace((trace) => {
 /** In the order of their creation. */
 export function childrenOf(trace: Trace, task: TaskIndex, fromNs: Nanoseconds = 0, toNs: Nanoseconds = Infinity): Uint32Array {
   const { createdNs } = trace.tasks;
-  const all = childrenByTask(trace)(task);
+  // A reaction gets its row only when it runs.
+  const sort = (): Uint32Array => childrenByTask(trace)(task).toSorted((a, b) => createdNs.at(a) - createdNs.at(b) || a - b);
+  const all = entryOf(sortedChildren(trace), task, sort);
   const first = countBefore(all.length, (at) => createdNs.at(all[at]) < fromNs);
   const end = countBefore(all.length, (at) => createdNs.at(all[at]) <= toNs);
   return all.subarray(first, end);
