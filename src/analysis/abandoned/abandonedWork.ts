@@ -1,8 +1,7 @@
 // The law of abandoned work: says what became of the work of each caller that gave up.
 
-import { eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
+import { outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { aggregateOfWait, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
@@ -10,15 +9,16 @@ import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { aggregateModes } from '../../model/vocabulary.ts';
 import { descendsFrom } from '../ancestors.ts';
 import { endOfWait, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
-import { findWaitCauses, wakerOf } from '../blocks/waitCauses.ts';
+import { findWaitCauses } from '../blocks/waitCauses.ts';
+import { isTimerBlock } from '../causes/localCauses.ts';
 import type { Evidence } from '../findings/finding.ts';
-import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { findAborts } from './aborts.ts';
 import { shutdownOf } from './cutShort.ts';
 import { isCommit, isEffect, type Operation, operationOf, operationsOf } from './effects.ts';
 import { awaitedBy, followWork, isCleanupWait, type Worker, waitsEndedBy } from './followWork.ts';
 import type { GiveUp } from './giveUp.ts';
+import { hasNoticed, isProvidedFor } from './provisions.ts';
 import { findRequestEnds } from './requestEnds.ts';
 import { retryOfCall, retryOfHandler, retryOfRequest } from './secondRuns.ts';
 import { isCall, isPendingAt, waitFrom } from './taskFacts.ts';
@@ -88,7 +88,7 @@ function judge(trace: Trace, giveUp: GiveUp, all: readonly Worker[]): AbandonedW
   if (isResumed && aggregateModes[trace.aggregates.mode[aggregateOfWait(trace, callerWait)]] === 'race') return null;
 
   const begun = effectsBegun(trace, giveUp, steps);
-  const unprovided = begun.find((step) => !isProvidedFor(trace, giveUp, step));
+  const unprovided = begun.find((step) => !isProvidedFor(trace, giveUp, step.worker, step.startNs));
   const effect = unprovided ?? begun[0] ?? completed ?? null;
   if (begun.length === 0 && retry === null && untilNs - atNs < thresholds.noticeableNs.value) return null;
 
@@ -186,50 +186,20 @@ function effectsBegun(trace: Trace, { atNs }: GiveUp, steps: readonly Step[]): r
   return [...begun.filter((step) => isEffect(trace, step)), ...repeated.map(([first]) => first)];
 }
 
-const checksByTask = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'abortNoticed'), ({ task }) => task));
-
-/** Whether a task that has led to it knew of the moment or stopped at its next chance, or may be background work. */
-function isProvidedFor(trace: Trace, { atNs }: GiveUp, { worker, startNs }: Step): boolean {
-  const { tasks } = trace;
-  let stepNs = startNs;
-  for (let at = worker; at !== null; at = at.creator) {
-    const { task } = at;
-    const isTimer = tasks.kind[task] === taskCode.timer || tasks.kind[task] === taskCode.interval;
-    if (at.creator === null && isTimer && isUserCall(trace, task)) return true;
-    if (hasNoticed(trace, task, atNs) || (isCall(trace, task) && finishesRound(trace, task, atNs, stepNs))) return true;
-    stepNs = tasks.createdNs.at(task);
-  }
-  return false;
-}
-
-function hasNoticed(trace: Trace, task: TaskIndex, atNs: Nanoseconds): boolean {
-  const lastCheck = checksByTask(trace).get(task)?.at(-1);
-  const wait = isCall(trace, task) ? waitFrom(trace, task, atNs) : -1;
-  return (lastCheck?.timeNs ?? 0) >= atNs || (wait >= 0 && trace.events.kind[wakerOf(trace, wait)] === eventCode.abort);
-}
-
-/** Whether the call was in a loop at the moment, and has not begun the step from `stepNs` or any further round in that loop. */
-function finishesRound(trace: Trace, call: TaskIndex, atNs: Nanoseconds, stepNs: Nanoseconds): boolean {
-  const { waits, sources } = trace;
-  const interrupted = waitFrom(trace, call, atNs);
-  const source = waits.source[interrupted];
-  if (!isPendingAt(trace, call, atNs) || !factsAt(trace, source).isInLoop) return false;
-  const isNextRound = stepNs > atNs && sources.line[waits.source[waitFrom(trace, call, stepNs)]] < sources.line[source];
-  return !isNextRound && waitsOf(trace, call).findLast((wait) => waits.source[wait] === source) === interrupted;
-}
-
 function findRetry(trace: Trace, giveUp: GiveUp, workers: readonly Worker[], steps: readonly Step[]): Evidence | null {
   const pending = workers.map(({ task }) => task).filter((task) => isCall(trace, task) && isPendingAt(trace, task, giveUp.atNs));
   if (giveUp.request >= 0) return pending.length === 0 ? null : retryOfHandler(trace, giveUp, pending.at(-1)!);
-  // After an abort, the next call is mostly for newer input.
-  if (giveUp.kind !== 'timeout') return null;
+  // Unless a timer has aborted it, the next call is mostly for newer input.
+  if (giveUp.block < 0 || !isTimerBlock(trace, giveUp.block)) return null;
   if (pending.length > 0) return retryOfCall(trace, giveUp, pending[0]);
   const request = steps.find(({ kind, startNs }) => startNs <= giveUp.atNs && (kind === 'request' || kind === 'fetch'));
   return request === undefined ? null : retryOfRequest(trace, giveUp, request);
 }
 
 /** If the work has no recorded operations, only its result shows that. */
-function hasTakenEffect(trace: Trace, { tasks, atNs }: GiveUp, steps: readonly Step[]): boolean {
+function hasTakenEffect(trace: Trace, giveUp: GiveUp, steps: readonly Step[]): boolean {
   if (steps.length > 0) return steps.some((step) => step.hasSucceeded && isEffect(trace, step));
-  return tasks.some((task) => isCall(trace, task) && trace.tasks.outcome[task] === outcomeCode.fulfilled && !hasNoticed(trace, task, atNs));
+  return giveUp.tasks.some(
+    (task) => isCall(trace, task) && trace.tasks.outcome[task] === outcomeCode.fulfilled && !hasNoticed(trace, giveUp, task),
+  );
 }

@@ -50,7 +50,9 @@ export function retryOfRequest(trace: Trace, giveUp: GiveUp, { startNs }: Operat
   return index < 0 ? null : { kind: 'span', index };
 }
 
-function followsFrom(trace: Trace, point: Point | null, { block }: GiveUp): boolean {
+/** Code that aborts one call and starts the next replaces it, and does not repeat it. */
+function followsFrom(trace: Trace, point: Point | null, { block, kind }: GiveUp): boolean {
+  if (kind === 'abort' && point?.block === block) return false;
   return [...localCauses(trace, point, maxBlocks)].includes(block);
 }
 

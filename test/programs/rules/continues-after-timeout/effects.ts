@@ -2,17 +2,16 @@
 // trace-concurrency-ignore-file slow-await, sequential-awaits -- the cases run one after another
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
-import { createServer, request, type ServerResponse } from 'node:http';
+import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-const server = createServer((incoming, response) => (incoming.url === '/book' ? book(response) : response.end()));
+const server = createServer((incoming, response) => (incoming.url === '/book' ? book() : response.end()));
 await once(server.listen(0, '127.0.0.1'), 'listening');
 const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
-async function book(response: ServerResponse): Promise<void> {
-  await once(response, 'close');
-  await sleep(150);
+async function book(): Promise<void> {
+  await sleep(400);
   await writeFile('bookings.txt', ''); // finds: continues-after-timeout: book wrote to bookings.txt … after its client had disconnected.
   server.emit('booked');
 }

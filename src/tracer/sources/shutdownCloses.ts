@@ -1,9 +1,9 @@
 // Records the lines that close sockets, pipes and streams after the program has received a signal to stop.
 
-import { SafeWeakMap } from '../../base/intrinsics.ts';
-import { type Observer, observe } from '../../base/patch.ts';
-import { dataProperty, ownerOf } from '../../base/properties.ts';
-import type { Feature, Tracer } from '../../sources/feature.ts';
+import { SafeWeakMap } from '../base/intrinsics.ts';
+import { type Observer, observe } from '../base/patch.ts';
+import { dataProperty, ownerOf } from '../base/properties.ts';
+import type { Feature, Tracer } from './feature.ts';
 
 const name = 'closing at a shutdown';
 const { getBuiltinModule } = process;
