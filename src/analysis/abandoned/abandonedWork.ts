@@ -174,8 +174,9 @@ function waitOfCaller(trace: Trace, { caller, tasks, atNs }: GiveUp): WaitIndex 
   if (ended !== undefined) return ended;
   const wait = waitFrom(trace, caller, atNs);
   const isOutlasting = wait >= 0 && trace.waits.startNs.at(wait) <= atNs && endOfWait(trace, wait) - atNs > thresholds.promptNs.value;
-  const isForWork = call === undefined || awaitedBy(trace, wait).includes(call);
-  return isOutlasting && isForWork ? wait : -1;
+  if (!isOutlasting) return -1;
+  const isForWork = call === undefined ? isLibraryWait(trace, wait, isPlainCall) : awaitedBy(trace, wait).includes(call);
+  return isForWork ? wait : -1;
 }
 
 /** A request with a safe method is an effect only if the work keeps sending it. */

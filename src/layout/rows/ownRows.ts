@@ -113,7 +113,8 @@ function swimLaneSizes(
 function addItemRow(builder: RowBuilder, { trace }: TraceIndex, { calls, sharedBy: _, ...row }: ChosenItem, size: RowSize): void {
   const { item } = row;
   const marks = giveUpMarksOf(trace);
-  const mark = marks[item.kind].get(item.index) ?? calls?.tasks.map((task) => marks.task.get(task)).find(Boolean);
+  const own = item.kind === 'span' ? marks.span.get(item.index) : marks.task.get(item.index);
+  const mark = own ?? calls?.tasks.map((task) => marks.task.get(task)).find(Boolean);
   const gaveUp = mark && { gaveUp: { fromNs: mark.fromNs, toNs: mark.toNs } };
   const shared = { key: itemKey(item), ...row, ...size, ...gaveUp, collapsed: true };
   if (item.kind === 'task') {

@@ -24,7 +24,8 @@ export function decodeObservation(
     source: ids.site(site),
   }) as Observation;
   if (Object.values<unknown>(observation).includes(undefined)) return null;
-  if (observation.kind === 'signalAborted') return { ...observation, isForCall: thread.promises.owner[observation.promise] >= 0 };
+  if (observation.kind === 'signalAborted')
+    return { ...observation, isForCall: thread.tasks.kind[thread.promises.owner[observation.promise]] === taskCode['async function'] };
   // In `limit(() => load(page))`, the job is the call of `load`.
   const owner = observation.kind === 'jobReturned' ? thread.promises.owner[observation.promise] : -1;
   const isCall = observation.kind === 'jobReturned' && thread.tasks.kind[owner] === taskCode['async function'];
