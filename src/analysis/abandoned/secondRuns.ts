@@ -69,7 +69,7 @@ const repeatedRequests = oncePerTrace((trace) => {
 const notIdempotent = /^(?:POST|PATCH) /;
 
 /** The request with which the client has tried again; −1 if none is known. */
-export function repetitionOf(trace: Trace, { request }: GiveUp): number {
+function repetitionOf(trace: Trace, { request }: GiveUp): number {
   return request < 0 ? -1 : (repeatedRequests(trace).get(request) ?? -1);
 }
 
