@@ -76,6 +76,7 @@ import { portSource } from './sources/ports.ts';
 import { processSource } from './sources/process.ts';
 import { shapes } from './sources/shapes.ts';
 import { sharedMemory } from './sources/sharedMemory.ts';
+import { shutdownCloses } from './sources/shutdownCloses.ts';
 import { socketSource } from './sources/sockets.ts';
 import { streamSource } from './sources/streams.ts';
 import { timerCancels } from './sources/timerCancels.ts';
@@ -126,6 +127,7 @@ const features: readonly Feature[] = [
   fileWatchers,
   fileAccesses,
   aborts,
+  shutdownCloses,
   workerSource,
   outgoingCalls,
   portMessages,

@@ -6,9 +6,10 @@ import { keepResult } from './canceledReturns.ts';
 import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
 import { probeCatchClause } from './errors/errorProbes.ts';
+import { exitBlockOf } from './exitBlocks.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
-import { isInCountedLoop } from './loops.ts';
+import { isInCountedLoop, isInLoop } from './loops.ts';
 import { lastSegment } from './names.ts';
 import { calledPackageOf } from './packageCallbacks.ts';
 import { hiddenCallee, mustHideProbe } from './probePlaces.ts';
@@ -27,6 +28,10 @@ export function visitAwait(node: NodeOf<'AwaitExpression'>, parent: Node, scope:
   const calledPackage = calledPackageOf(call, walk.bindings);
   if (calledPackage !== undefined) walk.edits.describe(site, { calledPackage });
   if (isInCountedLoop(node, walk)) walk.edits.describe(site, { isInCountedLoop: true });
+  const path = walk.tree.pathOf(node);
+  if (isInLoop(path)) walk.edits.describe(site, { isInLoop: true });
+  const exitBlock = exitBlockOf(path);
+  if (exitBlock !== 0) walk.edits.describe(site, { exitBlock });
   const resultFacts = walk.resultFacts.get(node);
   if (resultFacts !== undefined) walk.edits.describe(site, resultFacts);
   const api = callbackApiName(node, parent, walk.bindings);
@@ -72,6 +77,9 @@ export function visitReturn(node: NodeOf<'ReturnStatement'>, parent: Node, scope
   const { edits, probes, isDebugged } = walk;
   if (isSynchronousGenerator(scope)) return visitGeneratorReturn(node, scope, walk);
   if (task === null || !scope.isAsyncFunction) return walk.visitChildren(node, scope);
+  const isCall = argument && is(unwrap(argument), 'CallExpression');
+  if (isCall && scope.site !== undefined && exitBlockOf(walk.tree.pathOf(node)) !== 0)
+    edits.describe(scope.site, { returnsFromExitBlock: true });
   if (scope.keepsResult) return keepResult(node, parent, scope, walk);
   if (!argument) return isDebugged ? probeEmptyReturn(node, scope, walk) : undefined;
   const opened = isDebugged ? [probes.open(isGenerator ? 'v' : 'u', task, scope.cleanup)] : [];

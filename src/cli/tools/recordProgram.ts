@@ -48,6 +48,7 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
   if (found === null) throw new UsageError('the search for nodes was canceled');
   const lifeline = withTimeLimit(caller, timeoutSeconds * 1000);
   let output = '';
+  const openLines = { stdout: '', stderr: '' };
   learnSecretsOfOutput(command);
   const { trace, failure, stillRunning, maskReported } = await runTraced({
     takesHeapSnapshot: true,
@@ -58,10 +59,15 @@ export async function recordProgram(input: ToolInputs['record'], options: ToolOp
     ...(input.deep && { isDeep: true }),
     lifeline,
     reportsSecrets: true,
-    onOutput: (text) => {
-      output = (output + text).slice(-keptCharacters);
+    // Only whole lines are joined. A secret that the other stream has interrupted could not be masked.
+    onOutput: (text, stream) => {
+      const pending = openLines[stream] + text;
+      const end = pending.lastIndexOf('\n') + 1;
+      openLines[stream] = pending.slice(end).slice(-keptCharacters);
+      output = (output + pending.slice(0, end)).slice(-keptCharacters);
     },
   });
+  output += `${openLines.stdout}\n${openLines.stderr}`;
   if (trace === null) throw new HostError('OUTPUT_UNWRITABLE', failure!);
   return { path: trace, isTimedOut: lifeline.isTimedOut(), stillRunning, notes, output: outputBlock(maskReported?.(output) ?? output) };
 }

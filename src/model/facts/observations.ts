@@ -587,6 +587,17 @@ const rows = {
     isArrivalExact: 'flag',
     returnedNs: 'time',
   },
+  /**
+   * The site is about to abort a controller whose `signal` was read at `readNs`: one for each of its first and last reads, or one with 0.
+   * `promise`: the next one after that read. Replay fills in whether that `isForCall`.
+   */
+  signalAborted: { readNs: 'time', promise: 'promise', isForCall: 'flag' },
+  /** The running code has checked a signal, and found it aborted. */
+  abortNoticed: {},
+  /** After a signal to stop, the site closes a pipe or the socket of a client, or ends its writing. */
+  closedAtShutdown: {},
+  /** The site writes to a stream that `endSource` has ended at `endNs`, after a signal to stop. */
+  writtenAfterShutdown: { endSource: 'site', endNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -122,6 +122,12 @@ const types = {
   /** Of an `await`: see resultUses.ts. It has a `position` if any of its function has uses. */
   resultUses: 'text',
   position: 'number',
+  /** Of an `await`: its function has a loop around it. */
+  isInLoop: 'flag',
+  /** Of an `await`: identifies the `catch`, `finally`, `else`, or branch that ends with a jump, in which it is. */
+  exitBlock: 'number',
+  /** Of an async function: it returns the result of a call from such a block. */
+  returnsFromExitBlock: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

@@ -157,6 +157,15 @@ describe.runIf(process.platform !== 'win32')('planted secrets', () => {
     expect(leaksIn(stdout)).toEqual([]);
   });
 
+  it('are not in that response if the other stream interrupts one @variant', async () => {
+    const folder = makeProject();
+    const source = `const { API_TOKEN: token } = process.env, pause = () => new Promise((resume) => setTimeout(resume, 200));
+      process.stdout.write('got ' + token.slice(0, 9)); await pause(); console.error('between'); await pause(); console.log(token.slice(9));`;
+    writeFileSync(join(folder, 'split.mjs'), source);
+    const { stdout } = await runWithSecrets(folder, `cli tool record '{"command":["split.mjs"]}'`);
+    expect([stdout.includes('got ***'), leaksIn(stdout)]).toEqual([true, []]);
+  });
+
   it('are not in a store @variant', async () => {
     const folder = makeProject();
     const register = join(commandLine, '../register.cjs');

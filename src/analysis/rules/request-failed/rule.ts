@@ -1,5 +1,6 @@
 // The rule `request-failed`: requests that got a status of 500 or above, or lost their response to an error.
 
+import { findFailedCalls } from './failedCalls.ts';
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
@@ -23,6 +24,7 @@ export const requestFailed: Rule = {
     'A server responded with a status of 500 or above, or closed the connection after an error. The finding has the class, code and message of the error, and is at the line that threw it. Its related locations show the causes, and the calls that the error passed. A status below 500 is no finding.',
     'An error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. The details of the request also list the errors that were handled.',
     'Errors of one class and code from one line are one finding. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
+    'An outgoing call outside of any request or test is reported if its last attempt got such a status from a server that is not traced. A call without a response throws an error instead, which is no finding if your code handles it.',
     'The finding is information if a passing test provoked it. See [Why did this respond with 500?](../how-to/a-request-failed.md)',
   ].join('\n\n'),
   severity: 'warning',
@@ -33,7 +35,8 @@ export const requestFailed: Rule = {
     const callers = Map.groupBy(failures, ({ calledRequest }) => calledRequest);
     const first = failures.filter(({ calledRequest }) => !failed.has(calledRequest));
     const groups = Map.groupBy(first, (failure) => idOf(trace, failure));
-    return Array.from(groups, ([id, alike]) => describeFailures(trace, id, alike, callers)).sort((a, b) => b.count - a.count);
+    const ofRequests = Array.from(groups, ([id, alike]) => describeFailures(trace, id, alike, callers));
+    return [...ofRequests, ...findFailedCalls(trace)].sort((a, b) => b.count - a.count);
   },
 };
 

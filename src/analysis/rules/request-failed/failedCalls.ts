@@ -1,0 +1,48 @@
+// Reports the outgoing calls that got a status of 500 or above, where no request or test accounts for that.
+
+import { activityCode } from '../../../model/codes.ts';
+import { translatableText } from '../../../model/texts/translatableText.ts';
+import type { SpanIndex } from '../../../model/trace/indexes.ts';
+import type { Trace } from '../../../model/trace/trace.ts';
+import { activityOfMessage, exchangeOf } from '../../activities/httpExchanges.ts';
+import { startsOf } from '../../attribution/startedSpans.ts';
+import { callerOf, outgoingCallsOf } from '../../calls/outgoingCalls.ts';
+import { retriesOf } from '../../calls/retries.ts';
+import { type Evidence, findingId } from '../../findings/finding.ts';
+import type { Found } from '../../findings/rule.ts';
+
+const minServerError = 500;
+
+/** O(outgoing calls). */
+export function findFailedCalls(trace: Trace): readonly Found[] {
+  const { spans, strings } = trace;
+  const calls = outgoingCallsOf(trace).flat();
+  const failed = calls.filter((call) => spans.outcome[call] === activityCode.failed && spans.status[call] >= minServerError);
+  if (failed.length === 0) return [];
+
+  const retried = new Set(Array.from(retriesOf(trace).byCall.values(), (retry) => retry.failed));
+  const lastAttempts = failed.filter((call) => !retried.has(call) && !isAccountedFor(trace, call));
+  const groups = Map.groupBy(lastAttempts, (call) => findingId('callFailed', callerOf(trace, call).location, String(spans.status[call])));
+  return [...groups].flatMap(([id, alike]): Found[] => {
+    const [first] = alike;
+    const { location } = callerOf(trace, first);
+    if (location === null) return [];
+
+    const [name, status] = [strings[spans.name[first]], String(spans.status[first])];
+    const message =
+      alike.length === 1
+        ? translatableText('The call {0} got the status {1}. The trace does not have the error of that server.', name, status)
+        : translatableText('{2} calls such as {0} got the status {1}. The trace does not have the error of that server.', name, status, {
+            count: alike.length,
+          });
+    const evidence = alike.map((index): Evidence => ({ kind: 'span', index }));
+    return [{ id, severity: 'warning', name, location, count: alike.length, message, related: [], evidence }];
+  });
+}
+
+/** A request or test that has made the call has an outcome of its own, and so has a request of a traced server. */
+function isAccountedFor(trace: Trace, call: SpanIndex): boolean {
+  if (startsOf(trace).get(call)!.owner !== null) return true;
+  const exchange = exchangeOf(trace, call);
+  return exchange !== null && activityOfMessage(trace, exchange.request) >= 0;
+}
