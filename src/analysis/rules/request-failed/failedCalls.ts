@@ -1,6 +1,6 @@
 // Reports the outgoing calls that got a status of 500 or above, where no request or test accounts for that.
 
-import { activityCode } from '../../../model/codes.ts';
+import { activityCode, spanCode } from '../../../model/codes.ts';
 import { translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -44,5 +44,5 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
 function isAccountedFor(trace: Trace, call: SpanIndex): boolean {
   if (startsOf(trace).get(call)!.owner !== null) return true;
   const exchange = exchangeOf(trace, call);
-  return exchange !== null && activityOfMessage(trace, exchange.request) >= 0;
+  return exchange !== null && trace.spans.kind[activityOfMessage(trace, exchange.request)] === spanCode.request;
 }

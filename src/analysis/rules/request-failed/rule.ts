@@ -1,6 +1,5 @@
 // The rule `request-failed`: requests that got a status of 500 or above, or lost their response to an error.
 
-import { findFailedCalls } from './failedCalls.ts';
 import { activityCode, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
@@ -15,6 +14,7 @@ import { type Evidence, type Finding, findingId } from '../../findings/finding.t
 import { isProvokedByHook, isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
+import { findFailedCalls } from './failedCalls.ts';
 import { type Failure, findFailures } from './failures.ts';
 
 export const requestFailed: Rule = {
