@@ -22,7 +22,7 @@ export function findAncestor(trace: Trace, task: TaskIndex, isFound: (at: TaskIn
   for (let at = task, step = 0; at >= 0; at = parent[at], step++) {
     if (step === freeSteps) budget = budgetOf(trace);
     if (budget !== undefined && budget.steps-- <= 0) {
-      noteCutSearch(trace, 'tasks in a chain of creators');
+      noteCutSearch(trace, 'nested tasks');
       break;
     }
     if (isFound(at)) return at;

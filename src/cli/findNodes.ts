@@ -47,11 +47,11 @@ function describeRanking({ chosen, runnersUp, isPresumed, extent }: Survey): str
   const others = runnersUp.map((choice) => optionsOf(choice).join(' ')).join(', or ');
   if (chosen === undefined)
     return (
-      `The first run ${extentTexts[extent]}found no cluster among the instances of classes and the calls of named functions. ` +
-      "It had no input, and can't see other nodes: create object literals in a function such as createNode(id), and annotate nodes that are only data or only read each other. " +
+      `The first run ${extentTexts[extent]}found no objects that exchange messages like the nodes of a cluster. ` +
+      'That run had no input, and finds no other kinds of nodes. If your nodes are object literals, create them in a function such as createNode(id). If they are only data or only read each other, add annotations. ' +
       (others === ''
         ? 'If you know the nodes, use --instances NAME'
-        : `Some of them call each other as in any program. If they are the nodes, use ${others}`)
+        : `Some of these objects call each other, but no differently than in an ordinary program. If they are the nodes, use ${others}`)
     );
   const included = chosen.include.length === 0 ? '' : ` To see these nodes, ${chosen.include.join(' and ')} is traced like your own code.`;
   const doubt = isPresumed ? ' This is a guess, because objects can also call each other like this in a program that is no cluster.' : '';

@@ -33,9 +33,12 @@ export async function callTool(launch: ToolLaunch, name: string, input: unknown,
     const [answer, error, [code, killedBy]] = await Promise.all([readText(child.stdout!), readText(child.stderr!), once(child, 'exit')]);
     cut();
     if (code === 0) return { text: answer.trimEnd(), isError: false };
-    return { text: error.trim().slice(-maxErrorLength) || `The tool ended with ${killedBy ?? code}.`, isError: true };
+    return {
+      text: error.trim().slice(-maxErrorLength) || `The command line of Trace Concurrency ended with ${killedBy ?? code}.`,
+      isError: true,
+    };
   } catch (error) {
-    return { text: `The tool could not be started: ${describeSystemError(error)}`, isError: true };
+    return { text: `Trace Concurrency could not start its command line for this tool call: ${describeSystemError(error)}`, isError: true };
   }
 }
 

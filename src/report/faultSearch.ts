@@ -49,7 +49,11 @@ function verdictOfFaults(report: ExplorationReport, tried: TriedFaults): readonl
           { text: report.error, kind: 'error' },
         ]
       : [],
-    [...uncheckedLines(tried), ...limitLines(tried), { text: t('A search finds only shallow bugs, and proves nothing.') }],
+    [
+      ...uncheckedLines(tried),
+      ...limitLines(tried),
+      { text: t('The search tries only some combinations of faults, so it does not prove that the program is correct.') },
+    ],
   ];
 }
 
@@ -108,7 +112,7 @@ function triedLines({ nodes, messages, notApplied, faults, invariants, failOn }:
 function uncheckedLines({ invariants, cutOffAfterMs }: TriedFaults): Paragraph {
   const withoutInvariant = {
     text: "No invariant was checked. Add one, such as --expect 'at most one role=leader per term'.",
-    editorText: t('No invariant was checked. Choose one when you break the cluster again.'),
+    editorText: t('No invariant was checked. Choose one when you search again.'),
   };
   const cutOff = translatable(
     'Without faults, the program was still running after {0} (--duration), so the search did not check that it finishes.',

@@ -35,7 +35,7 @@ function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {
   const verdict = isComplete ? t('All orders were tried: {0}.', counts) : t('Not all orders were tried. So far: {0}.', counts);
   const failsWithoutChoice = isComplete && runs === 1 && failing === 1;
   const heading: Line = {
-    text: failsWithoutChoice ? t('It fails, and no other order could change that.') : verdict,
+    text: failsWithoutChoice ? t('The program fails, and it has only one possible order.') : verdict,
     emphasis: failing > 0 ? 'bad' : isClear ? 'good' : 'heading',
   };
   const effort = t(
@@ -116,7 +116,9 @@ function unscheduledLine({ passesUnscheduled, hasDeadlock, servers = [], hasRese
     );
     const usesDatabase = servers.some(({ protocol }) => services.some((service) => service === protocol));
     return {
-      text: usesDatabase ? `${text} ${t('Another is that commands to a database wait for each other, so a timeout can expire.')}` : text,
+      text: usesDatabase
+        ? `${text} ${t('Another difference is that the scheduler sends database commands one at a time, so a timeout can expire.')}`
+        : text,
     };
   }
   const editorText = t('It also fails without the scheduler. No run passed, so it is unknown whether the order is the reason.');

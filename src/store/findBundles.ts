@@ -140,6 +140,8 @@ function withPeers(
       }
     }
   if (leftOut.size > 0)
-    listener.onWarning(`one trace has at most ${maxLoadedRecords} records, so those of these peers are left out: ${listOf([...leftOut])}`);
+    listener.onWarning(
+      `one trace can have at most ${maxLoadedRecords} records, so the records of these peers are left out: ${listOf([...leftOut])}`,
+    );
   return [...chosen];
 }

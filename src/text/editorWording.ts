@@ -21,8 +21,8 @@ const texts: EditorWording['texts'] = {
     translatable(
       'An invariant reads fields that no node has ever had: {0}. Check their spelling, and select them in Record More… or publish them as annotations.',
     ),
-  'This run mostly computes. Record it with --profile to see in which functions.': translatable(
-    'This run mostly computes. CPU samples show in which functions.',
+  'This run mostly uses the CPU. Record it with --profile to see in which functions.': translatable(
+    'This run mostly uses the CPU. CPU samples show in which functions.',
   ),
   'None of your files was instrumented (see --include). {0}': translatable(
     'None of your files was instrumented (see the setting traceConcurrency.include). {0}',
@@ -69,7 +69,7 @@ const phrases: EditorWording['phrases'] = [
   ['Try --faults all', 'Leave the choice of faults empty to try the default faults'],
   ['--expect: ', 'The invariant is not valid: '],
   ['--with: ', "The fault can't be added: "],
-  ['Give each its own --start', 'Make each a command of the cluster'],
+  ['Give each its own --start', 'Add each program to the cluster as its own command'],
   ['within the time of --timeout', 'in time'],
   ['; use --in-place to run in', '; turn on traceConcurrency.explore.inPlace to run in'],
   ['add --in-place', 'turn on traceConcurrency.explore.inPlace'],

@@ -20,7 +20,12 @@ export async function askWhy(trace, ...args) {
 
 /** A title, the line to ask about, the first step, and a part of its message. */
 export const firstSteps = [
-  ['a write that came only after the read', 'saved', step('late', 'late'), "Only after that read, save('a') ran saved = 1"],
+  [
+    'a write that came only after the read',
+    'saved',
+    step('late', 'late'),
+    "The value was read too early: only afterwards, save('a') ran saved = 1",
+  ],
   ['a call that another one has overtaken', 'shown', step('overtaken', 'push'), `had started earlier, but waited at ${at('slow')}`],
   ['that hot code leaves the writer unknown', 'level', step('unknown', 'level'), `a later write at ${at('hot')} has no record`],
   [

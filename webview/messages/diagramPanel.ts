@@ -98,7 +98,7 @@ function runSections(
 
 function focusSections(diagram: LoadedDiagram, focus: DiagramFocus, { reveal }: StoryActions): readonly Child[] {
   const { title, source, timeNs, sentences, counts, states } = focus;
-  const time = diagram.hasOwnTime ? t('at {0} of the time of the program', formatInstant(timeNs)) : t('at {0}', formatInstant(timeNs));
+  const time = diagram.hasOwnTime ? t('at {0} on the clock of the program', formatInstant(timeNs)) : t('at {0}', formatInstant(timeNs));
   const tables = splitFields(diagram.nodes, states.fields, states.rows).map((fields, at) => stateTable(diagram, focus, fields, at === 0));
   const count = (kind: string, text: string): HTMLElement => element('span', { class: kind }, text);
   return [

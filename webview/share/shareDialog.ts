@@ -40,8 +40,8 @@ export function showShareDialog(
   const dialog = showDialog(
     t('Export'),
     element('p', {}, content),
-    link === null ? null : element('p', {}, t('A link does the same for anyone who can open this page at its current address.')),
-    element('p', {}, warning, ` ${t('Known forms of passwords and tokens are masked, but check it first.')}`),
+    link === null ? null : element('p', {}, t('A link opens the same view for anyone who can open this page at its current address.')),
+    element('p', {}, warning, ` ${t('Known forms of passwords and tokens are masked, but check the file before you share it.')}`),
     values === undefined ? null : element('p', {}, aboutValues),
     ...describeHeldFields(fields).map((text) => element('p', {}, element('strong', {}, text))),
     pictures.length === 0 ? null : element('p', { class: 'pictures' }, t('Only the picture:'), ...pictures),

@@ -30,7 +30,7 @@ function samplesSection(
 }
 
 function offerSection({ host: { editor } }: SummaryContext): Child {
-  const text = t('This run mostly computes. Record it with --profile to see in which functions.');
+  const text = t('This run mostly uses the CPU. Record it with --profile to see in which functions.');
   const again = editor && button({ class: 'link', 'data-key': 'profile' }, () => editor.recordMore('profile'), t('Record More…'));
   return section(t('CPU time by function'), null, element('p', {}, text, again && ' ', again));
 }

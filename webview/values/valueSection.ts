@@ -19,7 +19,7 @@ export function valueSection({ calls: [own, ...inner], omittedCalls, numbering }
   const [first, rest] = [own.lines.slice(0, maxOpenLines), own.lines.slice(maxOpenLines)];
   return section(
     t('Values'),
-    t('Click one to ask why'),
+    t('Click a value to see where it came from'),
     context.store.get().detail?.title === own.title ? null : element('p', { class: 'call-title' }, own.title),
     listOf(first),
     rest.length === 0 ? null : disclosure('lines', t('and {0} more', formatCount(rest.length)), listOf(rest)),

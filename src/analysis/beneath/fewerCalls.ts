@@ -84,5 +84,5 @@ function describeStarter(trace: Trace, firstCall: TaskIndex, firstLaterCall: Tas
   const starter = findAncestor(trace, firstLaterCall, (task) => task !== firstLaterCall && isPlainCall(trace, task));
   const isNewerThanQueue = starter > firstCall;
   if (!isNewerThanQueue || source[starter] === source[firstCall]) return [];
-  return [translatableText('{0} ({1}) led to the first of these', nameOfTask(trace, starter), placeOf(trace, source[starter]))];
+  return [translatableText('the first of these calls followed {0} ({1})', nameOfTask(trace, starter), placeOf(trace, source[starter]))];
 }

@@ -122,5 +122,5 @@ export function relatedAt(trace: Trace, source: SourceIndex, message: Translatab
 }
 
 export function relatedInPackage(trace: Trace, source: SourceIndex = 0): Finding['related'] {
-  return relatedAt(trace, source, translatableText('It happened here, in a package'));
+  return relatedAt(trace, source, translatableText('This is the line in the package'));
 }

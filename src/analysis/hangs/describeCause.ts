@@ -40,7 +40,7 @@ export function withCause(trace: Trace, unsettled: Unsettled, plain: Found): Fou
         'A request for a Web Lock does not keep its thread running. Keep a port or a timer open until the lock is granted.',
       ),
     };
-  const forDriver = translatableText('Check what must happen before it is resumed, such as a signal, a message or a release.');
+  const forDriver = translatableText('Check what must happen before the call can continue, such as a signal, a message or a release.');
   return { ...found, suggestion: waitsForDriver(trace, unsettled) ? forDriver : adviceFor(unsettled) };
 }
 

@@ -70,7 +70,7 @@ export function describeReturnedHandlers(trace: Trace): readonly Found[] {
       count: alike.length,
       message: translatableText('{0} {1}', silence, describeReturn(trace, handler)),
       suggestion: translatableText(
-        'Unless the response is kept for later, end it yourself, or let the framework send what the handler returns.',
+        'Unless your code responds later on purpose, end the response yourself, or let the framework send what the handler returns.',
       ),
       evidence: alike.map(({ request: index }) => ({ kind: 'span', index })),
       related: [],

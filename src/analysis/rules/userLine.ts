@@ -15,7 +15,7 @@ export function atUserLine(trace: Trace, found: Found): Found {
   if (inPackage === null || isUsers(trace, inPackage)) return found;
   const named = related.find(({ location }) => isUsers(trace, location));
   const location = named?.location ?? (evidence.length === 0 ? null : lineBehind(trace, evidence[0]));
-  const origin = { location: inPackage, message: translatableText('It happened here, in a package') };
+  const origin = { location: inPackage, message: translatableText('This is the line in the package') };
   return { ...found, location, related: [origin, ...related.filter((each) => each !== named)] };
 }
 

@@ -58,7 +58,8 @@ const columns: readonly Column[] = [
 export function reportComputed(trace: Trace, path?: StepList | null): ComputedReport {
   const { excerpt } = trace.header;
   const subject = excerpt === null ? 'This run' : 'This part of the run';
-  if (needsProfile(trace, path)) return { profileOffer: `${subject} mostly computes. Record it with --profile to see in which functions.` };
+  if (needsProfile(trace, path))
+    return { profileOffer: `${subject} mostly uses the CPU. Record it with --profile to see in which functions.` };
   if (!hasCpuSamples(trace)) return {};
   const range = excerpt === null ? undefined : { fromNs: excerpt.fromNs, toNs: excerpt.toNs };
   const all = computedIn(samplesIn(trace, inAllThreads(trace, range)));

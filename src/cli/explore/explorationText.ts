@@ -29,7 +29,7 @@ export function createGrowingText(style: TextStyle): (report: ExplorationReport,
     const asAddition = (line: Line): Line =>
       line.text === cause && shownCause !== undefined && failure?.timelines ? { ...line, text: addedByTraces(cause, shownCause) } : line;
     const added = isRefuted
-      ? [[{ text: 'Further runs did not confirm that.' }], ...known]
+      ? [[{ text: 'Further runs did not confirm that cause.' }], ...known]
       : known.map((lines) => lines.filter(isNew).map(asAddition));
     const text = added.flat().length === 0 ? '' : `${earlier ? '\n' : ''}${linesAsText(added, style)}\n`;
     earlier = failure;
@@ -40,7 +40,7 @@ export function createGrowingText(style: TextStyle): (report: ExplorationReport,
 }
 
 function addedByTraces(cause: string, shownCause: string): string {
-  return `The traces show the statements behind that order. ${cause.replace(shownCause, '').trim()}`;
+  return `The traces show which statements cause the failure. ${cause.replace(shownCause, '').trim()}`;
 }
 
 export function explorationMarkdown(report: ExplorationReport): string {
@@ -71,7 +71,7 @@ function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>
   const paths = [timelines?.passing, timelines?.failing].map((path) => path && quoteForShell(showPath(path)));
   const lines = [
     { text: 'Replay it:', code: `trace-concurrency replay ${quoteForShell(showPath(file))}` },
-    ...(hasReset ? [{ text: 'Add the same --reset to a replay. The schedule does not contain it.' }] : []),
+    ...(hasReset ? [{ text: 'To replay the failure, pass the same --reset again. The schedule file does not contain that command.' }] : []),
     ...(timelines === null ? [] : [{ text: 'Timeline:', code: showPath(timelines.html) }]),
     ...(paths[0] ? [{ text: 'Compare:', code: `trace-concurrency diff ${paths.join(' ')}` }] : []),
   ];

@@ -55,7 +55,7 @@ const maxSavedLimitMs = 600_000;
 
 async function replay(parsed: ParsedOptions, { preload, scheduler }: Installation): Promise<void> {
   const { positionals, flags, values } = parsed;
-  if (positionals[0] === undefined) throw new UsageError('expected the file of a failure, found nothing');
+  if (positionals[0] === undefined) throw new UsageError('expected a schedule file from "explore", found nothing');
   const [times, limitMs, trace] = [readCount(parsed, 'times'), readMs(parsed, 'timeout'), values.get('trace')];
   const variables = readVariables(parsed);
   if (variables.variablesIn !== undefined && flags.has('debug'))

@@ -49,9 +49,9 @@ function listThreads(index: TraceIndex, event: EventIndex): string {
   const format = (thread: ThreadIndex): string => {
     const { before, concurrent } = ranges[thread]!;
     const events = Array.from({ length: concurrent }, (_, at) => eventAt(trace.threads[thread]!, before + at + 1));
-    const kind = hasUnseenSockets(trace) ? 'Events with no known order' : 'Concurrent events';
+    const kind = hasUnseenSockets(trace) ? 'Events whose order relative to it is unknown' : 'Concurrent events';
     const title = `${kind} in ${threadText(index, thread)}: ${formatCount(events.length)}`;
-    return `${markdownSection(`${title}. The nearest at each place`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
+    return `${markdownSection(`${title}. This is the nearest one at each line`, listEvents(index, nearestByPlace(trace, events, event))) || title}\n`;
   };
   return fitList(threads, maxThreadsTokens, format, (count) => `Threads not searched: ${formatCount(count)}`);
 }

@@ -90,7 +90,8 @@ function stemOf(path: string): string {
 /** As {@link readSchedule}, for the steps of threads. */
 export function readFailure(path: string): ScheduleFile {
   const schedule = readSchedule(path);
-  if (isOfCluster(schedule)) throw new HostError('INPUT_MISSING', `${path}: expected the schedule of a test, found that of a cluster`);
+  if (isOfCluster(schedule))
+    throw new HostError('INPUT_MISSING', `${path}: expected the schedule of a test, found the schedule of a cluster`);
   return schedule;
 }
 

@@ -59,7 +59,7 @@ export class SimulatedCluster {
 
   /** @throws HostError, NotSimulatedError */
   constructor(request: ClusterRequest) {
-    if (!hasProcessGroups) throw new NotSimulatedError('a cluster is not simulated on Windows. It is in WSL');
+    if (!hasProcessGroups) throw new NotSimulatedError('a cluster cannot be simulated on Windows. Run the command in WSL');
     this.#request = request;
     this.limits = new SeenLimits();
     learnSecretsOfOutput(request);

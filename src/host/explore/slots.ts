@@ -52,7 +52,7 @@ export class Slots {
   /** @throws HostError */
   constructor(request: CommandRequest) {
     if (statSync(request.scheduler, { throwIfNoEntry: false }) === undefined) {
-      throw new HostError('TRACER_MISSING', `${request.scheduler}: expected the scheduler, found no file`);
+      throw new HostError('TRACER_MISSING', `${request.scheduler}: this file of the scheduler is missing; reinstall Trace Concurrency`);
     }
     this.#request = request;
     try {

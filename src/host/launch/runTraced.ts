@@ -54,7 +54,7 @@ export async function runTraced(request: RunRequest): Promise<RunResult> {
   const cluster = clusterOf(request.command);
   const line = commandLine(cluster === null ? request : { ...request, ...clientOf(cluster) });
   if (statSync(request.preload, { throwIfNoEntry: false }) === undefined) {
-    throw new HostError('TRACER_MISSING', `${request.preload}: expected the tracer, found no file`);
+    throw new HostError('TRACER_MISSING', `${request.preload}: this file of the tracer is missing; reinstall Trace Concurrency`);
   }
   const paths = makeFolder(request, cluster === null ? request.command[0] : subjectOf(wordsOf(maskText(cluster.starts[0]!))));
   const { manifest, program } = await start(request, paths, line);

@@ -31,7 +31,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   band: {
     section: 'nodes',
     name: translatable('state of a node'),
-    detail: translatable('The usual value is gray. Colors only tell values apart.'),
+    detail: translatable('The most common state is gray. The other colors have no meaning of their own.'),
     scene: { bands: [{ ...band, hue: 1 }] },
   },
   downBand: { section: 'nodes', name: translatable('down'), scene: { bands: [{ ...band, isDown: true }] } },
@@ -48,13 +48,13 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   healed: { section: 'nodes', name: translatable('network healed'), scene: { partitions: [{ ...right, rows: [], text: '' }] } },
   silence: {
     section: 'nodes',
-    name: translatable('time without an event; nodes may compute'),
+    name: translatable('no event was recorded, but nodes may be busy'),
     scene: { bands: [{ ...band, text: ' ' }], breaks: [{ x: middle, ns: 0 }] },
   },
   finalSilence: {
     section: 'nodes',
     name: translatable('silence after the last message'),
-    detail: translatable('Each node says where it waits.'),
+    detail: translatable('The row of each node shows the line at which it waits.'),
     scene: { bands: [band], diagram: { silence: { ...right, ns: 0, waits: [] } } },
   },
   fold: {
@@ -67,7 +67,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   event: {
     section: 'events',
     name: translatable('event'),
-    detail: translatable('A node sends, receives, creates or terminates a thread, or learns of its end.'),
+    detail: translatable('A node sends or receives a message, starts or terminates a thread, or learns that a thread has ended.'),
     scene: dot('send'),
   },
   lineEnd: {
@@ -77,7 +77,12 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     scene: dot('end'),
   },
   state: { section: 'events', name: translatable('change of state'), scene: dot('state') },
-  mark: { section: 'events', name: translatable('mark'), detail: translatable('With Output, also each printed line.'), scene: dot('mark') },
+  mark: {
+    section: 'events',
+    name: translatable('mark'),
+    detail: translatable('If Output is turned on, each printed line has a mark too.'),
+    scene: dot('mark'),
+  },
   down: {
     section: 'events',
     name: translatable('crash'),
@@ -93,7 +98,12 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
     ),
     scene: { dots: [{ ...event, clock: [2, 1] }], frame: { hasClocks: true, rows: 2, rowHeight: 0 }, belowLine: 24 },
   },
-  message: { section: 'arrows', name: translatable('message'), detail: translatable('Each name has a color.'), scene: arrow({}) },
+  message: {
+    section: 'arrows',
+    name: translatable('message'),
+    detail: translatable('Messages with the same name have the same color.'),
+    scene: arrow({}),
+  },
   reply: {
     section: 'arrows',
     name: translatable('reply'),
@@ -111,7 +121,7 @@ export const legendEntries: Readonly<Record<Sign, LegendEntry>> = {
   },
   indirect: {
     section: 'arrows',
-    name: translatable('order through something that is not shown'),
+    name: translatable('events that are ordered by something hidden'),
     detail: translatable('For example, a hidden message. It appears while a clock is shown.'),
     scene: { ...link('indirect'), order: {} },
   },

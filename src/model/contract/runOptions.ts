@@ -136,7 +136,7 @@ export const recordingOptions: OptionTable = {
   profile: {
     group: 'common',
     setting: 'profile',
-    help: 'Add V8\'s CPU samples. "check" and the timeline then name the functions that computed',
+    help: 'Add V8\'s CPU samples. "check" and the timeline then name the functions that used the CPU',
   },
   deep: {
     group: 'common',

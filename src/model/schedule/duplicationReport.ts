@@ -79,7 +79,7 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   ),
   disturbed: sign(translatableText('Concurrent requests sent different statements, but other work wrote to the database meanwhile.')),
   unknownStatement: obstacle(translatableText('A statement was not understood, or it is unknown which request sent it.')),
-  lateWork: obstacle(translatableText('The request keeps writing long after its response.')),
+  lateWork: obstacle(translatableText('The handler keeps writing to the database long after its response.')),
   noOverlap: obstacle(
     translatableText(
       'The two requests did not overlap. A lock can be the reason, but SQLite statements and encrypted statements can’t be delayed to test that.',
@@ -87,9 +87,9 @@ export const uncheckedReasons: Readonly<Record<UncheckedReason, Reason>> = {
   ),
   stream: obstacle(translatableText('The response is a stream, or larger than 4 MB.')),
   unanswered: obstacle(translatableText('A request had no response after 10 seconds.')),
-  upload: obstacle(translatableText('The upload is a stream, or larger than 16 MB. It was sent once.')),
-  tls: obstacle(translatableText('Requests with TLS are sent once. Serve plain HTTP for this run.')),
-  http2: obstacle(translatableText('Requests with HTTP/2 are sent once.')),
+  upload: obstacle(translatableText('The request body is a stream, or larger than 16 MB, so the request was not duplicated.')),
+  tls: obstacle(translatableText('Requests with TLS are not duplicated. Serve plain HTTP for this run.')),
+  http2: obstacle(translatableText('Requests with HTTP/2 are not duplicated.')),
   busy: obstacle(translatableText('The request arrived while another one was being duplicated, so it was sent only once.')),
   cut: obstacle(translatableText('The trace does not have all three requests, for example because the program or the client stopped.')),
   noChange: obstacle(

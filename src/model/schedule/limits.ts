@@ -95,7 +95,7 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
     translatableText('No fault can affect these messages, because a package delivers them: {0}. Add --include with its folder.', names),
   drivenMessage: (names) =>
     translatableText(
-      'These messages can be overtaken, but no timer runs while they are late, because the code that empties their queue waits for them: {0}.',
+      'The search can reorder these messages, but cannot delay them past a timer, because the code that empties their queue waits for them: {0}.',
       names,
     ),
   arrangedQueue: (names) =>

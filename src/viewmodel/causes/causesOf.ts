@@ -197,7 +197,7 @@ function describeOrder(clocks: ClockIndex, event: EventIndex): Pick<Causes, 'ord
     .map(rowOf);
   const sentences = [
     describeUnordered(trace, total, order),
-    total === 0 ? '' : t('Unlike a vector clock, this counts every recorded event, such as each await.'),
+    total === 0 ? '' : t('Unlike a vector clock, this table counts every recorded event, such as each await.'),
     shown.size < all.length ? t('Threads not listed: {0}.', formatCount(all.length - shown.size)) : '',
     trace.header.ended === null ? t('Counted up to {0}.', formatInstant(trace.header.durationNs)) : '',
     caveatOf(trace),

@@ -86,7 +86,9 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
     ...(Number.isNaN(latency) || !hasRealTimes(index.trace) ? [] : [fact(t('latency'), latencyText(index.trace, message, latency))]),
     ...(messages.bytes[message] >= 0 ? [fact(t('size'), formatBytes(messages.bytes[message]))] : []),
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
-    ...(messageBases[messages.basis[message]] === 'key' ? [fact(t('basis'), t('the same key on both sides of the untraced peer'))] : []),
+    ...(messageBases[messages.basis[message]] === 'key'
+      ? [fact(t('basis'), t('an equal key before and after the untraced peer that passed it on'))]
+      : []),
     ...(reason === '' ? [] : [fact(t('unmatched'), reason)]),
     ...nameFacts(index.trace, message),
   ];

@@ -46,7 +46,7 @@ export function describeSpan(index: TraceIndex, span: SpanIndex): Description {
       ...levelFacts(index, span),
       ...packageFacts(index, span),
       fact(t('duration'), t('{0}, starting at {1}', formatDuration(unheldTime(index.trace, thread, fromNs, toNs)), formatInstant(fromNs))),
-      ...(spanKinds[spans.kind[span]] === 'stopped' ? [fact(t('start'), t('the first time at which the stop was noticed'))] : []),
+      ...(spanKinds[spans.kind[span]] === 'stopped' ? [fact(t('start'), t('when the tracer first noticed the suspension'))] : []),
       ...callFacts(index, span, fromNs, toNs),
       ...stateFacts(index.trace, thread, fromNs, toNs),
       { name: t('thread'), value: [threadPhrase(index.trace, thread)] },
@@ -118,9 +118,15 @@ function describeDetail({ trace }: TraceIndex, level: SpanIndex): string {
   if (spanKinds[trace.spans.kind[level]] === 'look') return t('all tasks and waits');
   const name = trace.strings[trace.spans.name[level]];
   if (name === sampledName)
-    return t('requests, calls of over {0}, and samples of the rest; times of calls can be {0} too early', formatDuration(tickNs));
-  if (name !== throttledName) return t('only requests, and waits that outlast a turn of the event loop');
-  return t('because of heavy load, only slow or failed requests, calls of over {0}, and samples of the rest', formatDuration(tickNs));
+    return t(
+      'HTTP requests, calls that took over {0}, and a sample of the other calls. The time of a call can be up to {0} too early',
+      formatDuration(tickNs),
+    );
+  if (name !== throttledName) return t('only HTTP requests, and the waits that lasted longer than one turn of the event loop');
+  return t(
+    'because of heavy load, only slow or failed HTTP requests, calls that took over {0}, and a sample of the other calls',
+    formatDuration(tickNs),
+  );
 }
 
 function activityFacts(index: TraceIndex, span: SpanIndex): Description['facts'] {

@@ -37,7 +37,7 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: reado
       { kind: 'heading', label: spanKindLabel(trace.spans.kind[span]), ...noteOn(trace, span, all.length, shown.length) },
       ...rows,
       ...transactionRows(index, span),
-      { kind: 'heading', label: t('Threads'), note: t('These strips also show the work for other requests and calls') },
+      { kind: 'heading', label: t('Threads'), note: t('These thread rows also show work for other requests and calls') },
       ...threadRows(threads),
     ],
     messages,

@@ -107,7 +107,7 @@ it.each([[undefined], ['an earlier schedule']])('a refuted failure leaves the fi
   const cwd = makeFolder({ 'app.cjs': imports + source, ...(before && { 'a.schedule.json': before }) });
   const options = ['--jobs=1', '--runs=2', '--out=a.schedule.json', '--allow', JSON.parse(counter)];
   const { stdout, stderr } = await launchHere(cwd, ['explore', ...options, 'app.cjs']);
-  expect(stdout, stderr).toContain('Further runs did not confirm that.');
+  expect(stdout, stderr).toContain('Further runs did not confirm that cause.');
   expect(existsSync(join(cwd, 'a.schedule.json')) ? readFileSync(join(cwd, 'a.schedule.json'), 'utf8') : undefined).toBe(before);
 });
 

@@ -188,7 +188,7 @@ it('explains a top-level await that never ends, and does not credit an order wit
     '--no-timeline',
     'app.mjs',
   ]);
-  expect(stdout).toMatch(/^It fails, and no other order could change that\..*Exit code 13: a top-level await has never ended/s);
+  expect(stdout).toMatch(/^The program fails, and it has only one possible order\..*Exit code 13: a top-level await has never ended/s);
 });
 
 it('does not take the durations in the report of a test for outcomes @variant', async () => {

@@ -228,7 +228,7 @@ it('a search without a failure says what it has tried @variant', async () => {
   const { code, stdout } = await project().cli(['explore', '--faults=crash,lose', '--runs=2', ...commit('none')]);
   expect([code, stdout]).toEqual([
     0,
-    expect.stringMatching(/^No failure in 2 runs.*Messages: GET \/prepare.*Faults: crash \d+\n.*"never outcome.*proves nothing/s),
+    expect.stringMatching(/^No failure in 2 runs.*Messages: GET \/prepare.*Faults: crash \d+\n.*"never outcome.*does not prove/s),
   ]);
 });
 

@@ -33,5 +33,5 @@ it('says what may be missing when each task of a long chain has started a walk, 
   const trace = chainOfTimers();
   const found = Array.from({ length }, (_, at) => descendsFrom(trace, at + 1, 1));
   expect([found[0], found.at(-1), descendsFrom(trace, length, length - 10)]).toEqual([true, false, true]);
-  expect([missingFromAnalysis(trace, null, []), isWhole(trace)]).toEqual([[expect.stringContaining('chain of creators')], false]);
+  expect([missingFromAnalysis(trace, null, []), isWhole(trace)]).toEqual([[expect.stringContaining('nested tasks')], false]);
 });

@@ -66,7 +66,7 @@ describe('criticalPath', () => {
     const [brief, whole] = [true, false].map((isBrief) => createCheckReport(trace, null, { isBrief }));
     expect([brief.criticalPath.length > 0, brief.outcome.includes('of which')]).toEqual([hasPath, hasPath]);
     expect([whole.criticalPath.length > 0, extentOfPath(whole)]).toEqual([true, expect.stringContaining('only its last')]);
-    expect(brief.profileOffer).toContain('This part of the run mostly computes');
+    expect(brief.profileOffer).toContain('This part of the run mostly uses the CPU');
   });
 
   it('is not called cut if it starts with the run', () => {

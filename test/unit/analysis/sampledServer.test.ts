@@ -183,13 +183,13 @@ describe('a server under load', () => {
       'samplingStart',
       'sampled',
       'level watch, sampled to 10.0 ms',
-      'requests, calls of over 10.0 ms, and samples of the rest; times of calls can be 10.0 ms too early',
+      'HTTP requests, calls that took over 10.0 ms, and a sample of the other calls. The time of a call can be up to 10.0 ms too early',
     ],
     [
       'throttleStart',
       'throttled',
       'level watch, throttled',
-      'because of heavy load, only slow or failed requests, calls of over 10.0 ms, and samples of the rest',
+      'because of heavy load, only slow or failed HTTP requests, calls that took over 10.0 ms, and a sample of the other calls',
     ],
   ] as const)('has a span from %s that a search for "%s" finds, and whose details say what was recorded', (level, word, title, text) => {
     const index = new TraceIndex(traceOf(() => undefined, level));

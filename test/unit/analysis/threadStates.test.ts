@@ -191,7 +191,7 @@ describe('a run that has waited for a CPU', () => {
 
   it('is not said to compute, unlike one that has run', () => {
     const [waited, ran] = [starved, { running: [[2000, 1]] } as const].map((samples) => createCheckReport(runOf(busy, samples), null));
-    expect([waited.profileOffer, ran.profileOffer]).toEqual([undefined, expect.stringContaining('mostly computes')]);
+    expect([waited.profileOffer, ran.profileOffer]).toEqual([undefined, expect.stringContaining('mostly uses the CPU')]);
     expect(waited.criticalPath).toMatchObject([{ what: 'ran', ns: 2000 * ms, cpuWaitNs: 1500 * ms }]);
   });
 });
@@ -308,7 +308,7 @@ describe('a thread that samples its own CPU time', () => {
   });
 
   it('is said to compute only if it has measured that', () => {
-    expect(createCheckReport(runOf(ranFor(1), { machine }), null).profileOffer).toContain('mostly computes');
+    expect(createCheckReport(runOf(ranFor(1), { machine }), null).profileOffer).toContain('mostly uses the CPU');
     expect(createCheckReport(runOf(busy, { machine }), null).profileOffer).toBeUndefined();
   });
 

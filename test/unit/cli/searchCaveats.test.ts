@@ -45,7 +45,7 @@ it.each([
       'EADDRINUSE',
       'No invariant',
       'still running after 30',
-      'proves nothing',
+      'does not prove',
     ],
   ],
   [

@@ -150,6 +150,6 @@ it.each([
 it('says what the traces add to a cause that is already printed', () => {
   const early = { sentence: translatableText('It fails when a timer is late.'), order: located, delays: [] };
   expect(printInTurn(early, explainStatements(...located))).toContain(
-    'The traces show the statements behind that order. It fails when UPDATE',
+    'The traces show which statements cause the failure. It fails when UPDATE',
   );
 });

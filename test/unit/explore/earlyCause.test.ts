@@ -68,7 +68,7 @@ it('does not blame a timer that has overtaken a step whose duration alone decide
 
 it('takes back a cause that a further replay refutes', async () => {
   const printed = await explore([101], (lateMs, runs) => lateMs > 100 && runs < 7);
-  expect(Object.values(printed)[2]).toMatch(/^Further runs did not confirm that.\n\n.*No repeatable failure/);
+  expect(Object.values(printed)[2]).toMatch(/^Further runs did not confirm that cause.\n\n.*No repeatable failure/);
 });
 
 it('replaces two long delays that almost cancel each other with their difference', () => {

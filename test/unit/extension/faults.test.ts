@@ -122,6 +122,6 @@ it('a canceled search without a failure says what it has tried', () => {
   const report = { kind: 'noFailure', error: null, runs: 7, durationMs: 1, isCanceled: true, tried } as unknown as ExplorationReport;
   const page = renderResult(faultSearchReport(report, report.tried!));
   expect(page).toMatch(
-    /canceled.*No failure in 7 runs.*Nodes: a, b.*vote.*crashes \(4\).*exit codes.*No invariant was checked.*proves nothing/s,
+    /canceled.*No failure in 7 runs.*Nodes: a, b.*vote.*crashes \(4\).*exit codes.*No invariant was checked.*does not prove/s,
   );
 });

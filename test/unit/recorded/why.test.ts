@@ -41,7 +41,7 @@ it('ends at the command of a database, and tells the write that came after it', 
   });
   const { origins } = await askWhy(stored, '--output', 'stock');
   expect(origins.slice(0, 2).map(({ message }) => message)).toEqual([
-    "An early read, probably: redis.get('stock') was sent at stored.cjs:13. Only after that read, save(4) ran redis.set('stock', 4) at stored.cjs:7. It was still waiting at stored.cjs:6. This order may be intentional.",
+    "An early read, probably: redis.get('stock') was sent at stored.cjs:13. The value was read too early: only afterwards, save(4) ran redis.set('stock', 4) at stored.cjs:7. It was still waiting at stored.cjs:6. This order may be intentional.",
     "await redis.get(…) was '5' at stored.cjs:13. It came from the response to Redis GET at stored.cjs:13.",
   ]);
 });

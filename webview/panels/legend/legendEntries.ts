@@ -144,7 +144,7 @@ function functionEntries(): readonly LegendEntry[] {
     },
     { meaning: t('Error: the task was rejected.'), ...failure(80) },
     { meaning: t('Request, test, command or outgoing call. Red: it has failed.'), spans: activities() },
-    { meaning: t('Number of concurrent calls, if there are too many for tracks.'), charts: [chart], rows: belowChart },
+    { meaning: t('Number of concurrent calls, if there are too many to draw each one.'), charts: [chart], rows: belowChart },
     {
       meaning: t('Counter, such as CPU usage. Hatched: waiting for a CPU, or queued.'),
       counters: counter([0.3, 0.5, 0.6, 0.4], [0.3, 0.8, 1, 0.6]),

@@ -21,7 +21,7 @@ const traits: Readonly<Record<AnomalyType, readonly [kind: OriginKind, title: Tr
   staleCheck: ['late', translatableText('A stale read')],
   overwritten: ['overwritten', translatableText('Overwritten by another call')],
   foreign: ['overwritten', translatableText('Overwritten by another call')],
-  interleaved: ['interleaved', translatableText('A write during a wait')],
+  interleaved: ['interleaved', translatableText('Written by another call during an await')],
   overtaken: ['overtaken', translatableText('Writes out of order')],
   early: ['late', translatableText('An early read')],
   stale: ['late', translatableText('A stale read')],
@@ -90,7 +90,7 @@ function sentenceOf(log: ValueLog, { type, read, other, own, waiting }: Anomaly,
         wait,
       );
     case 'early':
-      return translatableText('{0} Only after that read, {1}. It was still waiting at {2}.', start, done, wait);
+      return translatableText('{0} The value was read too early: only afterwards, {1}. It was still waiting at {2}.', start, done, wait);
     case 'stale':
       return translatableText('{0} After that read, and before this call had ended, {1}.', start, done);
     case 'shared':

@@ -31,7 +31,7 @@ export function findRepeatedHandlers(trace: Trace): readonly Found[] {
           ? translatableText('The handler of {0} ran twice for one request.', strings[spans.name[owner.span]])
           : translatableText('This handler ran twice for one request.'),
       suggestion: translatableText(
-        'Look for a hook or middleware that continues twice, for example one that returns a promise and also calls its callback.',
+        'Look for a hook or middleware that passes the request on twice, for example one that returns a promise and also calls its callback.',
       ),
       related: [],
     };

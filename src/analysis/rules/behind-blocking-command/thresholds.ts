@@ -6,6 +6,6 @@ import { duration, type Thresholds } from '../../findings/threshold.ts';
 export const thresholds: Thresholds<'minDelayNs'> = {
   minDelayNs: duration(
     minBlockedNs,
-    'A command must have waited this long behind a blocking one. Shorter delays happen on any shared connection.',
+    'The rule reports a command that waited at least this long behind a blocking command. Shorter delays happen on any shared connection.',
   ),
 };

@@ -5,6 +5,6 @@ import { duration, type Thresholds } from '../../findings/threshold.ts';
 export const thresholds: Thresholds<'minDelayNs'> = {
   minDelayNs: duration(
     900e6,
-    'A timeout must have delayed the exit this long. That is a little less than a second, which is a common timeout.',
+    'The rule reports a timeout that delayed the exit at least this long. The value is just below the common timeout of one second.',
   ),
 };

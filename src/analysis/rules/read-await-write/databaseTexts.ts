@@ -95,13 +95,15 @@ export function adviceFor({ kind, read, write }: RowRace): TranslatableText | nu
   const { service } = write.command;
   const hasRowLocks = service === 'Postgres' || service === 'MySQL';
   if (kind === 'overlap') return null;
-  if (kind === 'readSkew') return translatableText('Read both in one statement, or in a transaction with a snapshot.');
+  if (kind === 'readSkew') return translatableText('Read both values in one statement, or in a transaction with a snapshot.');
   if (kind === 'staleCache' && service === 'Redis')
-    return translatableText('Let writers set the new value, and let readers fill the cache with SET NX.');
+    return translatableText(
+      'Let the code that changes the row also store the new value in the cache, and let readers fill the cache with SET NX.',
+    );
   if (kind === 'filledTwice') return translatableText('If only one call should do that work, let it claim a key with SET NX first.');
   if (kind === 'lostUpdate' && service === 'Redis')
     return translatableText('Change it with one atomic command, such as INCR, HSET or RPUSH. Otherwise use WATCH or a script.');
-  if (kind === 'usedTwice') return translatableText('Make this change first, and continue only if it had an effect.');
+  if (kind === 'usedTwice') return translatableText('Run the write first, and continue only if it changed a row.');
   if (service === 'Redis')
     return translatableText('Use one atomic command, such as INCR or SET NX, and check its reply. Otherwise use WATCH or a script.');
   if (kind === 'nextNumber')

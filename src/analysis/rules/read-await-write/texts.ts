@@ -23,7 +23,7 @@ export const textsByKind: Partial<Record<AccessKind, (name: string) => Texts>> =
   clear: (name) => ({
     severity: 'warning',
     message: translatableText('Items can be lost: they were added to {0} after it was read and before it was emptied.', name),
-    suggestion: translatableText('Take the items out before waiting.'),
+    suggestion: translatableText('Remove the items from the collection before the await.'),
   }),
   use: (name) => ({
     severity: 'warning',

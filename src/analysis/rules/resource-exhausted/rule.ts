@@ -35,7 +35,7 @@ export const resourceExhausted: Rule = {
     'Calls could not get a lock, a permit or a connection: they are still waiting, or gave up. The finding shows the line that acquired what they needed. Usually a function has returned early or thrown an error without releasing it. If the holders were only slow, the finding is information. The rule also reports unread HTTP responses that hold the connections of an `http.Agent` or of undici, and a child process whose output nothing reads.',
     "Release in a `finally` block, and don't hold a connection while waiting for something else.",
     'The rule sees an awaited call whose release is in the same function, such as `await pool.connect()` and `client.release()`, with any library. If a mutex or pool is acquired with `then`, a callback or `using`, or is released elsewhere, the rule shows where it is acquired, but not which call still holds it, and only if calls still wait at the end. The exception is a callback that gets a function such as `done` as its last parameter: if a later request at the same line times out, the rule shows the path that did not call it. It is silent about a leak as long as no call has to wait. The methods of a lock of your own need names such as `acquire`, `lock` and `release`, unless they are in the same file and keep a list of waiters. A request without a release is ignored if a name such as `semaphore` or `items` suggests that it counts something.',
-    'With [Postgres and MySQL](../reference/services.md#findings), it also names the transactions that hold the connections, whichever library has begun them. That is a warning if a call has given up.',
+    'With [Postgres and MySQL](../reference/services.md#findings), it also names the transactions that hold the connections, whichever library has begun them. The finding is then a warning if a call timed out while it waited for a connection, and otherwise information.',
   ].join('\n\n'),
   severity: 'error',
   thresholds,
@@ -109,7 +109,7 @@ function describeLeak(trace: Trace, lost: readonly LockUse[]): Found {
       outcomes[tasks.outcome[hold.holder]] === 'rejected'
         ? translatableText('{0} threw an error and never released the resource from {1}, so later calls are blocked.', ...values)
         : translatableText('{0} never released the resource from {1}, so later calls are blocked.', ...values),
-    related: isElsewhere ? relatedAt(trace, last, translatableText('This was its last await')) : [],
+    related: isElsewhere ? relatedAt(trace, last, translatableText('This was the last await of that call')) : [],
   };
 }
 

@@ -229,7 +229,7 @@ function findingOf(
         backOff,
       ),
       suggestion: translatableText(
-        'Avoid the failure, for example by sending fewer concurrent calls. A shorter back-off only repeats it sooner.',
+        'Avoid the failure that causes the retry, for example by sending fewer concurrent calls. With a shorter back-off, the call would only fail again sooner.',
       ),
     }),
     related,

@@ -5,14 +5,20 @@ import { count, duration, share, type Thresholds } from '../../findings/threshol
 export const thresholds: Thresholds<
   'minRequestNs' | 'minTestNs' | 'minRunNs' | 'minLongestPart' | 'minQueuedNs' | 'minHeldWaitNs' | 'minHolds'
 > = {
-  minRequestNs: duration(100e6, 'A request is slow from this time on, at which users notice it.'),
-  minTestNs: duration(1e9, 'A test is slow from this time on. Shorter ones are common, and harmless.'),
-  minRunNs: duration(250e6, 'A run is slow from this time on, not counting its start-up.'),
+  minRequestNs: duration(100e6, 'A request counts as slow if it takes at least this long, because users then notice the delay.'),
+  minTestNs: duration(1e9, 'A test counts as slow if it takes at least this long. Shorter tests are common and harmless.'),
+  minRunNs: duration(250e6, 'A run counts as slow if it takes at least this long, not counting its start-up.'),
   minLongestPart: share(
     1 / 4,
-    "The longest wait at the line must be this part of the line's time. Otherwise the line is frequent, not slow.",
+    'The longest wait at a line must be this share of all waiting at that line. Otherwise the line is not slow, but only runs often.',
   ),
-  minQueuedNs: duration(500e6, 'A call must have waited this long for a mutex. Shorter queues are what a mutex is for.'),
-  minHeldWaitNs: duration(50e6, 'A wait of a holder counts from this length on. Shorter ones are the ordinary work under a lock.'),
-  minHolds: count(3, 'So many holders must have waited at the line. A single slow one is often an initialization that the others need.'),
+  minQueuedNs: duration(500e6, 'A call must have waited this long for a mutex. Shorter waits are normal for a mutex.'),
+  minHeldWaitNs: duration(
+    50e6,
+    'An await of a call that holds the mutex counts if it takes at least this long. Shorter awaits are normal under a lock.',
+  ),
+  minHolds: count(
+    3,
+    'At least this many calls must have waited at the line while they held the mutex. A single slow call is often an initialization that the others need.',
+  ),
 };

@@ -120,7 +120,7 @@ function describe(trace: Trace, transaction: Transaction, victims: readonly Wait
       evidence: [{ kind: 'span', index: begin.span }],
       explains: explainedBy(trace, victims),
       related: [
-        ...(isNested || last === source ? [] : relatedAt(trace, last, translatableText('This was its last await'))),
+        ...(isNested || last === source ? [] : relatedAt(trace, last, translatableText('This was the last await of that call'))),
         ...(next === undefined ? [] : relatedAt(trace, sourceOfCommand(trace, next), translatableText('This command ran inside of it'))),
         ...describeVictims(trace, victims),
       ],

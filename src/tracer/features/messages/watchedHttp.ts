@@ -16,7 +16,9 @@ export const watchedHttpOf: (tracer: Tracer) => WatchedHttp = shared((tracer) =>
 class WatchedHttp {
   readonly #tracer: Tracer;
   readonly #budget = new RequestBudget(() =>
-    this.#tracer.recorder.note('Under load, level watch records only some HTTP messages, so other requests have no arrows.'),
+    this.#tracer.recorder.note(
+      'Under load, level watch records only some HTTP messages, so the other requests have no arrows on the timeline.',
+    ),
   );
   #pausedUntilNs = 0;
   #pauses = 0;

@@ -71,7 +71,8 @@ function installAnnotations(recorder: Recorder, stacks: Tracer['stacks']): Annot
   /** Returns what is wrong with the changes; empty if nothing is. `site` and `names`: only for `--node-state`. */
   function update(node: string, changes: NodeState, site?: number, names?: NodeState): string {
     const before = states.get(node);
-    if (before === undefined && !hasRoom(states, maxStates, 'details')) return `up to ${maxStates} nodes of a thread can have a state`;
+    if (before === undefined && !hasRoom(states, maxStates, 'details'))
+      return `up to ${maxStates} nodes in one thread can have a state; publish states for fewer nodes`;
     const values: NodeState = assign(create(null), site === undefined ? undefined : changes, before?.values, changes);
     if (keys(values).length > maxStateFields) return `a node can have up to ${maxStateFields} fields in its state`;
     const json = names ? `${jsonOf(values).slice(0, -1)},"${constantNamesKey}":${jsonOf(names)}}` : jsonOf(values);
@@ -96,7 +97,7 @@ function installAnnotations(recorder: Recorder, stacks: Tracer['stacks']): Annot
     ownTime = typeof timeMs === 'number' && timeMs >= 0 && timeMs < 4e12 ? Math.round(timeMs * 1000) + 1 : 0;
     depth = depthOf(value);
     if (published.step === 'name' && ownName !== '' && published.node !== ownName)
-      return record(malformed('a thread has one name; further nodes need "node" in each value'), 0);
+      return record(malformed('a thread can have only one name; for further nodes, add "node" to each published value'), 0);
     if (published.step === 'name') ownName = published.node;
     const key = published.node === ownName ? '' : published.node;
     if (published.step === 'down') states.delete(key);
