@@ -4,25 +4,29 @@ import protobuf from 'protobufjs';
 import { ImportError } from './import/importError.ts';
 import type { JsonObject } from './import/jsonObjects.ts';
 
-/** The field numbers are those of opentelemetry-proto. No message contains itself, which limits the nesting. */
-const { root } = protobuf.parse(`syntax = "proto3";
+/**
+ * The field numbers are those of opentelemetry-proto. No message contains itself, which limits the nesting. Unlike proto3, proto2 accepts
+ * a string that is cut within a character.
+ */
+const { root } = protobuf.parse(`syntax = "proto2";
   message Request { repeated ResourceSpans resourceSpans = 1; }
-  message ResourceSpans { Resource resource = 1; repeated ScopeSpans scopeSpans = 2; }
+  message ResourceSpans { optional Resource resource = 1; repeated ScopeSpans scopeSpans = 2; }
   message Resource { repeated Attribute attributes = 1; }
-  message ScopeSpans { Scope scope = 1; repeated Span spans = 2; }
-  message Scope { string name = 1; }
+  message ScopeSpans { optional Scope scope = 1; repeated Span spans = 2; }
+  message Scope { optional string name = 1; }
   message Span {
-    bytes traceId = 1; bytes spanId = 2; bytes parentSpanId = 4; string name = 5; int32 kind = 6;
-    fixed64 startTimeUnixNano = 7; fixed64 endTimeUnixNano = 8;
-    repeated Attribute attributes = 9; repeated Event events = 11; repeated Link links = 13; Status status = 15;
+    optional bytes traceId = 1; optional bytes spanId = 2; optional bytes parentSpanId = 4;
+    optional string name = 5; optional int32 kind = 6;
+    optional fixed64 startTimeUnixNano = 7; optional fixed64 endTimeUnixNano = 8;
+    repeated Attribute attributes = 9; repeated Event events = 11; repeated Link links = 13; optional Status status = 15;
   }
-  message Attribute { string key = 1; Value value = 2; }
+  message Attribute { optional string key = 1; optional Value value = 2; }
   message Value { optional string stringValue = 1; optional int64 intValue = 3; }
-  message Event { fixed64 timeUnixNano = 1; string name = 2; repeated Attribute attributes = 3; }
-  message Link { bytes traceId = 1; bytes spanId = 2; }
-  message Status { string message = 2; int32 code = 3; }
-  message Response { PartialSuccess partialSuccess = 1; }
-  message PartialSuccess { int64 rejectedSpans = 1; string errorMessage = 2; }
+  message Event { optional fixed64 timeUnixNano = 1; optional string name = 2; repeated Attribute attributes = 3; }
+  message Link { optional bytes traceId = 1; optional bytes spanId = 2; }
+  message Status { optional string message = 2; optional int32 code = 3; }
+  message Response { optional PartialSuccess partialSuccess = 1; }
+  message PartialSuccess { optional int64 rejectedSpans = 1; optional string errorMessage = 2; }
 `);
 
 /** Skips unknown fields, and returns ids in base64. `offset` is that of `bytes` in their file. @throws ImportError */

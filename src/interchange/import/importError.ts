@@ -32,5 +32,5 @@ export function checkCount(count: number, limit: number, what: string): void {
 
 /** No note if nothing was left out. */
 export function leftOut(count: number, noun: string, why: string): readonly string[] {
-  return count === 0 ? [] : [`Left out: ${formatQuantity(count, noun)} ${why}.`];
+  return count === 0 ? [] : [`The import left out ${formatQuantity(count, noun)} ${why}.`];
 }

@@ -46,14 +46,16 @@ function visitEach(text: string, from: number, next: RegExp, visit: Visit): read
     const end = endOfObject(text, index);
     if (end < 0 && count === 0) throw new ImportError(lineAt(text, index), 'a complete JSON object', 'the end of the file');
     if (end < 0) {
-      notes.push(`The file is cut off. Left out: the object that starts in ${lineAt(text, index)}.`);
+      notes.push(`The file is cut off. The import left out the object that starts in ${lineAt(text, index)}.`);
       break;
     }
     visit(parseObject(text, index, end), () => lineAt(text, index));
     count++;
     next.lastIndex = end;
   }
-  return skipped === 0 ? notes : [...notes, `Left out: lines that are not JSON objects (${skipped}), first ${lineAt(text, firstSkipped)}.`];
+  return skipped === 0
+    ? notes
+    : [...notes, `The import left out lines that are not JSON objects (${skipped}), first ${lineAt(text, firstSkipped)}.`];
 }
 
 /** The names of the first 100 fields of the first object, also if it is cut off or invalid. O(length of the object). */

@@ -6,7 +6,7 @@ import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts'
 import { reportWhy } from '../../../src/cli/check/whyReport.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { otlpBatches } from '../../../src/interchange/otlp.ts';
-import { decodeProtobuf, encodeProtobuf, otlpMessages } from '../../../src/interchange/otlpProtobuf.ts';
+import { decodeProtobuf, encodeRequest } from '../../../src/interchange/otlpProtobuf.ts';
 import { newViewOptions } from '../../../src/layout/rows.ts';
 import { translateText } from '../../../src/text/translate.ts';
 import { sourceOfTrace } from '../../support/sourceOfTrace.ts';
@@ -52,7 +52,7 @@ it('why has the error of a line and the calls that it has passed, without --vari
 it('the spans of a failed request and of the call that threw have an exception event', () => {
   const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
   const [{ request }] = otlpBatches(traceOf('example.ts'), { fromNs: 0, toNs: Number.POSITIVE_INFINITY }, hash);
-  const decoded = decodeProtobuf(Uint8Array.from(encodeProtobuf(request, otlpMessages.request)), otlpMessages.request);
+  const decoded = decodeProtobuf(encodeRequest(request), 'Request');
   const failed = decoded.resourceSpans.flatMap(({ scopeSpans }) => scopeSpans[0].spans).filter(({ events }) => events !== undefined);
   expect(failed.map(({ name }) => name)).toEqual(['nameOf', 'nameOf', 'GET /users/:id', 'GET /users/:id']);
   const [{ name, attributes }] = failed.at(-1).events;

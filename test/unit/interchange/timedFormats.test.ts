@@ -33,6 +33,11 @@ const client = resource('web', { spanId: '01'.repeat(8), kind: 3, ...during(10, 
 const server = resource('cart', { spanId: '02'.repeat(8), parentSpanId: '01'.repeat(8), kind: 2, ...during(21, 43) });
 const request = { resourceSpans: [server, client] };
 const protobuf = Buffer.from(encodeRequest(request));
+function withInvalidString() {
+  const bytes = Buffer.from(encodeRequest({ resourceSpans: [server, client, { resource: resource('QQQ', {}).resource }] }));
+  bytes[bytes.indexOf('QQQ') + 2] = 0xc3;
+  return bytes;
+}
 const lines = [server, client].map((each) => `${JSON.stringify({ resourceSpans: [each] })}\n`).join('');
 
 describe('the import of Chrome JSON', () => {
@@ -65,6 +70,7 @@ describe('the import of OTLP', () => {
     ['JSON Lines among other lines', `starting\n${lines}{"resourceLogs":[]}\n${lines.slice(0, 50)}`],
     ['base64 ids and named kinds', lines.replaceAll('01'.repeat(8), 'AQEBAQEBAQE=').replace('"kind":3', '"kind":"SPAN_KIND_CLIENT"')],
     ['protobuf with gzip', gzipSync(protobuf)],
+    ['protobuf with a string that is not valid UTF-8', withInvalidString()],
     ['protobuf after its length', Buffer.concat([Buffer.of(0, 0, protobuf.length >> 8, protobuf.length & 255), protobuf])],
   ])('reads a call between two services from %s', (_, content) => {
     const trace = imported(content);

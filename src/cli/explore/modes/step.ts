@@ -27,8 +27,9 @@ Actions
   heal NODE        End all faults of a node
   quit             Save the schedule and its trace
 
-It takes the options of "explore --faults --help", and --seed, --allow,
---in-place, --out, --variables, --json and --node.
+It takes the options that "explore --faults --help" describes itself, and
+--seed, --allow, --in-place, --out, --variables, --json and --node. It takes no
+others, such as --runs.
 Exits with code 1 if the run failed, and with 0 if it did not.
 `;
 
