@@ -81,7 +81,7 @@ it.each([
   [
     'schedules that fail only under the scheduler, with a database',
     { ...fixedRace, kind: 'alwaysFails', error: 'timeout', output: '', passesUnscheduled: true, servers: [written] },
-    ['wait for each other'],
+    ['sends database commands one at a time'],
   ],
   [
     'schedules that is canceled after only failures',
