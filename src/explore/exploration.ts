@@ -265,8 +265,10 @@ export class Exploration {
   async #doPlansDecide(runs: readonly Run[], times: number, startsSecond = false): Promise<boolean> {
     for (let count = 0; count < times; count++)
       // The order changes, so that an outcome that merely alternates does not pass.
-      for (const run of count % 2 === 0 ? runs : runs.toReversed())
-        if (!haveSameOutcome(await this.#run(planOf(run.schedule.seed, delaysOf(run.schedule)), { startsSecond }), run)) return false;
+      for (const run of count % 2 === 0 ? runs : runs.toReversed()) {
+        const plan = planOf(run.schedule.seed, delaysOf(run.schedule));
+        if (!haveSameOutcome(await this.#run(plan, { startsSecond, usesSourceMaps: false }), run)) return false;
+      }
     return true;
   }
 
@@ -274,11 +276,14 @@ export class Exploration {
   async #keepIfRepeatable(failure: ExplainedFailure): Promise<boolean> {
     let { failing } = failure;
     for (let count = 0; count < verifications; count++) {
-      // Unlike a run of the search, a replay has the lines of the original sources.
-      failing = this.#classify(await this.#runner.replay(failure.failing.schedule));
-      if (!haveSameOutcome(failing, failure.failing)) return false;
-      if (this.#classify(await this.#runner.replay(failure.passing.schedule)).failure !== null) return false;
-      if (count > 0 || failure.story.order === null) continue;
+      // The first replays are like those of the user, with the lines of the original sources. Of the others, only the outcomes count.
+      const isFirst = count === 0;
+      const replayed = this.#classify(await this.#runner.replay(failure.failing.schedule, isFirst));
+      if (!haveSameOutcome(replayed, failure.failing)) return false;
+      if (this.#classify(await this.#runner.replay(failure.passing.schedule, isFirst)).failure !== null) return false;
+      if (!isFirst) continue;
+      failing = replayed;
+      if (failure.story.order === null) continue;
       this.failure = failure;
       this.#options.onFailure?.(failure);
     }

@@ -26,7 +26,7 @@ export type RowConflicts = (a: string, b: string) => boolean;
 export interface Runner {
   /** Without source maps it is faster, but the lines of compiled files are wrong. Rejects if the exploration is canceled. */
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun>;
-  replay(schedule: Schedule): Promise<ScheduledRun>;
+  replay(schedule: Schedule, usesSourceMaps: boolean): Promise<ScheduledRun>;
   /** Whether the runs so far have used data that outlives a run, as in a database. */
   sharesData?(): boolean;
   /** Returns the run with the touches of its variables too. It costs several runs. */

@@ -85,7 +85,7 @@ function createRunner(session: Session, keptRuns: KeptRuns): Runner {
   const { command, deadlocks } = session;
   let isFirst = true;
   return {
-    replay: async (schedule) => deadlocks.judge(await keptRuns.replay(schedule)),
+    replay: async (schedule, usesSourceMaps) => deadlocks.judge(await keptRuns.replay(schedule, usesSourceMaps)),
     sharesData: () => command.servers.all.length > 0,
     findVariables: (run) => findVariables(command, run),
     findRowConflicts: (run) => findRowConflicts(command, run),

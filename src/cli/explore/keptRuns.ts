@@ -34,10 +34,10 @@ export class KeptRuns {
   }
 
   /** The first replay of a schedule has a fresh runner, as the user's will. Further ones only rule out chance. */
-  replay(schedule: Schedule): Promise<ScheduledRun> {
-    if (this.#replayed.has(schedule)) return this.#preferKept((keepsRunner) => this.#command.replay(schedule, { keepsRunner }));
+  replay(schedule: Schedule, usesSourceMaps: boolean): Promise<ScheduledRun> {
+    if (this.#replayed.has(schedule)) return this.#preferKept((keepsRunner) => this.#command.replay(schedule, { keepsRunner, usesSourceMaps }));
     this.#replayed.add(schedule);
-    return this.#command.replay(schedule);
+    return this.#command.replay(schedule, { usesSourceMaps });
   }
 
   /** A run that does not count is repeated, and from then on each run gets a fresh runner. */

@@ -54,6 +54,22 @@ it('does not blame Math.random for the order in which a database answers, which 
   expect(exploration.failure?.story.sentence.english).toContain('the two events whose order causes the failure were not found');
 });
 
+it('rules out chance without source maps, which make a run slower', async () => {
+  const mapped: boolean[] = [];
+  const run = async ({ seed }: { readonly seed: number }, usesSourceMaps: boolean): Promise<ScheduledRun> => {
+    mapped.push(usesSourceMaps);
+    return { ended: Number(seed > 0), output: '', schedule: { seed, threads: [] } };
+  };
+  const never = (): boolean => false;
+  const exploration = new Exploration(
+    { run, replay: run },
+    { seed: 0, maxRuns: 2, jobs: () => 1, isTimeUp: never, startShrinking: () => never, onProgress() {} },
+  );
+  await exploration.explore();
+  // Five repetitions of both seeds, and three replays of both runs.
+  expect(mapped.slice(-16)).toEqual([...Array(10).fill(false), true, true, ...Array(4).fill(false)]);
+});
+
 it('has a doubt if it is canceled between a failure and its repetition', async () => {
   const exploration = explorationOf((count) => (count === 2 ? expect.fail('canceled') : count));
   await expect(exploration.explore()).rejects.toThrow('canceled');

@@ -6,6 +6,7 @@ import { basename, dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect } from 'vitest';
 import type { Runner } from '../../../src/explore/run.ts';
+import type { ScheduledRun } from '../../../src/model/schedule/schedule.ts';
 import { writeFiles } from '../../e2e/projects/project.ts';
 import { root } from '../../e2e/support/runs.ts';
 import { storedRunsFolder } from '../../support/recordingProject.ts';
@@ -47,16 +48,19 @@ async function recordLogs(source: Source, use: (runner: Runner) => Promise<void>
   const withStoredPaths = (json: string): string => json.replaceAll(realpathSync(cwd), storedCwd).replaceAll(root, storedProject);
   await withScheduledCommand({ command: [process.execPath, 'app.cjs'], cwd }, (command) => {
     const logged =
-      (method: 'run' | 'replay') =>
+      (start: (...args: unknown[]) => Promise<ScheduledRun>) =>
       async (...args: unknown[]) => {
         const key = hashOf(args);
         if (logs[key] === undefined) {
-          const run = await command[method](...args);
+          const run = await start(...args);
           logs[key] = JSON.parse(withStoredPaths(JSON.stringify({ ...run, touches: [...run.touches] })));
         }
         return { ...logs[key], touches: new Map(logs[key].touches) };
       };
-    return use({ run: logged('run'), replay: logged('replay') });
+    return use({
+      run: logged((plan, usesSourceMaps) => command.run(plan, usesSourceMaps)),
+      replay: logged((schedule, usesSourceMaps) => command.replay(schedule, { usesSourceMaps })),
+    });
   });
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, gzipSync(JSON.stringify(logs)));

@@ -42,6 +42,6 @@ it('gives the first replay of each schedule a fresh runner', async () => {
   };
   const runs = new KeptRuns({ replay, run: expect.unreachable, runKeepingRunner: expect.unreachable } as never, () => []);
   const [failing, passing] = [0, 1].map((seed) => ({ seed, threads: [] }));
-  for (const schedule of [failing, passing, failing, passing]) await runs.replay(schedule);
+  for (const schedule of [failing, passing, failing, passing]) await runs.replay(schedule, true);
   expect(kept).toEqual([false, false, true, true]);
 });
