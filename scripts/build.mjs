@@ -10,6 +10,9 @@ import { ownBuiltIns } from './building/ownBuiltIns.mjs';
 import { packTemplates } from './building/packTemplates.mjs';
 import { writeLicenses } from './releasing/licenses.mjs';
 
+// esbuild is a Go program. By default, it spends a fifth of its time on collecting garbage.
+process.env.GOGC ??= '400';
+
 const isDevelopment = process.argv.includes('--development');
 const { version } = JSON.parse(await readFile('package.json', 'utf8'));
 
@@ -135,7 +138,9 @@ await mkdir('build/meta', { recursive: true });
 // There are none before the first build.
 await Promise.allSettled(versionedFiles.map((name) => rename(`dist/${name}`, `build/previous-${name}`)));
 await rm('dist', { recursive: true, force: true });
-await Promise.all([...Object.entries(bundles).map(([name, entry]) => buildForNode(name, { entryPoints: [entry] })), buildWorkers()]);
+// One build of esbuild uses all cores. Several at once only need more memory, and more time to collect it.
+for (const [name, entry] of Object.entries(bundles)) await buildForNode(name, { entryPoints: [entry] });
+await buildWorkers();
 // Both steps move code, which would make a source map wrong.
 if (!isDevelopment) {
   await Promise.all(['dist/tracer.cjs', 'dist/scheduler.cjs'].map(hideFromExcerpts));

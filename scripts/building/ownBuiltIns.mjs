@@ -10,7 +10,10 @@
 // was for V8, which inlines the guard. Otherwise the guard returns a stand-in of src/tracer/base/originalMethods.ts.
 // Each guard is a function of its own, because V8 can't optimize a property access whose name varies. No edit moves a line.
 
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { basename, resolve } from 'node:path';
 import { runInThisContext } from 'node:vm';
 import { parse } from '@babel/parser';
@@ -178,15 +181,43 @@ function rewrite(source, path) {
   return [...rewriter.used].map((name) => `import $${name} from '${namespace}:${name}';`).join('') + text;
 }
 
+/** The results of the last build, by {@link keyOf} their sources. Rewriting all files takes seconds. */
+const resultsFile = 'build/ownBuiltIns.json';
+/** What a result depends on, besides its source. The version of Node.js decides which methods get guards. */
+const rewriterVersion = [
+  process.version,
+  createRequire(import.meta.url)('@babel/parser/package.json').version,
+  readFileSync(new URL(import.meta.url), 'utf8'),
+].join('\n');
+
+/** @type {(source: string) => string} */
+const keyOf = (source) => createHash('sha256').update(rewriterVersion).update(source).digest('hex');
+
+/** @returns {Record<string, string>} */
+function readResults() {
+  try {
+    return JSON.parse(readFileSync(resultsFile, 'utf8'));
+  } catch {
+    // There was no earlier build, or it was interrupted.
+    return {};
+  }
+}
+
 /** @type {import('esbuild').Plugin} */
 export const ownBuiltIns = {
   name: namespace,
   setup(build) {
+    const previous = readResults();
+    const results = {};
+    build.onEnd(() => writeFileSync(resultsFile, JSON.stringify(results)));
     build.onResolve({ filter: new RegExp(`^${namespace}:`) }, ({ path }) => ({ namespace, path: path.slice(namespace.length + 1) }));
     build.onLoad({ filter: /./, namespace }, ({ path }) => ({ contents: moduleOf(path), resolveDir: baseFolder }));
     build.onLoad({ filter: /\.ts$/, namespace: 'file' }, async ({ path }) => {
       if (path.startsWith(baseFolder) && unchangedFiles.includes(basename(path))) return undefined;
-      return { contents: rewrite(await readFile(path, 'utf8'), path), loader: 'ts' };
+      const source = await readFile(path, 'utf8');
+      const key = keyOf(source);
+      results[key] = previous[key] ?? rewrite(source, path);
+      return { contents: results[key], loader: 'ts' };
     });
   },
 };
