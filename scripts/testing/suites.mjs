@@ -23,7 +23,7 @@ import { filesWithVariants, onlyVariants, withoutVariants } from './variants.mjs
  */
 const tiers = {
   test: [
-    [{ name: 'node', folders: ['architecture', 'unit', 'e2e', 'extension'], workers: 3, needs: [] }],
+    [{ name: 'node', folders: ['architecture', 'unit', 'e2e', 'extension'], workers: 2, needs: [] }],
     [{ name: 'browser', folders: ['vscode', 'ui'], workers: 1, needs: ['chromium'] }],
   ],
   integration: [

@@ -9,6 +9,7 @@ import { PassThrough } from 'node:stream';
 import { compileFunction } from 'node:vm';
 import { root } from './workspace.ts';
 
+const initialPath = process.env.PATH;
 const compiled = new Map();
 const parameters = ['module', 'exports', 'require', '__dirname', '__filename', 'setTimeout', 'setInterval'];
 
@@ -96,8 +97,13 @@ export function loadExtension(vscode: object, { isLive, versionOf }) {
     isLive || !['explore', 'replay'].includes(args[1])
       ? childProcess.spawn(file, args, options)
       : played[played.push(createPlayedProcess(args, options)) - 1];
-  const execFile = (file, args, options, done) =>
-    versionOf !== undefined && args[0] === '--version' ? done(null, versionOf(file)) : childProcess.execFile(file, args, options, done);
+  const execFile = (file, args, options, done) => {
+    if (args[0] !== '--version') return childProcess.execFile(file, args, options, done);
+    if (versionOf !== undefined) return done(null, versionOf(file));
+    // The runner of the tests has put this version on the PATH. Asking for it would start a process for most windows.
+    if (!isLive && file === 'node' && process.env.PATH === initialPath) return setImmediate(done, null, process.version);
+    return childProcess.execFile(file, args, options, done);
+  };
   const modules = {
     vscode,
     'node:worker_threads': { Worker: workersIn(workers) },
