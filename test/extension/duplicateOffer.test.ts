@@ -14,7 +14,9 @@ test('signs up', async (t) => {
     response.end();
   });
   await require('node:events').once(server.listen(0, '127.0.0.1'), 'listening');
-  await fetch('http://127.0.0.1:' + server.address().port, { method: 'POST' });
+  const request = require('node:http').request('http://127.0.0.1:' + server.address().port, { method: 'POST', agent: false }).end();
+  const [response] = await require('node:events').once(request, 'response');
+  await require('node:events').once(response.resume(), 'end');
   server.close();
 });
 `;

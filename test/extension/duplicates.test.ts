@@ -1,9 +1,11 @@
 // Find a Failure offers to duplicate the requests of a run, asks each time, and shows the result. Nothing else duplicates them.
 
-import { mkdirSync } from 'node:fs';
-import { expect, it } from 'vitest';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { entryOf } from '../../src/model/entryOf.ts';
 import { record } from '../e2e/support/record.ts';
-import { openWindow } from '../support/standIn/openWindow.ts';
+import { makeProject, openWindow } from '../support/standIn/openWindow.ts';
 import { until } from '../support/standIn/prompts.ts';
 
 const shop = `const { DatabaseSync } = require('node:sqlite');
@@ -21,7 +23,7 @@ async function signUp(request, response) {
   response.writeHead(201).end();
 }
 const server = require('node:http').createServer(signUp).listen(0, '127.0.0.1', async () => {
-  const post = (name) => fetch('http://127.0.0.1:' + server.address().port + name, { method: 'POST' });
+  const post = (path) => new Promise((done) => require('node:http').request({ host: '127.0.0.1', port: server.address().port, path, method: 'POST', agent: false }, (response) => response.resume().on('end', done)).end());
   if (mode === 'together') await Promise.all([post('/ann'), post('/ann')]);
   else for (const name of ['/ann', '/bob']) await post(name);
   if (process.env.IS_EXPERIMENT) console.log('Still listening');
@@ -32,11 +34,21 @@ const server = require('node:http').createServer(signUp).listen(0, '127.0.0.1', 
 const question = 'send each request that may write data three times?';
 const offer = 'Requests wrote to a database one after another';
 
+/** All windows have this folder, so that they can share the recordings. */
+const cwd = makeProject({ 'shop.cjs': shop }, afterAll);
+const traces = join(cwd, '.trace-concurrency');
+/** By the mode of the program. */
+const recordings = new Map<string, ReturnType<typeof record>>();
+
 function openShop(settings = {}, options = {}) {
-  const w = openWindow({ files: { 'shop.cjs': shop }, settings, ...options });
-  mkdirSync(w.path('.trace-concurrency'), { recursive: true });
-  const run = async (mode: string, out = w.path(`.trace-concurrency/2026-01-02T03-04-05-${mode}.ctrace`)) =>
-    w.uri((await record(['shop.cjs', mode], { node: process.execPath, cwd: w.folder, out })).trace);
+  rmSync(traces, { recursive: true, force: true });
+  const w = openWindow({ folders: [cwd], settings, ...options });
+  mkdirSync(traces, { recursive: true });
+  async function run(mode: string, out = w.path(`.trace-concurrency/2026-01-02T03-04-05-${mode}.ctrace`)) {
+    const { trace } = await entryOf(recordings, mode, () => record(['shop.cjs', mode], { node: process.execPath, cwd }));
+    copyFileSync(trace, out);
+    return w.uri(out);
+  }
   return { ...w, run };
 }
 
@@ -128,7 +140,7 @@ it('stops a real server on Cancel, and shows its output, the report, the run and
   expect(w.cursor()).toBe('shop.cjs:12');
 });
 
-it('takes no argument of a program for its own option', async () => {
+it('takes no argument of a program for its own option @variant', async () => {
   const w = openShop({ 'explore.runs': 1, findings: 'never' }, { isLive: true });
   const done = w.execute('findFailure', await w.run('--duplicate'));
   await w.answer(offer, 'Try Other Orders');

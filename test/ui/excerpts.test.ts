@@ -57,7 +57,7 @@ it('a link to the whole run loads the excerpt of its selection', async () => {
   await loaded(page, lastPart);
 });
 
-it('both searches say that they cover only the loaded part', async () => {
+it('both searches and the Messages view say that they cover only the loaded part', async () => {
   const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
   await page.getByRole('combobox').fill('absent');
   const notes = (): Promise<string[]> => page.locator('.results .note').allTextContents();
@@ -65,6 +65,8 @@ it('both searches say that they cover only the loaded part', async () => {
 
   await page.getByRole('combobox').fill('');
   await page.locator('.timeline').press('t');
+  await poll(() => page.locator('.messages .panel').innerText()).toContain(`Only the part ${lastPart} of this long run is loaded.`);
+  expect(await page.locator('.run-strip').textContent()).toBe('Loaded part');
   await page.getByRole('searchbox').fill('absent');
   await page.keyboard.press('Enter');
   await poll(() => page.locator('.toast').allTextContents()).toEqual(['No event in the loaded part of this run matches absent']);
@@ -90,11 +92,4 @@ it('the Messages view forgets the events of the previous excerpt', async () => {
   await goToStart(page);
   await page.locator('.timeline').press('t');
   await poll(headline).toContain('1 message');
-});
-
-it('the Messages view says which part of the run it shows', async () => {
-  const page = await openRunPage(fixture, runOfWorkers(6), { maxRecords: 25 });
-  await page.locator('.timeline').press('t');
-  await poll(() => page.locator('.messages .panel').innerText()).toContain(`Only the part ${lastPart} of this long run is loaded.`);
-  expect(await page.locator('.run-strip').textContent()).toBe('Loaded part');
 });

@@ -35,7 +35,8 @@ export class KeptRuns {
 
   /** The first replay of a schedule has a fresh runner, as the user's will. Further ones only rule out chance. */
   replay(schedule: Schedule, usesSourceMaps: boolean): Promise<ScheduledRun> {
-    if (this.#replayed.has(schedule)) return this.#preferKept((keepsRunner) => this.#command.replay(schedule, { keepsRunner, usesSourceMaps }));
+    if (this.#replayed.has(schedule))
+      return this.#preferKept((keepsRunner) => this.#command.replay(schedule, { keepsRunner, usesSourceMaps }));
     this.#replayed.add(schedule);
     return this.#command.replay(schedule, { usesSourceMaps });
   }

@@ -7,6 +7,7 @@ import type { Timing } from '../../../src/viewmodel/live/changeNotifier.ts';
 import type { LiveTrace } from '../../../src/viewmodel/live/liveTrace.ts';
 import { serve } from '../../../src/viewmodel/serve.ts';
 import type { UiFixture } from './openPage.ts';
+import { writeOnce } from './writeOnce.ts';
 
 interface Builder {
   buildTimeline(parts: { readonly entry: string; readonly worker: string | null; readonly outfile: string }): Promise<void>;
@@ -27,7 +28,8 @@ export interface OpenLivePage {
 export async function buildLivePage(folder: string): Promise<string> {
   const { buildTimeline } = (await import(new URL('../../../scripts/building/buildWebview.mjs', import.meta.url).href)) as Builder;
   const file = join(folder, 'live.html');
-  await buildTimeline({ entry: 'test/ui/support/liveEntry.ts', worker: null, outfile: file });
+  const entry = 'test/ui/support/liveEntry.ts';
+  await writeOnce(entry, file, () => buildTimeline({ entry, worker: null, outfile: file }));
   return file;
 }
 
