@@ -71,7 +71,7 @@ const withoutGlobals = `const originals = { Number, Proxy };
   await (async () => await 1)();
   Object.assign(globalThis, originals);`;
 
-it('random programs, returns that a finally block cancels, and replaced global classes have the same trace under a debugger @variant', async () => {
+it('random programs, returns that a finally block cancels, and replaced global classes have the same trace under a debugger', async () => {
   const bodies = [withoutGlobals, ...canceledReturns, ...fc.sample(program, { numRuns: byEffort(30, 150) })];
   const file = join(makeFolder(), 'random.mjs');
   writeFileSync(file, prelude + bodies.map((body) => `await (async () => {${body}})().then(log, caught);`).join('\n'));

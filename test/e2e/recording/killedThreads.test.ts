@@ -29,7 +29,7 @@ else if (process.argv[2] === 'child') {
 }
 `;
 
-it('an excerpt has no processes that were killed before, but those that are idle @variant', async () => {
+it('an excerpt has no processes that were killed before, but those that are idle', async () => {
   const path = join(makeFolder(), 'program.mjs');
   writeFileSync(path, program);
   const { trace } = await record([path], { node: process.execPath });
