@@ -6,10 +6,13 @@ import { pauseFileName } from '../../model/contract/launch.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 
 /** Takes effect within a tenth of a second. @throws the Node.js system error if the folder is not writable */
-export function pauseRecording(folder: string): void {
+export const pauseRecording = (folder: string): void => leaveRequest(join(folder, pauseFileName));
+
+/** Creates an empty file in the folder of a run, unless it is there already. */
+export function leaveRequest(path: string): void {
   try {
     // `wx` does not follow a link: the folder may have come from another machine.
-    writeFileSync(join(folder, pauseFileName), '', { flag: 'wx' });
+    writeFileSync(path, '', { flag: 'wx' });
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
   }

@@ -2,15 +2,19 @@
 
 import { readyFrom } from '../../analysis/account/readiness.ts';
 import { functionCodes, timerCodes } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
+import type { TaskIndex } from '../../model/trace/indexes.ts';
+import { slicesOf, waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import type { TaskIntervals } from '../calls/taskGroup.ts';
 import { trackKinds } from '../calls/taskGroup.ts';
-import { tracksOfTask } from '../calls/taskTracks.ts';
 import type { Row } from '../geometry.ts';
 import type { LaneCalls } from '../rows/rowLayout.ts';
 import type { RowContent } from '../rows.ts';
 import { lifeOf } from '../threads/threadLives.ts';
 import type { TraceIndex } from '../traceIndex.ts';
-import type { Track } from '../tracks/track.ts';
+import { GrowingTrack } from '../tracks/growingTrack.ts';
+import type { Intervals, Track } from '../tracks/track.ts';
 import { walkTrack } from '../tracks/walkTrack.ts';
 import type { SliceColumns, StripColumns, WaitColumns } from './rectangles.ts';
 import type { TileWindow } from './tileWindow.ts';
@@ -98,4 +102,23 @@ function gatherWaits(target: RowTarget, track: Track): void {
       if (to > coveredTo) waits.add(row, hue, from, to, weight > (to - from) / 2, longest);
     },
   });
+}
+
+type Tracks = Readonly<Record<'slices' | 'waits', Track>>;
+
+const known = new WeakMap<TaskIntervals, Map<TaskIndex, Tracks>>();
+
+/** The first call for a task and a snapshot takes O(its slices and waits). */
+function tracksOfTask(source: TaskIntervals, task: TaskIndex): Tracks {
+  return entryOf(
+    entryOf(known, source, () => new Map<TaskIndex, Tracks>()),
+    task,
+    () => ({ slices: build(slicesOf(source.trace, task), source.slices), waits: build(waitsOf(source.trace, task), source.waits) }),
+  );
+}
+
+function build(items: Iterable<number>, intervals: Intervals): Track {
+  const track = new GrowingTrack();
+  for (const item of items) track.add(item);
+  return track.build(intervals);
 }

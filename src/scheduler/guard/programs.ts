@@ -1,12 +1,13 @@
 // Refuses the programs and addons whose actions the guard can't see, unless the user has allowed them.
 
-import { join } from 'node:path';
+import { basename, delimiter, join, resolve } from 'node:path';
 import { attempt } from '../../model/attempt.ts';
 import { type GuardContract, type Refusal, refusalsFileName } from '../../model/schedule/consent.ts';
+import { unseenProgramsOf } from '../../model/schedule/unseenPrograms.ts';
 import { intercept } from '../../tracer/base/patch.ts';
 import { canCreateSockets, nameOfAddon } from '../../tracer/sources/addonFiles.ts';
 import type { Spawned } from '../children/passOn.ts';
-import { findUnseenPrograms } from '../children/unseenPrograms.ts';
+import { commandOf, environmentOf } from '../children/passOn.ts';
 import { FileLookup } from '../files/fileLookup.ts';
 import type { Internals } from '../internals.ts';
 import { type LogLimit, openLimitLog } from '../limitLog.ts';
@@ -54,4 +55,20 @@ export class ProgramGuard {
   #isAllowed(name: string): boolean {
     return this.#guard === undefined || this.#guard.programs.includes(name);
   }
+}
+
+function findUnseenPrograms(spawned: Spawned, lookup: FileLookup): readonly string[] {
+  const { PATH = '/usr/bin:/bin', NODE_OPTIONS: nodeOptions } = environmentOf(spawned);
+  const startOf = (program: string): string | undefined => {
+    const folders = program === basename(program) ? PATH.split(delimiter) : [''];
+    const paths = folders.map((folder) => resolve(String(spawned.cwd ?? ''), folder, program));
+    const path = paths.find((each) => lookup.inodeOf(each)?.type === 'file');
+    return path && lookup.startOf(path);
+  };
+  return unseenProgramsOf(commandOf(spawned), {
+    nodeOptions,
+    nodePath: process.execPath,
+    isWindows: process.platform === 'win32',
+    startOf,
+  });
 }

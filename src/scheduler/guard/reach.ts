@@ -5,7 +5,6 @@ import { BlockList, isIP } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { isOwnName } from '../lookups.ts';
-import { type ProxyServer, proxiesIn } from './proxies.ts';
 
 /** Taken before the program can replace it. */
 const { lookup } = process.getBuiltinModule('node:dns');
@@ -115,4 +114,26 @@ function readHostsFile(name: string): readonly string[] {
   } catch {
     return [];
   }
+}
+
+interface ProxyServer {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Also matches those of single tools, such as `npm_config_https_proxy` and `GLOBAL_AGENT_HTTP_PROXY`. */
+const proxyVariable = /(?:^|_)(?:https?|all|grpc|npm_config)_proxy$/i;
+
+function proxiesIn(environment: NodeJS.ProcessEnv): readonly ProxyServer[] {
+  const names = Object.keys(environment).filter((name) => proxyVariable.test(name));
+  return names.flatMap((name) => parseProxy(environment[name] ?? ''));
+}
+
+function parseProxy(value: string): readonly ProxyServer[] {
+  const address = value.includes('://') ? value : `http://${value}`;
+  if (!URL.canParse(address)) return [];
+
+  const { hostname, port, protocol } = new URL(address);
+  const defaultPort = protocol.startsWith('socks') ? 1080 : protocol === 'https:' ? 443 : 80;
+  return [{ host: hostname, port: port === '' ? defaultPort : Number(port) }];
 }

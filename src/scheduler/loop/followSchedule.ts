@@ -7,6 +7,7 @@ import { type Callback, joinBytes, leadingChunks, nextStepId } from '../operatio
 import { realMs } from '../virtualTime.ts';
 import type { Decision, Order } from './decision.ts';
 import type { LoopParts, Phases } from './phases.ts';
+import { operationIdOf } from './timers.ts';
 
 /** Within one thread, only the operating system can be late. */
 const localTimeoutMs = 500;
@@ -14,14 +15,10 @@ const localTimeoutMs = 500;
 const chunkTimeoutMs = 500;
 const checkIntervalMs = 50;
 
-function operationOf({ id }: ScheduleStep): string {
-  return id.slice(0, id.indexOf('#'));
-}
-
 /** A schedule of an earlier release can have the end of a stream as several steps. Returns the ids of those streams. */
 function findRepeatedEnds({ steps }: ThreadSchedule): readonly string[] {
   const ends = steps.filter(({ kind, data }) => kind === 'data' && data === undefined);
-  return [...Map.groupBy(ends, operationOf)].filter(([, { length }]) => length > 1).map(([id]) => id);
+  return [...Map.groupBy(ends, ({ id }) => operationIdOf(id))].filter(([, { length }]) => length > 1).map(([id]) => id);
 }
 
 export class Replay implements Order {
@@ -110,7 +107,7 @@ export class Replay implements Order {
       const timeMs = Math.max(step.atMs, dueMs);
       return this.#runAt(timeMs, step.kind === 'timer' ? () => this.#runTimer(step.id, timeMs) : timers.runImmediates);
     }
-    const operation = operations.find(operationOf(step));
+    const operation = operations.find(operationIdOf(step.id));
     const callback = operation && operations.peek(operation);
     if (callback === undefined || nextStepId(operation!) !== step.id) return undefined;
     if (step.data === undefined || callback.bytes === undefined) return this.#runAt(step.atMs, () => steps.deliver(operation!));

@@ -21,7 +21,7 @@ export interface PendingTimer {
   readonly keepsRunning: boolean;
 }
 
-function operationIdOf(step: StepId): string {
+export function operationIdOf(step: StepId): string {
   return step.slice(0, step.indexOf('#'));
 }
 

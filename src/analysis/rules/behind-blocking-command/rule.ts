@@ -10,12 +10,19 @@ import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { connectionsOf, endedAt, nameOf, sentAt, threadOf } from '../../attribution/commandFacts.ts';
 import { relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found, type Rule } from '../../findings/rule.ts';
+import { duration, type Thresholds } from '../../findings/threshold.ts';
 import { explainedBy } from '../../services/describeVictims.ts';
 import { mayBeServedByOwnThread } from '../../services/ownServers.ts';
 import { reachesEnd, seenUntil } from '../../traceEnd.ts';
 import { foundAt, mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
 import { isOverdue } from '../../waitGraph/overdue.ts';
-import { thresholds } from './thresholds.ts';
+
+const thresholds: Thresholds<'minDelayNs'> = {
+  minDelayNs: duration(
+    minBlockedNs,
+    'A command must have waited this long behind a blocking one. Shorter delays happen on any shared connection.',
+  ),
+};
 
 export const behindBlockingCommand: Rule = {
   name: 'behind-blocking-command',

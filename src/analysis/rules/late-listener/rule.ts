@@ -11,6 +11,7 @@ import { findAncestor } from '../../ancestors.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import { isProvokedByTest } from '../../findings/provoked.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { duration, type Thresholds } from '../../findings/threshold.ts';
 import { lateListenerAdvice } from '../../hangs/describeCause.ts';
 import { findChains } from '../../hangs/findChains.ts';
 import { findUnsettled } from '../../hangs/findUnsettled.ts';
@@ -18,7 +19,13 @@ import { type LateListener, missedEventOf, waitDuring } from '../../hangs/missed
 import { observationsOf } from '../../observations.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 import { mergeAlike, nameOfTask, placeOf } from '../../waitGraph/describeWaits.ts';
-import { thresholds } from './thresholds.ts';
+
+const thresholds: Thresholds<'maxHandOverNs'> = {
+  maxHandOverNs: duration(
+    20e6,
+    'If nothing else links an emitter to a handler, the handler must be called within this time after its creation. An older emitter is probably shared, and its earlier events were meant for others.',
+  ),
+};
 
 /** Streams emit these whether or not anybody cares, and a listener wants only the next one. */
 const signal = /^(?:drain|readable|pause|resume|prefinish|pipe|unpipe|timeout|error)$/;

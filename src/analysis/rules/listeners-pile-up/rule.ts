@@ -7,13 +7,17 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { ownerAt } from '../../attribution/owners.ts';
 import { findingId, relatedInPackage } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
+import { count, type Thresholds } from '../../findings/threshold.ts';
 import { eventOn } from '../../things/describeThing.ts';
 import { type Pile, pileAt } from '../../things/piledListeners.ts';
 import { recordedThingsOf } from '../../things/recordedThings.ts';
 import type { HistoryEntry } from '../../things/thing.ts';
 import { reachesEnd } from '../../traceEnd.ts';
 import { mergeAlike } from '../../waitGraph/describeWaits.ts';
-import { thresholds } from './thresholds.ts';
+
+const thresholds: Thresholds<'minListeners'> = {
+  minListeners: count(30, 'One event must have this many listeners. That is three times the number at which Node.js warns by default.'),
+};
 
 export const listenersPileUp: Rule = {
   name: 'listeners-pile-up',

@@ -8,7 +8,12 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { limited } from '../../cutSearches.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { thresholds } from './thresholds.ts';
+import { count, duration, type Thresholds } from '../../findings/threshold.ts';
+
+const thresholds: Thresholds<'minGrowthNs' | 'minSlowdown'> = {
+  minGrowthNs: duration(300e6, 'If the promises do settle, their number must grow for this long. A shorter growth is only a burst.'),
+  minSlowdown: count(10, 'The slowest of them must then take this many times as long as the first, which shows that they queue.'),
+};
 
 const maxBacklogs = 50;
 

@@ -11,7 +11,6 @@ import { callOfWait, describeCallWait, describeParts } from '../../calls/callPar
 import { withLockHolder } from '../../databases/locks/rowLocks.ts';
 import type { Found } from '../../findings/rule.ts';
 import { adviceFor, adviceForConnecting, describeServiceWait, serviceWaitOf } from '../../services/serviceWaits.ts';
-import { fitParts } from '../../time/fitParts.ts';
 
 /** `wholeNs` is the time that the finding states for the wait. */
 export function withWaitTarget(trace: Trace, found: Found, wholeNs: Nanoseconds = Infinity): Found {
@@ -45,4 +44,14 @@ function withCall(trace: Trace, found: Found, wait: WaitIndex, wholeNs: Nanoseco
     'Most of the time passed before the call was sent: check the limit of connections of its agent or pool.',
   );
   return { ...found, message, suggestion };
+}
+
+/** The parts of a wait include the code that ran in between, which the critical path counts separately. This shrinks them evenly. */
+function fitParts<Name extends string, Parts extends Readonly<Record<Name, Nanoseconds>>>(
+  parts: Parts,
+  names: readonly Name[],
+  wholeNs: Nanoseconds,
+): Parts {
+  const sumNs = names.reduce((sum, name) => sum + parts[name], 0);
+  return sumNs <= wholeNs ? parts : { ...parts, ...Object.fromEntries(names.map((name) => [name, (parts[name] * wholeNs) / sumNs])) };
 }

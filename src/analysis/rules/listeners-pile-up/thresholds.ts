@@ -1,7 +1,0 @@
-// The thresholds of the rule `listeners-pile-up`.
-
-import { count, type Thresholds } from '../../findings/threshold.ts';
-
-export const thresholds: Thresholds<'minListeners'> = {
-  minListeners: count(30, 'One event must have this many listeners. That is three times the number at which Node.js warns by default.'),
-};
