@@ -8,7 +8,18 @@ import type { Trace } from '../../../model/trace/trace.ts';
 import { limited } from '../../cutSearches.ts';
 import { findingId, relatedAt } from '../../findings/finding.ts';
 import type { Found, Rule } from '../../findings/rule.ts';
-import { thresholds } from './thresholds.ts';
+import { count, duration, type Thresholds } from '../../findings/threshold.ts';
+
+const thresholds: Thresholds<'minGrowthNs' | 'minSlowdown'> = {
+  minGrowthNs: duration(
+    300e6,
+    'If the promises settle eventually, the number of pending ones must keep growing for at least this long. A shorter growth is only a burst.',
+  ),
+  minSlowdown: count(
+    10,
+    'If the promises settle eventually, the slowest must take this many times as long as the first, which shows that they wait in a queue.',
+  ),
+};
 
 const maxBacklogs = 50;
 
