@@ -5,7 +5,7 @@ import { callbackApiName } from './awaits/callbackApis.ts';
 import { keepResult } from './canceledReturns.ts';
 import { beginCleanup, isAwaitUsing, resumeAfter } from './cleanups.ts';
 import { probeEmptyReturn } from './debuggedFunctions.ts';
-import { probeCatchClause } from './errors/errorProbes.ts';
+import { endCatchClause, probeCatchClause } from './errors/errorProbes.ts';
 import { exitBlockOf } from './exitBlocks.ts';
 import { visitGeneratorReturn, visitGeneratorYield } from './generators.ts';
 import { awaitsKnownCall } from './knownFunctions.ts';
@@ -157,6 +157,7 @@ export function visitTry(node: NodeOf<'TryStatement'>, _parent: Node, scope: Sco
     if (!scope.isGenerator) insertResumeProbe(body, before, scope, walk);
     if (param) walk.visit(param, node.handler, scope);
     walk.visit(body, node.handler, scope);
+    endCatchClause(node.handler, walk);
   }
   if (!node.finalizer) return;
   const end = cleanup?.end() ?? '';

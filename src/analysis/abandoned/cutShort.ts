@@ -1,16 +1,15 @@
 // Finds the work that a shutdown has cut short, with the line that has closed what it used.
 
-import { activityCode, eventCode, outcomeCode, spanCode, taskCode } from '../../model/codes.ts';
+import { activityCode, eventCode, outcomeCode, reasonCode, taskCode } from '../../model/codes.ts';
 import type { Command } from '../../model/trace/commands.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
-import { factsAt, nameOfSource } from '../../model/trace/sourceLocation.ts';
+import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
-import { commandsOf, sentAt, threadOf } from '../attribution/commandFacts.ts';
+import { callsOf } from '../attribution/commandCalls.ts';
+import { commandsOf } from '../attribution/commandFacts.ts';
 import { endOfWait, isLibraryWait, isSleep } from '../attribution/libraryWaits.ts';
-import { ownerOf } from '../attribution/owners.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { wakerOf } from '../blocks/waitCauses.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
@@ -18,8 +17,10 @@ import { exitCallOf } from '../exitCalls.ts';
 import { stopsHandledBy } from '../handles/handledStop.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
-import { isEffect, operationsOf } from './effects.ts';
+import { type Closing, closedResources, requestOf, unnamed } from './closedResources.ts';
+import { isEffect, type Operation, operationsOf } from './effects.ts';
 import { awaitedBy, isCleanupWait } from './followWork.ts';
+import { findRefusedUses } from './refusedUses.ts';
 import { closingLineOf, requestsOf, workOfRequest } from './requestEnds.ts';
 import { childrenOf, isCall, isPendingAt, spansOf, waitFrom } from './taskFacts.ts';
 
@@ -30,17 +31,6 @@ export interface Shutdown {
   readonly signal: string;
 }
 
-interface Closing {
-  /** `connection`: that of the request itself. `resource`: a pool, the connection to a service, or a stream. */
-  readonly kind: 'exit' | 'connection' | 'resource';
-  readonly atNs: Nanoseconds;
-  readonly task: TaskIndex;
-  readonly source: SourceIndex;
-  /** The call that ends a pool, or the service; empty if unknown. */
-  readonly name: string;
-  readonly isPool: boolean;
-}
-
 export interface CutWork {
   readonly shutdown: Shutdown;
   readonly closing: Closing;
@@ -49,13 +39,12 @@ export interface CutWork {
   readonly call: TaskIndex;
   /** Where it was waiting, or has failed; −1 if unknown. */
   readonly wait: WaitIndex;
-  /** The line of a write that has failed without a wait. */
+  /** The line that has failed, if there may be no wait. */
   readonly source?: SourceIndex;
   /** False if the shutdown has first waited for a timer, or if the work may have been idle. */
   readonly isHarmful: boolean;
 }
 
-const unnamed = { name: '', isPool: false } as const;
 const maxBlocks = 32;
 const firstServerError = 500;
 /** With it, a server that shuts down refuses a request on purpose. */
@@ -93,14 +82,25 @@ export function shutdownOf(trace: Trace, thread: ThreadIndex): Shutdown | null {
 }
 
 /** O(events), and O(tasks) for each thread that shuts down. */
-export const cutWorkOf: (trace: Trace) => readonly CutWork[] = oncePerTrace((trace) =>
-  shutdowns(trace).flatMap((shutdown) => (shutdown === null ? [] : findCutWork(trace, shutdown))),
-);
+export const cutWorkOf: (trace: Trace) => readonly CutWork[] = oncePerTrace((trace) => {
+  const ended = shutdowns(trace).flatMap((shutdown) => (shutdown === null ? [] : findCutWork(trace, shutdown)));
+  const known = new Set(ended.map(({ wait }) => wait));
+  return [...ended, ...refusedWork(trace).filter(({ wait }) => wait < 0 || !known.has(wait))];
+});
+
+/** It may have caught its error, or have begun only after the closing. Without another moment, the closing is that of the shutdown. */
+function refusedWork(trace: Trace): readonly CutWork[] {
+  return findRefusedUses(trace).map(({ closing, task, wait, source }): CutWork => {
+    const thread = trace.tasks.thread[task];
+    const shutdown = shutdownOf(trace, thread) ?? { thread, atNs: closing.atNs, signal: '' };
+    return { shutdown, closing, request: requestOf(trace, task), call: task, wait, source, isHarmful: true };
+  });
+}
 
 function findCutWork(trace: Trace, shutdown: Shutdown): readonly CutWork[] {
   const { spans, tasks } = trace;
   const { thread, atNs } = shutdown;
-  const resources = closedResources(trace, shutdown);
+  const resources = closedResources(trace, thread, atNs);
   const exit = exitOf(trace, thread);
   const requests = requestsOf(trace)[thread].filter((request) => spans.endNs.at(request) >= atNs);
   const ofRequests = requests.flatMap((request) => cutRequest(trace, shutdown, request, resources, exit) ?? []);
@@ -130,14 +130,31 @@ function cutRequest(
   const isRejected = trace.tasks.outcome[call] === outcomeCode.rejected;
   const failed = hasFailed || isRejected ? failedUse(trace, call, resources, endNs) : null;
   if (failed !== null) return { shutdown, request, call, ...failed, isHarmful: true };
-  // A stream of events has no end for which a shutdown could wait.
-  if (!isUnfinished || spans.status[request] > 0) return null;
+  if (!isUnfinished) return null;
   const source = closingLineOf(trace, request);
   const closed: Closing | null = source ? { kind: 'connection', atNs: endNs, task: -1, source, ...unnamed } : null;
   const closing = closed ?? (endNs >= threads[shutdown.thread].endNs ? exit : null);
   if (closing === null) return null;
-  const wait = innermostWait(trace, call, closing.atNs);
-  return { shutdown, closing, request, call, wait, isHarmful: isAbrupt(trace, shutdown, closing) };
+  const waits = nestedWaits(trace, call, closing.atNs);
+  if (spans.status[request] > 0 && !wouldEnd(trace, waits, closing.atNs)) return null;
+  return { shutdown, closing, request, call, wait: waits.at(-1) ?? -1, isHarmful: isAbrupt(trace, shutdown, closing) };
+}
+
+/** A stream of events has no end for which a shutdown could wait: its handler has returned, loops, or waits for an event. */
+function wouldEnd(trace: Trace, waits: readonly WaitIndex[], atNs: Nanoseconds): boolean {
+  const wait = waits.at(-1);
+  if (wait === undefined || waits.some((each) => isInOpenLoop(trace, each)) || isBlocking(trace, wait)) return false;
+  const operations = operationsOf(trace, trace.waits.task[wait]);
+  const fromNs = trace.waits.endNs.at(trace.waits.previous[wait]) || 0;
+  // A response that is passed on as it arrives can be a stream of events too.
+  const isPending = ({ span, startNs, endNs }: Operation): boolean =>
+    span >= 0 && fromNs <= startNs && startNs <= atNs && !(endNs < atNs) && trace.spans.status[span] === 0;
+  return isSleep(trace, wait) || operations.some(isPending);
+}
+
+function isInOpenLoop(trace: Trace, wait: WaitIndex): boolean {
+  const { isInLoop, isInCountedLoop } = factsAt(trace, trace.waits.source[wait]);
+  return trace.waits.reason[wait] === reasonCode['for await'] || (isInLoop === true && !isInCountedLoop);
 }
 
 function cutCall(trace: Trace, shutdown: Shutdown, call: TaskIndex, resources: readonly Closing[], exit: Closing | null): CutWork | null {
@@ -146,7 +163,7 @@ function cutCall(trace: Trace, shutdown: Shutdown, call: TaskIndex, resources: r
   const failed = hasFailed ? failedUse(trace, call, resources, tasks.settledNs.at(call)) : null;
   if (failed !== null) return { shutdown, request: -1, call, ...failed, isHarmful: true };
   if (exit === null || shutdown.signal === '' || !isPendingAt(trace, call, exit.atNs) || !isUnitOfWork(trace, call)) return null;
-  const wait = innermostWait(trace, call, exit.atNs);
+  const wait = nestedWaits(trace, call, exit.atNs).at(-1) ?? -1;
   const isPause = factsAt(trace, waits.source[tasks.lastWait[call]]).role === 'pause' && isOnlyWait(trace, call);
   if (wait < 0 || isBlocking(trace, wait) || isPause) return null;
   const isHalfDone = [call, ...childrenOf(trace, call)].some((task) => operationsOf(trace, task).some((each) => isEffect(trace, each)));
@@ -177,12 +194,12 @@ function commandsIn(trace: Trace, wait: WaitIndex): readonly Command[] {
   return callsOf(trace).byWait.get(wait) ?? [];
 }
 
-/** Follows the awaited calls. −1 if the call does not wait then. */
-function innermostWait(trace: Trace, call: TaskIndex, atNs: Nanoseconds): WaitIndex {
+/** Its wait, and those of the calls that it awaits. The innermost is last. */
+function nestedWaits(trace: Trace, call: TaskIndex, atNs: Nanoseconds): readonly WaitIndex[] {
   const wait = call < 0 ? -1 : waitFrom(trace, call, atNs);
-  const inner =
-    wait < 0 ? undefined : awaitedBy(trace, wait).find((task) => task > call && isCall(trace, task) && isPendingAt(trace, task, atNs));
-  return inner === undefined ? wait : innermostWait(trace, inner, atNs);
+  if (wait < 0) return [];
+  const inner = awaitedBy(trace, wait).find((task) => task > call && isCall(trace, task) && isPendingAt(trace, task, atNs));
+  return inner === undefined ? [wait] : [wait, ...nestedWaits(trace, inner, atNs)];
 }
 
 /** The innermost wait with which a call has ended by `endNs`, without the cleanup that it has begun since `sinceNs`. */
@@ -228,42 +245,11 @@ function lateWrites(trace: Trace, shutdown: Shutdown): readonly CutWork[] {
   });
 }
 
-function requestOf(trace: Trace, task: TaskIndex): SpanIndex {
-  const span = ownerOf(trace, task)?.span ?? -1;
-  return trace.spans.kind[span] === spanCode.request ? span : -1;
-}
-
 const poolUses = oncePerTrace((trace) => Map.groupBy(observationsOf(trace, 'poolUsed', 'lockRequested'), ({ task }) => task));
 const answered = oncePerTrace((trace) => new Set(commandsOf(trace).flatMap(({ isAnswered, span }) => (isAnswered ? [span] : []))));
 
 function isAnswered(trace: Trace, span: SpanIndex): boolean {
   return answered(trace).has(span) || trace.spans.status[span] > 0;
-}
-
-/** In order of time. */
-function closedResources(trace: Trace, { thread, atNs: fromNs }: Shutdown): readonly Closing[] {
-  const { tasks } = trace;
-  const observed = observationsOf(trace, 'closedAtShutdown', 'lockRequested', 'poolUsed').flatMap((row): Closing[] => {
-    if (row.timeNs < fromNs || tasks.thread[row.task] !== thread || row.source === 0) return [];
-    const closing = { kind: 'resource', atNs: row.timeNs, task: row.task, source: row.source, ...unnamed } as const;
-    if (row.kind === 'closedAtShutdown') return [closing];
-    return factsAt(trace, row.source).lockMethod === 'close' ? [{ ...closing, name: nameOfSource(trace, row.source), isPool: true }] : [];
-  });
-  const sent = commandsOf(trace)
-    .filter((command) => command.role === 'close' && threadOf(trace, command) === thread && sentAt(trace, command) >= fromNs)
-    .map((command): Closing => {
-      const source = sourceOfCommand(trace, command);
-      return {
-        kind: 'resource',
-        atNs: sentAt(trace, command),
-        task: command.writer?.task ?? -1,
-        source,
-        ...unnamed,
-        name: command.service,
-      };
-    });
-  const isOfShutdown = ({ task, source }: Closing): boolean => source !== 0 && requestOf(trace, task) < 0;
-  return [...observed, ...sent].filter(isOfShutdown).sort((a, b) => a.atNs - b.atNs);
 }
 
 function exitOf(trace: Trace, thread: ThreadIndex): Closing | null {

@@ -73,6 +73,7 @@ export function causesOfError(trace: Trace, { causes, thrownAt }: RecordedError)
 export function errorTextWithTable(facts: ErrorFacts): TranslatableText | string {
   const { table, constraint } = facts;
   const text = errorText(facts);
+  if (facts.className === 'string' && facts.text !== '') return translatableText('the thrown string {0}', text);
   const withTable = table === '' || text.includes(`"${table}"`) ? text : translatableText('{0} (table {1})', text, table);
   return constraint === '' || text.includes(constraint) ? withTable : translatableText('{0} (constraint {1})', withTable, constraint);
 }
@@ -95,7 +96,9 @@ function passedFrames(trace: Trace, { callers, steps: [first], facts }: Recorded
 }
 
 function passedText(name: string): TranslatableText {
-  return name === '' ? translatableText('The error passed this call') : translatableText('The error passed {0} here', name);
+  return name === ''
+    ? translatableText('The error propagated through this call')
+    : translatableText('The error propagated through {0}', name);
 }
 
 function entriesOfStep(trace: Trace, { step, source, awaitSource }: StepOfError): readonly Entry[] {

@@ -104,10 +104,11 @@ export function rejectionOf(trace: Trace, task: TaskIndex): RecordedError | unde
   return errorsOfTask(trace, task).find(({ steps }) => steps.some((step) => step.task === task && step.endsTask));
 }
 
-/** `DatabaseError [23505]: duplicate key …` on one line. Of a primitive value, its text or else its type. */
+/** `DatabaseError [23505]: duplicate key …` on one line. A string is quoted. A value without a text has only its type. */
 export function errorText({ className, errorCode, text }: ErrorFacts): string {
   const oneLine = text.replaceAll(/\s+/g, ' ').trim();
   const message = oneLine.length > maxTextLength ? `${oneLine.slice(0, maxTextLength - 1)}…` : oneLine;
+  if (className === 'string' && message !== '') return `"${message}"`;
   const name = errorCode === '' || message.includes(errorCode) ? className : `${className} [${errorCode}]`;
   return message === '' ? name : `${name}: ${message}`;
 }

@@ -598,6 +598,8 @@ const rows = {
   closedAtShutdown: {},
   /** The site writes to a stream that `endSource` has ended at `endNs`, after a signal to stop. */
   writtenAfterShutdown: { endSource: 'site', endNs: 'time' },
+  /** The site closes a connection to a service. `connection`: as in its commands. */
+  serviceClosed: { connection: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

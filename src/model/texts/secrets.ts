@@ -3,6 +3,7 @@
 // Everything that the product writes about a program passes through `maskSecrets`. A masked text needs at most three bytes for each UTF-16
 // unit of the original, because a mask replaces at least one unit. So a writer can reserve its room before it masks.
 
+import { contentKey } from '../contentKey.ts';
 import { minSecretLength } from './fingerprints.ts';
 import { KnownSecrets } from './knownSecrets.ts';
 import { isSecret, secretsOfVariable } from './secretNames.ts';
@@ -14,10 +15,11 @@ export const mask = '***';
 
 /**
  * - `text`: output, an error, or the name of a request. All rules apply.
- * - `name`: an argument, or the path of a file. Only the paths of URLs are masked, because two files must stay two.
+ * - `name`: an argument or another name. Only the paths of URLs are masked, because two names must stay two.
+ * - `file`: the path of a file with data. As `name`, but a mail address becomes a mask with a tag, so that two files stay two.
  * - `code`: the path of a source file, or a name in it. As `name`, but a password such as `postgres` does not hide that package.
  */
-export type TextKind = 'text' | 'name' | 'code';
+export type TextKind = 'text' | 'name' | 'file' | 'code';
 
 /** `?a=b` */
 const minMaskedLength = 4;
@@ -25,18 +27,25 @@ const minMaskedLength = 4;
 const reach = 256;
 const maxReadLength = 16_384;
 const minCutLength = 200;
+const tagLength = 8;
 
 const known = new KnownSecrets();
 /** The variables that were read, with their last values. */
 const variables = new Map<string, string>();
 /** A text often passes here twice: before it is cut, and when it is written. */
 let lastMasked = '';
+let tagKey: string | undefined;
 let refresh = (): void => {};
 let maskReported: ((text: string, kind: TextKind) => string) | undefined;
 
 /** `listener` is called before a free text is masked, and can learn further secrets. */
 export function beforeMasking(listener: () => void): void {
   refresh = listener;
+}
+
+/** Threads with the same secret give a mail address in the path of a file the same tag. Without the secret, a tag can't be guessed. */
+export function tagFilesWith(secret: string): void {
+  tagKey = contentKey(secret);
 }
 
 /** For secrets of which this thread has only the fingerprints. Call it again when `masker` knows more of them. */
@@ -76,6 +85,7 @@ function inHostName(secret: string): readonly string[] {
 
 /** `https://***@host/reset/***?page=***`. A text without a secret is unchanged. O(length). */
 export function maskSecrets(text: string, kind: TextKind = 'text'): string {
+  if (kind === 'file') return maskMailAddresses(maskSecrets(text, 'name'), taggedMask);
   if (text.length < minMaskedLength || text === lastMasked) return text;
   if (kind === 'text') refresh();
   const withoutKnown = maskKnown(maskReported?.(text, kind) ?? text, kind);
@@ -102,8 +112,13 @@ export function maskMessage(message: string): string {
   return message.length < minCutLength ? masked : withoutOpenSecret(masked);
 }
 
-export function maskMailAddresses(text: string): string {
-  return text.includes('@') || text.includes('%40') ? text.replaceAll(patterns.mailAddresses, mask) : text;
+export function maskMailAddresses(text: string, maskOf: (address: string) => string = () => mask): string {
+  return text.includes('@') || text.includes('%40') ? text.replaceAll(patterns.mailAddresses, maskOf) : text;
+}
+
+function taggedMask(address: string): string {
+  tagKey ??= String(Math.random());
+  return mask + contentKey(tagKey + address + tagKey).slice(1, 1 + tagLength);
 }
 
 /** For a line that is written in parts: the masked text without an end that the next part could make a secret. */

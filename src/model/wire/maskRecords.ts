@@ -22,7 +22,7 @@ const fieldKinds: (readonly TextKind[] | null | undefined)[] = [];
 
 /** `markKind`: only for a mark. */
 export function maskRecordText(mask: Mask, opcode: number, text: string, markKind = -1): string {
-  if (freeRecords.has(opcode)) return mask(text, opcode === op.mark && fileMarks.has(markKind) ? 'name' : 'text');
+  if (freeRecords.has(opcode)) return mask(text, opcode === op.mark && fileMarks.has(markKind) ? 'file' : 'text');
   if (structuralRecords.has(opcode)) return text;
   if (opcode === op.string) return maskAfterFirstWord(mask, text);
   if (opcode === op.thread) return maskKeepingJson(mask, text, 'code');
@@ -41,6 +41,7 @@ function findFieldKinds(observation: ObservationKind | undefined): readonly Text
   if (structuralObservations.includes(observation)) return null;
   return observationTypes[observation].fields.names.map((field) => {
     if (codeObservations.includes(observation) || codeFields.includes(field)) return 'code';
+    if (observation === 'fileOpened' || field === 'address') return 'file';
     return freeFields.includes(field) ? 'text' : 'name';
   });
 }

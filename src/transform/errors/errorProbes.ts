@@ -52,7 +52,14 @@ export function probeCatchClause(clause: NodeOf<'CatchClause'>, mayHaveSuspended
   const task = mayHaveSuspended && !scope.isGenerator ? scope.task : null;
   const { text, sites } = statementFor('caught', `${variable},${task ?? 0}`, clause, walk, scope.name);
   if (!clause.param) walk.edits.insert(clause.start + 'catch'.length, `(${variable})`);
+  // A pattern gets a clause of its own, within one that has the whole error.
+  else if (variable === errorVariable) walk.edits.insert(clause.param.start, `${variable}){try{throw ${variable}}catch(`);
   walk.edits.insert(clause.body.start + 1, text, ...sites);
+}
+
+/** To be called by the walk, after it has visited the clause. */
+export function endCatchClause(clause: NodeOf<'CatchClause'>, walk: Walk): void {
+  if (clause.param && walk.caughtVariables.get(clause) === errorVariable) walk.edits.insert(clause.end, '}');
 }
 
 function statementFor(step: ErrorStep, operands: string, at: Node, walk: Walk, name = ''): Code {
@@ -66,8 +73,7 @@ function statementAt(site: number, step: ErrorStep, operands: string): Code {
 
 function planCatchClause(path: IndexedPath<NodeOf<'CatchClause'>>, walk: Walk): void {
   const { param } = path.node;
-  if (param && !is(param, 'Identifier')) return;
-  const variable = param?.name ?? errorVariable;
+  const variable = is(param, 'Identifier') ? param.name : errorVariable;
   if (!isAscii(variable)) return;
   walk.caughtVariables.set(path.node, variable);
   planResponses({ path, variable, isOptional: false }, walk);

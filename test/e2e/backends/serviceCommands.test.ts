@@ -40,7 +40,7 @@ it('each command has its name, its outcome, its call and the command that has he
   ]);
   expect(strings[named('Redis GET').ahead]).toBe('Redis BLPOP');
   expect(endedAt(trace, named('Redis PING')) - unreadFrom(trace, named('Redis PING'))).toBeGreaterThan(50e6);
-  expect([...facts]).toEqual(expect.arrayContaining(['command', 'serviceOpened']));
+  expect([...facts]).toEqual(expect.arrayContaining(['command', 'serviceOpened', 'serviceClosed']));
   const { content } = named('Redis SET');
   expect(content).toMatchObject({ shape: 'SET $1 $2', columns: ['value'], cells: [[expect.any(Number)]], count: 1 });
   expect(named('Redis GET').content?.inputs).toEqual([content?.inputs[0]]);

@@ -47,6 +47,7 @@ const program = `
   process.stdout.write(known[0].slice(0, 9));
   process.stdout.write(known[0].slice(9) + '\\n');
   writeFileSync('data-' + known[0], '');
+  writeFileSync('${secrets.mail}@example.test', '');
   spawnSync(process.execPath, ['--version', known[1]]);
   const env = { CHILD_TOKEN: '${secrets.ofChild}' };
   console.log('child', String(spawnSync('/bin/sh', ['-c', 'echo $CHILD_TOKEN'], { env }).stdout));

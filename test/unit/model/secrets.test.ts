@@ -196,6 +196,12 @@ describe('maskSecrets', () => {
     expect(maskSecrets(text)).toBe(text);
   });
 
+  it('masks a mail address in the path of a file, and keeps two such files apart', () => {
+    const [ada, bob, again] = ['ada', 'bob', 'ada'].map((name) => maskSecrets(`/data/${name}@example.test/inbox`, 'file'));
+    expect(ada).toMatch(/^\/data\/\*{3}\w{8}\/inbox$/);
+    expect([bob === ada, again === ada]).toEqual([false, true]);
+  });
+
   it('keeps two files with random names apart', () => {
     expect(maskSecrets('/tmp/9f8e7d6c5b4a3928', 'name')).toBe('/tmp/9f8e7d6c5b4a3928');
   });

@@ -51,6 +51,7 @@ export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {
   const related: Found['related'] = [
     ...at(acting, translatableText('This took effect after the caller had given up')),
     ...at(waiting, translatableText('This wait was not cancelled')),
+    ...relatedAt(trace, drivingLine(trace, work, call), translatableText('This line kept the work going')),
     ...relatedAt(trace, timerInPackage(trace, work), translatableText('This timer of a package was not cancelled')),
     ...relatedAt(trace, giveUp.source, translatableText('The caller gave up here')),
     ...at(started?.location, translatableText('The work was started here')),
@@ -64,7 +65,7 @@ export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {
     count: 1,
     message: sentencesOf(trace, work, subject, call).reduce((all, each) => translatableText('{0} {1}', all, each)),
     suggestion: suggestions[giveUp.kind],
-    evidence: evidenceOf(work, call),
+    evidence: evidenceOf(trace, work, call),
     related: related.filter((each) => each.location.file !== location?.file || each.location.line !== location.line),
     explains: symptomsOf(trace, work),
   };
@@ -72,6 +73,12 @@ export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {
 
 function at(location: SourceLocation | null | undefined, message: TranslatableText): Found['related'] {
   return location ? [{ location, message }] : [];
+}
+
+/** Where the outermost call was waiting while a call below it began the effect. Otherwise 0. */
+function drivingLine(trace: Trace, { giveUp, effect }: AbandonedWork, call: TaskIndex): SourceIndex {
+  if (call < 0 || effect === null || effect.startNs <= giveUp.atNs || effect.task === call) return 0;
+  return trace.waits.source[waitFrom(trace, call, effect.startNs)] ?? 0;
 }
 
 /** With `--deep`: the line of the timer that fired last of those that were set at the moment. Otherwise 0. */
@@ -134,6 +141,9 @@ function sentencesOf(trace: Trace, work: AbandonedWork, subject: TranslatableTex
       translatableText('In all, it sent {0} more commands or requests, and the last one was {1}.', { count: later.length }, last),
     );
   }
+  const fileWrites = operations.filter(({ startNs, span }) => startNs > giveUp.atNs && span < 0);
+  if (fileWrites.length > 1)
+    sentences.push(translatableText('It wrote to a file {0} times after that moment.', { count: fileWrites.length }));
   if (callerWait >= 0) sentences.push(translatableText('Its caller still had to wait for it.'));
   const isCalledAgain = giveUp.kind === 'timeout' && giveUp.request < 0 && call >= 0 && laterCallsOf(trace, giveUp, call).length > 0;
   if (retry !== null) sentences.push(translatableText('It ran concurrently with its retry.'));
@@ -141,9 +151,11 @@ function sentencesOf(trace: Trace, work: AbandonedWork, subject: TranslatableTex
   return sentences;
 }
 
-function evidenceOf({ giveUp, wait, effect, retry, operations, workers }: AbandonedWork, call: TaskIndex): readonly Evidence[] {
+function evidenceOf(trace: Trace, work: AbandonedWork, call: TaskIndex): readonly Evidence[] {
+  const { giveUp, wait, effect, retry, operations, workers } = work;
   const span = (effect ?? operations[0])?.span ?? -1;
   const rows: readonly Evidence[] = [
+    ...(effect !== null && effect.startNs > giveUp.atNs ? [rowOf(trace, effect)] : []),
     { kind: 'wait', index: wait },
     { kind: 'task', index: call },
     { kind: 'span', index: span },
@@ -151,7 +163,14 @@ function evidenceOf({ giveUp, wait, effect, retry, operations, workers }: Abando
     ...(retry === null ? [] : [retry]),
   ];
   const known = rows.filter(({ index }) => index >= 0);
-  return known.length > 0 ? known : [{ kind: 'task', index: workers[0].task }];
+  const distinct = [...new Map(known.map((row) => [`${row.kind} ${row.index}`, row])).values()];
+  return distinct.length > 0 ? distinct : [{ kind: 'task', index: workers[0].task }];
+}
+
+/** The write of a file has no span, so its row is the wait for it. */
+function rowOf(trace: Trace, { span, task, startNs, isBlocking }: Operation): Evidence {
+  if (span >= 0) return { kind: 'span', index: span };
+  return isBlocking || !isCall(trace, task) ? { kind: 'task', index: task } : { kind: 'wait', index: waitFrom(trace, task, startNs) };
 }
 
 /** A wait that nobody needs is not one to make shorter. */

@@ -38,7 +38,12 @@ function messageOf({ closing, shutdown }: CutWork, victim: TranslatableText | st
   if (closing.kind === 'exit')
     return translatableText('The process exited {0} after {1}, while {2} was still in progress.', after, start, victim);
   if (closing.kind === 'connection')
-    return translatableText('The server closed the connection of {0} {1} after {2}, before it had responded.', victim, after, start);
+    return translatableText(
+      'The server closed the connection of {0} {1} after {2}, before its response was complete.',
+      victim,
+      after,
+      start,
+    );
   if (closing.isPool) return translatableText('The shutdown called {0} while {1} still needed the pool.', closing.name, victim);
   if (closing.name !== '')
     return translatableText('The shutdown closed the connection to {0} while {1} still needed it.', closing.name, victim);

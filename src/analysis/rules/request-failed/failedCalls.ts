@@ -1,7 +1,7 @@
 // Reports the outgoing calls that got a status of 500 or above, where no request or test accounts for that.
 
 import { activityCode, spanCode } from '../../../model/codes.ts';
-import { translatableText } from '../../../model/texts/translatableText.ts';
+import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { activityOfMessage, exchangeOf } from '../../activities/httpExchanges.ts';
@@ -10,6 +10,7 @@ import { callerOf, outgoingCallsOf } from '../../calls/outgoingCalls.ts';
 import { retriesOf } from '../../calls/retries.ts';
 import { type Evidence, findingId } from '../../findings/finding.ts';
 import type { Found } from '../../findings/rule.ts';
+import { groupAlike, withoutIds } from './groupAlike.ts';
 
 const minServerError = 500;
 
@@ -22,21 +23,28 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
 
   const retried = new Set(Array.from(retriesOf(trace).byCall.values(), (retry) => retry.failed));
   const lastAttempts = failed.filter((call) => !retried.has(call) && !isAccountedFor(trace, call));
-  const groups = Map.groupBy(lastAttempts, (call) => findingId('callFailed', callerOf(trace, call).location, String(spans.status[call])));
-  return [...groups].flatMap(([id, alike]): Found[] => {
+  const byLine = Map.groupBy(lastAttempts, (call) => findingId('callFailed', callerOf(trace, call).location, ''));
+  const kindOf = (call: SpanIndex): string => `${spans.status[call]} ${withoutIds(strings[spans.name[call]])}`;
+  const groups = [...byLine.values()].flatMap((ofLine) => groupAlike(ofLine, kindOf));
+  return groups.flatMap(({ key, items: alike, isRest }): Found[] => {
     const [first] = alike;
     const { location } = callerOf(trace, first);
     if (location === null) return [];
 
     const [name, status] = [strings[spans.name[first]], String(spans.status[first])];
-    const message =
-      alike.length === 1
-        ? translatableText('The call {0} got the status {1}. The trace does not have the error of that server.', name, status)
-        : translatableText('{2} calls such as {0} got the status {1}. The trace does not have the error of that server.', name, status, {
-            count: alike.length,
-          });
+    const id = findingId('callFailed', location, key);
+    const message = describeCalls(name, status, alike.length, isRest);
     const evidence = alike.map((index): Evidence => ({ kind: 'span', index }));
     return [{ id, severity: 'warning', name, location, count: alike.length, message, related: [], evidence }];
+  });
+}
+
+function describeCalls(name: string, status: string, count: number, isRest: boolean): TranslatableText {
+  if (isRest) return translatableText('{2} other calls failed, such as {0} with the status {1}.', name, status, { count });
+  if (count === 1)
+    return translatableText('The call {0} got the status {1}. The trace does not have the error of that server.', name, status);
+  return translatableText('{2} calls such as {0} got the status {1}. The trace does not have the error of that server.', name, status, {
+    count,
   });
 }
 

@@ -16,14 +16,16 @@ import type { Found, Rule } from '../../findings/rule.ts';
 import { oncePerTrace } from '../../oncePerTrace.ts';
 import { findFailedCalls } from './failedCalls.ts';
 import { type Failure, findFailures } from './failures.ts';
+import { type Alike, groupAlike, withoutIds } from './groupAlike.ts';
+import { handlerOf, otherFailuresOf } from './unknownError.ts';
 
 export const requestFailed: Rule = {
   name: 'request-failed',
   question: 'Why did this request fail?',
   help: [
-    'A server responded with a status of 500 or above, or closed the connection after an error. The finding has the class, code and message of the error, and is at the line that threw it. Its related locations show the causes, and the calls that the error passed. A status below 500 is no finding.',
-    'An error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. The details of the request also list the errors that were handled.',
-    'Errors of one class and code from one line are one finding. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
+    'A server responded with a status of 500 or above, or closed the connection after an error. The finding has the class, code and message of the error, and is at the line that threw it. Its related locations show the causes, and the calls through which the error propagated. A status below 500 is no finding.',
+    'An error counts only if your code left it to the framework, or if the code that caught it set the status. Otherwise the finding says that no error is known. It is then at the handler, and lists the commands that failed and the errors that were handled during the request. These may or may not be the cause.',
+    'Errors from one line are one finding if they have the same class, code and status, and their messages differ only in ids and numbers. A line has at most five findings, and the last of them counts all rarer errors. If a request failed right after its call to another traced server had failed, the finding shows the first error, and lists the calling request as a related location.',
     'An outgoing call outside of any request or test is reported if its last attempt got such a status from a server that is not traced. A call without a response throws an error instead, which is no finding if your code handles it.',
     'The finding is information if a passing test provoked it. See [Why did this respond with 500?](../how-to/a-request-failed.md)',
   ].join('\n\n'),
@@ -34,22 +36,38 @@ export const requestFailed: Rule = {
     const failed = new Set(failures.map(({ span }) => span));
     const callers = Map.groupBy(failures, ({ calledRequest }) => calledRequest);
     const first = failures.filter(({ calledRequest }) => !failed.has(calledRequest));
-    const groups = Map.groupBy(first, (failure) => idOf(trace, failure));
-    const ofRequests = Array.from(groups, ([id, alike]) => describeFailures(trace, id, alike, callers));
+    const ofRequests = groupFailures(trace, first).map((group) => describeFailures(trace, group, callers));
     return [...ofRequests, ...findFailedCalls(trace)].sort((a, b) => b.count - a.count);
   },
 };
 
 type Callers = ReadonlyMap<SpanIndex, readonly Failure[]>;
 
-/** A message often has an id, so it doesn't tell errors apart. */
-function idOf(trace: Trace, failure: Failure): string {
-  const { span, error } = failure;
-  if (error === null) return findingId('requestFailed', null, `${routeOf(trace, span)} ${trace.spans.status[span]}`);
-  return findingId('requestFailed', locationOf(trace, failure), `${error.facts.className} ${error.facts.errorCode}`);
+const findErrorSuggestion = translatableText(
+  'Add an error handler to the server, so that the next run records the error. If your code sets this status itself, check its condition.',
+);
+
+/** The key of a group is the id of its finding. */
+function groupFailures(trace: Trace, failures: readonly Failure[]): readonly Alike<Failure>[] {
+  const byPlace = Map.groupBy(failures, (failure) => placeOf(trace, failure));
+  return [...byPlace].flatMap(([place, ofPlace]) =>
+    groupAlike(ofPlace, (failure) => kindOf(trace, failure)).map((group) => ({ ...group, key: `${place}${group.key}` })),
+  );
 }
 
-function describeFailures(trace: Trace, id: string, all: readonly Failure[], callers: Callers): Found {
+function placeOf(trace: Trace, failure: Failure): string {
+  if (failure.error === null) return findingId('requestFailed', null, `${routeOf(trace, failure.span)} `);
+  return findingId('requestFailed', locationOf(trace, failure), '');
+}
+
+function kindOf({ spans }: Trace, { span, error }: Failure): string {
+  const status = spans.outcome[span] === activityCode.failed ? String(spans.status[span]) : 'incomplete';
+  if (error === null) return status;
+  const { className, errorCode, table, constraint, text } = error.facts;
+  return [status, className, errorCode, table, constraint, withoutIds(text).replaceAll(/\s+/g, ' ')].filter(Boolean).join(' ');
+}
+
+function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<Failure>, callers: Callers): Found {
   const unexpected = all.filter(({ span }) => !isProvoked(trace, span));
   const alike = unexpected.length > 0 ? unexpected : all;
   const [first] = alike;
@@ -62,10 +80,10 @@ function describeFailures(trace: Trace, id: string, all: readonly Failure[], cal
     location: locationOf(trace, first),
     count: alike.length,
     evidence: [...alike, ...later].map(({ span }): Evidence => ({ kind: 'span', index: span })),
-    message: describeOutcome(trace, first, describeRequests(trace, alike)),
-    ...(error !== null && { errorSteps: deedsOfError(trace, error) }),
+    message: isRest ? describeRest(trace, alike) : describeOutcome(trace, alike),
+    ...(error === null ? { suggestion: findErrorSuggestion } : { errorSteps: deedsOfError(trace, error) }),
     related: [
-      ...(error === null ? [] : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
+      ...(error === null ? otherFailuresOf(trace, first.span) : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
       ...describeFailedCall(trace, first),
       ...describeCallers(trace, later),
     ],
@@ -78,7 +96,7 @@ function isProvoked(trace: Trace, span: SpanIndex): boolean {
 }
 
 function locationOf(trace: Trace, { span, error }: Failure): SourceLocation | null {
-  return sourceLocation(trace, error?.thrownAt ?? trace.spans.source[span]);
+  return sourceLocation(trace, error?.thrownAt ?? handlerOf(trace, span));
 }
 
 function routeOf({ spans, strings }: Trace, span: SpanIndex): string {
@@ -108,10 +126,20 @@ function describeRequests(trace: Trace, alike: readonly Failure[]): TextValue {
   return total === 1 ? route : translatableText('{0} of {1} {2}', count, { count: total }, route);
 }
 
-function describeOutcome(trace: Trace, { span, error }: Failure, requests: TextValue): TranslatableText {
+function describeRest(trace: Trace, rest: readonly Failure[]): TranslatableText {
+  const [{ span, error }] = rest;
+  const example = error === null ? String(trace.spans.status[span]) : errorTextWithTable(error.facts);
+  return translatableText('{0} failed in other ways, such as with {1}', describeRequests(trace, rest), example);
+}
+
+function describeOutcome(trace: Trace, alike: readonly Failure[]): TranslatableText {
+  const [{ span, error }] = alike;
+  const requests = describeRequests(trace, alike);
   const status = String(trace.spans.status[span]);
   if (error === null) return translatableText('{0} responded with {1}. No error is known to have caused that.', requests, status);
-  const text = errorTextWithTable(error.facts);
+  const example = errorTextWithTable(error.facts);
+  const isSame = alike.every((each) => each.error?.facts.text === error.facts.text);
+  const text = isSame ? example : translatableText('errors such as {0}', example);
   if (trace.spans.outcome[span] === activityCode.failed) return translatableText('{0} responded with {1}: {2}', requests, status, text);
   return translatableText('{0} ended without a complete response: {1}', requests, text);
 }
@@ -132,8 +160,9 @@ function laterFailures(first: readonly Failure[], callers: Callers): readonly Fa
 }
 
 function describeCallers(trace: Trace, later: readonly Failure[]): Finding['related'] {
-  const kinds = Map.groupBy(later, (failure) => `${routeOf(trace, failure.span)} ${idOf(trace, failure)}`);
-  return [...kinds.values()].flatMap(([failure]) => {
+  const byRoute = Map.groupBy(later, ({ span }) => routeOf(trace, span));
+  const kinds = [...byRoute.values()].flatMap((ofRoute) => groupFailures(trace, ofRoute));
+  return kinds.flatMap(({ items: [failure] }) => {
     const { span, error, failedCall } = failure;
     const location = error === null ? callerOf(trace, failedCall).location : locationOf(trace, failure);
     const values = [routeOf(trace, span), String(trace.spans.status[span])];

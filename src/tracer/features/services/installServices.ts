@@ -15,7 +15,7 @@ import { streamsOf } from '../messages/streams.ts';
 import { CommandRecorder } from './commandRecorder.ts';
 import type { Conversation } from './decoder.ts';
 import { Polls } from './polls.ts';
-import { isPostgresNegotiation } from './postgres.ts';
+import { isPostgresNegotiation, isPostgresTermination } from './postgres.ts';
 import { type Protocol, protocolOf } from './protocols.ts';
 import { ServiceConnection } from './serviceConnection.ts';
 import { type BytesListener, visitWrittenBytes } from './writtenBytes.ts';
@@ -33,6 +33,7 @@ export const serviceCommands: Feature = {
     tracer.polling = services;
     return {
       socketWriting: (socket, isList, data, encoding) => services.writing(socket as NodeSocket, isList, data, encoding),
+      handleEnding: (handle) => services.closing(handle),
       afterActivity: (hasTurned) => services.recordSlow(hasTurned),
       beforeEnd: () => services.recordSlow(false),
     };
@@ -46,6 +47,8 @@ class Services {
   /** A socket can connect again, with another handle. */
   readonly #tapped = new WeakSet<object>();
   readonly #polls = new Polls();
+  /** The numbers of the connections whose closing has no record yet. */
+  readonly #unclosed = new WeakMap<ServiceConnection, number>();
   #connections = 0;
 
   constructor(parts: Tracer) {
@@ -61,7 +64,19 @@ class Services {
       this.#parts.recorder.hasCommands = true;
       this.#parts.recorder.now();
       visitWrittenBytes(isList, data, encoding, known);
+      // A client of Postgres closes its socket only later, without a line of the user.
+      if (isPostgresTermination(data)) this.closing(socket._handle!);
     }
+  }
+
+  closing(handle: object): void {
+    const { recorder, stacks } = this.#parts;
+    const known = HandleStamp.of<ServiceConnection>(handle);
+    const connection = known && this.#unclosed.get(known);
+    if (!connection || !recorder.hasFullDetail) return;
+    this.#unclosed.delete(known);
+    const site = stacks.currentSite('closing of services');
+    if (site !== 0) recorder.observe('serviceClosed', site, { connection });
   }
 
   /**
@@ -133,6 +148,7 @@ class Services {
     if (recorder.hasFullDetail)
       recorder.observe('serviceOpened', 0, { connection: this.#connections, connectNs: connectTimeOf(socket) }, true);
     this.#open.add(connection);
+    this.#unclosed.set(connection, this.#connections);
     if (!this.#tapped.has(socket)) this.#tap(socket);
     this.#tapped.add(socket);
     return connection;

@@ -185,3 +185,8 @@ function readSqlState(bytes: Buffer, start: number, end: number): string {
   const isCode = at + 6 < end && bytes[at + 6] === 0 && bytes[at + 3]! <= 90 && bytes[at + 4]! >= 48 && bytes[at + 4]! <= 57;
   return isCode ? textOf(bytes, at + 1, at + 6) : 'error';
 }
+
+/** Whether a write is the message Terminate: `X` and the length 4. */
+export function isPostgresTermination(data: unknown): boolean {
+  return ArrayBuffer.isView(data) && data.byteLength === 5 && (data as Uint8Array)[0] === 0x58 && (data as Uint8Array)[4] === 4;
+}

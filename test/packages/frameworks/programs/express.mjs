@@ -65,7 +65,7 @@ app.get('/client', () => {
 
 const own = express.Router();
 own.get('/own', () => {
-  throw 'a string'; // /own: string: a string
+  throw 'a string'; // /own: the thrown string "a string"
 });
 own.use((_problem, _request, response, _next) => response.status(500).send('sorry'));
 app.use(own);
