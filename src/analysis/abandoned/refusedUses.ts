@@ -1,6 +1,7 @@
 // Finds the recorded errors of calls that have used a pool or a connection after the program had closed it.
 //
-// An error after a closing proves nothing. It counts if its line has used that same pool, or has sent its last command over that connection.
+// An error after a closing proves nothing. It counts if its line has used that same pool, or if its line or else its call has
+// sent its last command over that connection.
 
 import { activityCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
@@ -11,7 +12,7 @@ import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
-import { sourceOfCommand } from '../attribution/commandCalls.ts';
+import { callsOf, sourceOfCommand } from '../attribution/commandCalls.ts';
 import { commandsOf, sentAt, threadOf } from '../attribution/commandFacts.ts';
 import { isLibraryWait } from '../attribution/libraryWaits.ts';
 import { type RecordedError, recordedErrorsOf } from '../errors/recordedErrors.ts';
@@ -44,12 +45,12 @@ function refusedUse(trace: Trace, { steps: [first], thrownAt }: RecordedError): 
   if (closings.length === 0 && closedConnections(trace).size === 0) return null;
 
   const lines = [awaitSource, thrownAt].filter((source) => source !== 0).map((source) => lineKey(trace, thread, source));
-  const [closing] = lines.flatMap((line) => closingBehind(trace, line, timeNs, closings) ?? []);
+  const [closing] = lines.flatMap((line) => closingBehind(trace, line, wait < 0 ? -1 : task, timeNs, closings) ?? []);
   return closing === undefined || closing.task === task ? null : { closing, task, wait, source: awaitSource || thrownAt };
 }
 
-function closingBehind(trace: Trace, line: string, atNs: Nanoseconds, closings: readonly Closing[]): Closing | undefined {
-  const commands = commandsByLine(trace).get(line) ?? [];
+function closingBehind(trace: Trace, line: string, call: TaskIndex, atNs: Nanoseconds, closings: readonly Closing[]): Closing | undefined {
+  const commands = commandsByLine(trace).get(line) ?? commandsByCall(trace).get(call) ?? [];
   const last = commands[countBefore(commands.length, (at) => sentAt(trace, commands[at]) <= atNs) - 1];
   // A command such as BLPOP waits for work, and closing its connection is the way to end it.
   if (last?.role === 'blocking' || last?.role === 'close') return undefined;
@@ -78,11 +79,11 @@ function endOfConnection(trace: Trace, last: Command, atNs: Nanoseconds, closing
   return closings.findLast(isSameCall) ?? { ...closed, name: last.service };
 }
 
-/** A closed client refuses a call without any I/O. */
+/** A closed client refuses a call without any I/O or timer. */
 function hasStartedIo(trace: Trace, wait: WaitIndex): boolean {
   const { waits, tasks } = trace;
   const started = childrenOf(trace, waits.task[wait], waits.endNs.at(waits.previous[wait]) || 0, waits.startNs.at(wait));
-  return started.some((task) => tasks.kind[task] === taskCode.io);
+  return started.some((task) => tasks.kind[task] === taskCode.io || tasks.kind[task] === taskCode.timer);
 }
 
 const connectAttempts = oncePerTrace((trace) =>
@@ -95,10 +96,13 @@ function lineKey({ sources }: Trace, thread: number, source: SourceIndex): strin
 
 const closingsByThread = oncePerTrace(() => new Map<number, readonly Closing[]>());
 
-const commandsByLine = oncePerTrace((trace) => {
-  const inOrder = commandsOf(trace).toSorted((a, b) => sentAt(trace, a) - sentAt(trace, b));
-  return Map.groupBy(inOrder, (command) => lineKey(trace, threadOf(trace, command), sourceOfCommand(trace, command)));
-});
+const commandsInOrder = oncePerTrace((trace) => commandsOf(trace).toSorted((a, b) => sentAt(trace, a) - sentAt(trace, b)));
+const commandsByLine = oncePerTrace((trace) =>
+  Map.groupBy(commandsInOrder(trace), (command) => lineKey(trace, threadOf(trace, command), sourceOfCommand(trace, command))),
+);
+const commandsByCall = oncePerTrace((trace) =>
+  Map.groupBy(commandsInOrder(trace), (command) => callsOf(trace).byCommand.get(command)?.task),
+);
 
 const poolUsesByLine = oncePerTrace((trace) => {
   const uses = observationsOf(trace, 'poolUsed', 'lockRequested').filter(

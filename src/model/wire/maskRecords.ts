@@ -14,6 +14,8 @@ const structuralRecords: ReadonlySet<number> = new Set([op.sampler, op.samplerEn
 const structuralObservations: readonly ObservationKind[] = ['value', 'spot', 'valueFile', 'cpuSamples', 'tracerVersion'];
 const fileMarks: ReadonlySet<number> = new Set((['fs.watch', 'fs.write', 'fs.read'] as const).map((kind) => codeOf(markKinds, kind)));
 const freeRecords: ReadonlySet<number> = new Set([op.mark, op.span, op.http, op.activityStart, op.lateActivityStart, op.activityEnd]);
+/** The key of a Unix socket has its path. */
+const endpointRecords: ReadonlySet<number> = new Set([op.endpoint, op.endpointKey, op.endpointSnapshot]);
 const freeFields: readonly string[] = ['text', 'error', 'detail', 'route', 'values'];
 const codeFields: readonly string[] = ['file', 'userFile', 'packageFolder', 'packageName', 'include'];
 const codeObservations: readonly ObservationKind[] = ['userFile', 'moduleRead', 'pathIncluded', 'testFile', 'loading'];
@@ -24,6 +26,7 @@ const fieldKinds: (readonly TextKind[] | null | undefined)[] = [];
 export function maskRecordText(mask: Mask, opcode: number, text: string, markKind = -1): string {
   if (freeRecords.has(opcode)) return mask(text, opcode === op.mark && fileMarks.has(markKind) ? 'file' : 'text');
   if (structuralRecords.has(opcode)) return text;
+  if (endpointRecords.has(opcode)) return mask(text, 'file');
   if (opcode === op.string) return maskAfterFirstWord(mask, text);
   if (opcode === op.thread) return maskKeepingJson(mask, text, 'code');
   return mask(text, opcode === op.sourceFile ? 'code' : 'name');
