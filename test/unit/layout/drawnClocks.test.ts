@@ -43,7 +43,7 @@ describe('the clocks equal those that the textbook rule gives for the drawn dots
       for (const { kind } of pictureOf(first).slice.links) kinds.add(kind);
       return [first, arranged(trace, { toggled, showsOutput: true })].flatMap(wrongClocks).map((problem) => `${path}: ${problem}`);
     });
-    expect([wrong, [...kinds].sort()]).toEqual([[], ['end', 'indirect', 'start']]);
+    expect([wrong, [...kinds].sort()]).toEqual([[], ['connect', 'end', 'indirect', 'start']]);
   });
 
   it('in random runs with hidden messages', () => {
