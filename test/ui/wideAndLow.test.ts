@@ -31,7 +31,7 @@ async function openProgram(name: string, source: string): Promise<Page> {
 }
 
 it('findings are lines above the lanes, which have the whole width and most of the height', async () => {
-  expect(await page.locator('.first-findings [data-link=source]').allInnerTexts()).toEqual(['crawler.ts:84', 'crawler.ts:78']);
+  expect(await page.locator('.first-findings [data-link=source]').allInnerTexts()).toEqual(['crawler.ts:84', 'api.ts:18', 'crawler.ts:78']);
   const [lines, lanes] = [await boxOf('.finding-lines'), await boxOf('.lanes')];
   expect(lines.y + lines.height).toBeLessThan(lanes.y);
   expect(lanes.width).toBe(viewport.width);

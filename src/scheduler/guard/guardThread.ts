@@ -20,7 +20,7 @@ export function guardThread(folder: string, { hosts }: GuardContract, isProgram:
  * @param allowedHosts - names or addresses. A name allows the addresses that it resolves to.
  * @param onRefused - is called for each attempt. The port is null if the lookup of a name was refused.
  */
-function guardNetwork(allowedHosts: readonly string[], onRefused: (host: string, port: number | null) => void): void {
+export function guardNetwork(allowedHosts: readonly string[], onRefused: (host: string, port: number | null) => void): void {
   const reach = new Reach(allowedHosts);
   guardLookups(reach, onRefused);
   guardSockets(reach, onRefused);

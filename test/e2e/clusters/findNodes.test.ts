@@ -141,7 +141,7 @@ it('tells a program with a tree, a pipeline and callbacks that it has no cluster
       Readable.from(['a', 'b']).pipe(new Stage()).pipe(new Stage()).resume();
       retry(3, () => {});`,
   });
-  expect(notices[1]).toMatch(/run found no objects that exchange messages .* object literals .* use --instances NAME$/);
+  expect(notices[1]).toMatch(/run found no objects that exchange messages .* object literals, .* use --instances NAME$/);
   expect([report.suggestedNodes, report.gaps]).toEqual([undefined, [expect.stringContaining('use --instances NAME')]]);
 });
 

@@ -73,7 +73,7 @@ describe('a bug in a package', () => {
   });
 
   it("reports the package's pattern as information, at the user's line", () =>
-    expect(deep).toMatch(/information: .*\n {2}at my app.cjs:3 \(read-await-write\)\n.*in a package: @the\/till\/index.js:2/));
+    expect(deep).toMatch(/information: .*\n {2}at my app.cjs:3 \(read-await-write\)\n.*in the package: @the\/till\/index.js:2/));
 
   it('records dependencies, but no compiler', () => {
     const { files } = valueLogOf(loadTrace(findLatestTrace(`${cwd}/.trace-concurrency`)).trace);

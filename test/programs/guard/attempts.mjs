@@ -9,7 +9,7 @@ import http2 from 'node:http2';
 import net from 'node:net';
 import tls from 'node:tls';
 import { promisify } from 'node:util';
-import { guardNetwork } from '../../../src/scheduler/guard/guardNetwork.ts';
+import { guardNetwork } from '../../../src/scheduler/guard/guardThread.ts';
 
 const refused = [];
 guardNetwork(process.env.ALLOWED_HOSTS.split(','), (host, port) => {
