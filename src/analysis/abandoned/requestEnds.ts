@@ -1,6 +1,6 @@
 // Finds the requests that ended without the response of their handler, and the calls that were working on that response.
 
-import { activityCode, taskCode } from '../../model/codes.ts';
+import { activityCode, spanCode, taskCode } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -8,7 +8,9 @@ import type { Nanoseconds } from '../../model/units.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { findAncestor } from '../ancestors.ts';
 import { ownerOf, tasksOfActivity } from '../attribution/owners.ts';
+import { startedSpansOf } from '../attribution/startedSpans.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
+import { stageOfCall } from '../calls/callParts.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -33,7 +35,12 @@ export function findRequestEnds(trace: Trace): readonly GiveUp[] {
       const moment = { thread, atNs, block: -1, request, spans: [], caller: -1 };
       if (isClosed) {
         const source = closingLineOf(trace, request);
-        const closed = { ...moment, kind: source === null ? 'disconnect' : 'close', source: source ?? 0 } as const;
+        const closed = {
+          ...moment,
+          kind: source === null ? 'disconnect' : 'close',
+          source: source ?? 0,
+          spans: relayedCalls(trace, request, atNs),
+        } as const;
         const work = workOfRequest(trace, request, atNs);
         return [work.length > 0 ? { ...closed, tasks: work } : { ...closed, tasks: loopsOf(trace, request, atNs), isPresumed: true }];
       }
@@ -45,6 +52,15 @@ export function findRequestEnds(trace: Trace): readonly GiveUp[] {
       const work = workOfRequest(trace, request, atNs).filter((task) => !resumed.has(task));
       return [{ ...moment, kind: 'timeout', source: tasks.source[slices.task[fired]], tasks: work }];
     }),
+  );
+}
+
+/** The outgoing calls of a request whose bodies were still arriving when it ended. They go on even if its handler has returned. */
+function relayedCalls(trace: Trace, request: SpanIndex, atNs: Nanoseconds): readonly SpanIndex[] {
+  const { kind, endNs } = trace.spans;
+  const own = (startedSpansOf(trace).get(request) ?? []).filter(({ owner }) => owner?.basis === 'recorded').map(({ span }) => span);
+  return own.filter(
+    (span) => kind[span] === spanCode.outgoing && endNs.at(span) > atNs && stageOfCall(trace, span, atNs)?.stage === 'answered',
   );
 }
 

@@ -14,7 +14,7 @@ import type { GiveUpKind } from '../../abandoned/giveUp.ts';
 import { laterCallsOf } from '../../abandoned/secondRuns.ts';
 import { isCall, isPendingAt, waitFrom } from '../../abandoned/taskFacts.ts';
 import { withExplanation } from '../../beneath/explainWait.ts';
-import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
+import { nearestUserCode, type UserCode } from '../../blocks/nearestUserCode.ts';
 import { callerOf } from '../../calls/outgoingCalls.ts';
 import { type Evidence, findingId, relatedAt } from '../../findings/finding.ts';
 import { capitalizedFunctionName, type Found } from '../../findings/rule.ts';
@@ -33,7 +33,7 @@ export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {
   const { giveUp, wait, effect, retry, isHarmful } = work;
   const { waits, tasks, strings } = trace;
   const call = work.workers.find(({ task }) => isCall(trace, task))?.task ?? -1;
-  const started = giveUp.caller < 0 ? null : nearestUserCode(trace, giveUp.caller, startOf(trace, work, call));
+  const started = starterOf(trace, work, call);
   const waiting = sourceLocation(trace, waits.source[wait] ?? 0);
   const acting = effect === null ? null : lineOf(trace, effect);
   const outermost = work.workers[0]?.task ?? -1;
@@ -87,6 +87,12 @@ function timerInPackage(trace: Trace, { giveUp, workers, untilNs }: AbandonedWor
   const timers = workers.map(({ task }) => task).filter((task) => kind[task] === taskCode.timer && isDeepSource(trace, source[task]));
   const fired = timers.filter((task) => isPendingAt(trace, task, giveUp.atNs) && settledNs.at(task) <= untilNs);
   return source[fired.sort((a, b) => settledNs.at(b) - settledNs.at(a))[0]] ?? 0;
+}
+
+function starterOf(trace: Trace, work: AbandonedWork, call: TaskIndex): UserCode | null {
+  const { caller, spans } = work.giveUp;
+  if (caller >= 0) return nearestUserCode(trace, caller, startOf(trace, work, call));
+  return spans.length > 0 ? callerOf(trace, spans[0]) : null;
 }
 
 function startOf({ tasks, spans }: Trace, { giveUp }: AbandonedWork, call: TaskIndex): number {
