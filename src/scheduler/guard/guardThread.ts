@@ -19,6 +19,7 @@ export function guardThread(folder: string, { hosts }: GuardContract, isProgram:
  * Call this before the program starts, in each process and worker.
  * @param allowedHosts - names or addresses. A name allows the addresses that it resolves to.
  * @param onRefused - is called for each attempt. The port is null if the lookup of a name was refused.
+ * @public test/programs/guard/attempts.mjs calls it without a tracer.
  */
 export function guardNetwork(allowedHosts: readonly string[], onRefused: (host: string, port: number | null) => void): void {
   const reach = new Reach(allowedHosts);
