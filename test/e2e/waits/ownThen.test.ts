@@ -40,7 +40,7 @@ function traceOf() {
 }
 
 it.each([
-  ['awaits', 7],
+  ['awaits', 10],
   ['returns', 11],
 ])('a call that %s a promise with its own then is ready only after the timer behind it', async (_how, line) => {
   const { waits, sources, tasks, slices } = await traceOf();
@@ -48,7 +48,9 @@ it.each([
   const timer = [...Array(tasks.count).keys()].findLast(
     (task) => taskKinds[tasks.kind[task]] === 'timer' && tasks.createdNs.at(task) < waits.endNs.at(wait),
   );
-  expect(waits.readyNs.at(wait)).toBeGreaterThanOrEqual(slices.startNs.at(tasks.lastSlice[timer]));
+  const ofCall = [...Array(waits.count).keys()].filter((each) => waits.task[each] === waits.awaited[wait]);
+  const firstReadyNs = Math.min(...[wait, ...ofCall].map((each) => waits.readyNs.at(each)));
+  expect(firstReadyNs).toBeGreaterThanOrEqual(slices.startNs.at(tasks.lastSlice[timer]));
 });
 
 it('a handle has the package that has opened it, and not the one that the line calls', async () => {

@@ -105,9 +105,9 @@ setTimeout(() => process.exit(), 100);`);
 });
 
 it('why --nth counts the runs of a callback whose line has another statement', async () => {
-  const trace = await traceOf('function register() { return [1, 2].map((n) => String(n)); }\nregister();', {
+  const trace = await traceOf('function register() {\n  return [1, 2].map((n) => String(n));\n}\nregister();', {
     args: ['--variables', 'main.mjs'],
   });
-  const { title } = askWhy(valueLogOf(trace), { kind: 'line', file: `${storedCwd}/main.mjs`, line: 1, nth: 2 });
+  const { title } = askWhy(valueLogOf(trace), { kind: 'line', file: `${storedCwd}/main.mjs`, line: 2, nth: 2 });
   expect(translateText(title)).toContain('(recorded run 2 of 2)');
 });
