@@ -16,7 +16,7 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { findAborts } from './aborts.ts';
 import { shutdownOf } from './cutShort.ts';
 import { isCommit, isEffect, type Operation, operationOf, operationsOf } from './effects.ts';
-import { awaitedBy, followWork, isCleanupWait, type Worker, waitsEndedBy } from './followWork.ts';
+import { awaitedBy, followWork, isCleanupWait, isWaitFor, type Worker, waitsEndedBy } from './followWork.ts';
 import type { GiveUp } from './giveUp.ts';
 import { hasNoticed, isProvidedFor } from './provisions.ts';
 import { findRequestEnds } from './requestEnds.ts';
@@ -175,7 +175,7 @@ function waitOfCaller(trace: Trace, { caller, tasks, atNs }: GiveUp): WaitIndex 
   const wait = waitFrom(trace, caller, atNs);
   const isOutlasting = wait >= 0 && trace.waits.startNs.at(wait) <= atNs && endOfWait(trace, wait) - atNs > thresholds.promptNs.value;
   if (!isOutlasting) return -1;
-  const isForWork = call === undefined ? isLibraryWait(trace, wait, isPlainCall) : awaitedBy(trace, wait).includes(call);
+  const isForWork = call === undefined ? isLibraryWait(trace, wait, isPlainCall) : isWaitFor(trace, wait, call);
   return isForWork ? wait : -1;
 }
 

@@ -2,6 +2,7 @@
 
 import { eventCode, taskCode } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import { aggregateOfWait } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isPlainCall, isUserCall } from '../../model/userCode.ts';
@@ -75,11 +76,13 @@ function workAfter(trace: Trace, caller: TaskIndex, sinceNs: Nanoseconds, atNs: 
   const wait = waitFrom(trace, caller, sinceNs);
   const block = pointOfTask(trace, caller, sinceNs)?.block ?? -1;
   const untilNs = Math.min(atNs, slices.endNs.at(block));
-  const started = [...childrenOf(trace, caller, sinceNs, untilNs)];
+  const started = childrenOf(trace, caller, sinceNs, untilNs);
   const own = spansOf(trace, caller, sinceNs, atNs);
   const call = started.find((task) => isCall(trace, task));
   const isCallFirst = isForCall && call !== undefined && own.every((span) => spans.startNs.at(span) > trace.tasks.createdNs.at(call));
-  const isInPackage = isLibraryWait(trace, wait, isPlainCall) && waits.startNs.at(wait) <= untilNs && endOfWait(trace, wait) > atNs;
-  const internal = isInPackage ? started.filter((task) => !isUserCall(trace, task)) : [];
+  // It is not recorded which of several operations has got the signal.
+  const isForOne = isLibraryWait(trace, wait, isPlainCall) && aggregateOfWait(trace, wait) < 0;
+  const isInPackage = isForOne && waits.startNs.at(wait) <= untilNs && endOfWait(trace, wait) > atNs;
+  const internal = isInPackage ? [...started].filter((task) => !isUserCall(trace, task)) : [];
   return { tasks: isCallFirst ? [call, ...internal] : internal, spans: isInPackage ? own : [], caller };
 }

@@ -19,7 +19,7 @@ import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { type Closing, closedResources, requestOf, unnamed } from './closedResources.ts';
 import { isEffect, type Operation, operationsOf } from './effects.ts';
-import { awaitedBy, isCleanupWait } from './followWork.ts';
+import { awaitedBy, isCleanupWait, isWaitFor } from './followWork.ts';
 import { findRefusedUses } from './refusedUses.ts';
 import { closingLineOf, requestsOf, workOfRequest } from './requestEnds.ts';
 import { childrenOf, isCall, isPendingAt, spansOf, waitFrom } from './taskFacts.ts';
@@ -177,7 +177,7 @@ function isUnitOfWork(trace: Trace, call: TaskIndex): boolean {
   if (own.isInLoop && !own.isInCountedLoop) return false;
   const parent = tasks.parent[call];
   const wait = parent < 0 ? -1 : waitFrom(trace, parent, tasks.createdNs.at(call));
-  const isInLoop = factsAt(trace, waits.source[wait]).isInLoop === true && awaitedBy(trace, wait).includes(call);
+  const isInLoop = factsAt(trace, waits.source[wait]).isInLoop === true && isWaitFor(trace, wait, call);
   return isInLoop || factsAt(trace, tasks.source[call]).isPackageCallback === true || tasks.kind[parent] === taskCode.interval;
 }
 

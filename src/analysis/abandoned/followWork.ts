@@ -6,6 +6,7 @@
 //           └─ finally { await unlock() }                       cleanup
 
 import { eventCode, functionCodes, taskCode } from '../../model/codes.ts';
+import { entryOf } from '../../model/entryOf.ts';
 import type { ResourceKind } from '../../model/kinds/resourceKinds.ts';
 import type { TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
@@ -36,6 +37,7 @@ export interface Worker {
 const ownResources: readonly ResourceKind[] = ['file request', 'dns lookup', 'crypto request', 'zlib', 'scope', 'stream write'];
 const callbackCodes = taskCodesOf('callback');
 const maxEventsAfterEnd = 200;
+const membersByWait = oncePerTrace(() => new Map<WaitIndex, ReadonlySet<TaskIndex>>());
 /** For all moments of a trace together. */
 const budgetOf = oncePerTrace(({ tasks }) => ({ used: 0, max: 1e5 + 8 * tasks.count }));
 
@@ -92,10 +94,15 @@ function isAwaitedBy(trace: Trace, task: TaskIndex, caller: TaskIndex): boolean 
   const first = waitFrom(trace, caller, tasks.createdNs.at(task));
   const isPending = Number.isNaN(tasks.settledNs.at(task));
   const last = isPending ? tasks.lastWait[caller] : waitFrom(trace, caller, tasks.settledNs.at(task) - 1);
-  if ([first, last].some((wait) => wait >= 0 && awaitedBy(trace, wait).includes(task))) return true;
+  if ([first, last].some((wait) => wait >= 0 && isWaitFor(trace, wait, task))) return true;
   if (last < 0) return false;
   if (isPending) return tasks.isObserved[task] === 1 && first === last && endOfWait(trace, last) === Infinity && isLibraryWait(trace, last);
   return waits.startNs.at(last) <= tasks.settledNs.at(task) && findWaitCauses(trace, last).some((hop) => hop.task === task);
+}
+
+export function isWaitFor(trace: Trace, wait: WaitIndex, task: TaskIndex): boolean {
+  if (aggregateOfWait(trace, wait) < 0) return trace.waits.awaited[wait] === task;
+  return entryOf(membersByWait(trace), wait, () => new Set(awaitedBy(trace, wait))).has(task);
 }
 
 /** The tasks whose promises a wait is for. */

@@ -4,6 +4,7 @@ import { eventCode, outcomeCode, taskCode } from '../../model/codes.ts';
 import type { SliceIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { OvertakenWork } from '../../model/trace/promiseFacts.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
 import { isPlainCall, isUserCall } from '../../model/userCode.ts';
 import { pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { isTimerBlock, localCauses } from '../causes/localCauses.ts';
@@ -12,10 +13,28 @@ import { childrenOf, isCall, isPendingAt, spansOf, waitFrom } from './taskFacts.
 
 const maxBlocks = 12;
 
+interface LostRace {
+  readonly moment: Omit<GiveUp, 'tasks' | 'spans' | 'caller'>;
+  readonly loser: OvertakenWork;
+  /** The callback that has subscribed to the work. */
+  readonly start: SliceIndex;
+}
+
 /** `aborts`: by their block. O(overtaken work × log slices). */
 export function findTimeouts(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveUp>): readonly GiveUp[] {
+  const races = findLostRaces(trace, aborts);
+  // In a loop, the work of a race has started after the previous race of that line.
+  const previousNs = new Map<LostRace, Nanoseconds>();
+  for (const loop of Map.groupBy(races, ({ start, moment }) => `${start} ${moment.source}`).values()) {
+    loop.sort((a, b) => a.loser.subscribedNs - b.loser.subscribedNs);
+    for (let at = 1; at < loop.length; at++) previousNs.set(loop[at], loop[at - 1].loser.subscribedNs);
+  }
+  return races.map((race) => ({ ...race.moment, ...workOf(trace, race, previousNs.get(race) ?? 0) }));
+}
+
+function findLostRaces(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveUp>): readonly LostRace[] {
   const { tasks, slices, events, promises } = trace;
-  return promises.overtaken.flatMap((each): GiveUp[] => {
+  return promises.overtaken.flatMap((each): LostRace[] => {
     const start = each.creator < 0 ? null : pointOfTask(trace, each.creator, each.subscribedNs);
     if (start === null) return [];
     for (const block of localCauses(trace, pointOfEvent(trace, each.settleEvent), maxBlocks)) {
@@ -23,7 +42,7 @@ export function findTimeouts(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveU
       const isTimer = isTimerBlock(trace, block);
       const abort = aborts.get(block);
       const isAborted = events.kind[events.cause[each.settleEvent]] === eventCode.abort;
-      if (abort !== undefined && (isTimer || isAborted)) return [{ ...abort, ...workOf(trace, each, start.block) }];
+      if (abort !== undefined && (isTimer || isAborted)) return [{ moment: abort, loser: each, start: start.block }];
       if (tasks.kind[task] === taskCode['async function'] && isPlainCall(trace, task) && !isOnlyDelay(trace, task, each.work)) break;
       if (!isTimer) continue;
       const isItsOwn = pointOfEvent(trace, tasks.createEvent[task])?.block === start.block;
@@ -31,21 +50,18 @@ export function findTimeouts(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveU
       const isDeadline = isUserCall(trace, task) && tasks.createdNs.at(task) < each.subscribedNs && isCall(trace, each.work);
       if (!isItsOwn && !isDeadline) break;
       const moment = { thread: tasks.thread[task], atNs: slices.startNs.at(block), source: tasks.source[task], block, request: -1 };
-      return [{ kind: 'timeout', ...moment, ...workOf(trace, each, start.block) }];
+      return [{ moment: { kind: 'timeout', ...moment }, loser: each, start: start.block }];
     }
     return [];
   });
 }
 
 /** If the promise is not that of a call, the work is what was started for it in the callback that has subscribed to it. */
-function workOf(
-  trace: Trace,
-  { work, creator, subscribedNs, settleEvent }: OvertakenWork,
-  start: SliceIndex,
-): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
+function workOf(trace: Trace, { loser, start }: LostRace, previousNs: Nanoseconds): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
+  const { work, creator, subscribedNs, settleEvent } = loser;
   const { tasks, slices, events } = trace;
   if (isCall(trace, work)) return { tasks: [work], spans: [], caller: tasks.parent[work] };
-  const [fromNs, atNs] = [slices.startNs.at(start), events.timeNs.at(settleEvent)];
+  const [fromNs, atNs] = [Math.max(slices.startNs.at(start), previousNs), events.timeNs.at(settleEvent)];
   const starters = tasks.createdNs.at(creator) >= fromNs && tasks.parent[creator] >= 0 ? [tasks.parent[creator], creator] : [creator];
   const started = starters.flatMap((task) => [...childrenOf(trace, task, fromNs, subscribedNs)]).filter((task) => task !== creator);
   // A package calls the user's function last, and subscribes to its result.

@@ -12,3 +12,6 @@ export const errorSteps = [
 ] as const;
 
 export type ErrorStep = (typeof errorSteps)[number];
+
+/** The start of the note in a trace whose errors have exceeded their budget. */
+export const droppedErrorsNote = 'Some errors were not recorded';

@@ -3,9 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { errorText, recordedErrorsOf } from '../../../src/analysis/errors/recordedErrors.ts';
+import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { loadTrace } from '../../../src/host/traces/loadTrace.ts';
 import { extentOf } from '../../../src/report/extent.ts';
 import { missingTexts } from '../../../src/report/missing.ts';
+import { translateText } from '../../../src/text/translate.ts';
 import { record, recordSource } from '../support/record.ts';
 import { run } from '../support/runs.ts';
 
@@ -42,6 +44,18 @@ for (let count = 0; count < 200_000; count++) try { throw error; } catch {}`;
   expect(recordedErrorsOf(trace)[0].steps.length).toBeLessThan(10_000);
   expect(missingTexts(trace).join()).toContain('Some errors were not recorded, because a line records at most 100 errors a second');
   expect(extentOf(trace)).not.toBe('incomplete');
+});
+
+it('a failed request without an error names the budget if that was exceeded @variant', async () => {
+  const source = `import { once } from 'node:events'; import { createServer, get } from 'node:http';
+for (let count = 0; count < 5000; count++) try { throw count; } catch {}
+const server = createServer((_request, response) => response.writeHead(500).end());
+await once(server.listen(0, '127.0.0.1'), 'listening');
+(await once(get({ host: '127.0.0.1', port: server.address().port, agent: false }), 'response'))[0].resume();
+server.close();`;
+  const { trace } = loadTrace((await recordSource('busy.mjs', source)).trace);
+  const { suggestion } = collectFindings(trace).find(({ rule }) => rule === 'request-failed');
+  expect(translateText(suggestion)).toContain('too many errors');
 });
 
 it.each(['request.user.name;', "throw new Error('late');", "require('node:fs').readFileSync('/missing');"])(

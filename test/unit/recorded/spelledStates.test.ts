@@ -28,7 +28,7 @@ it('a band changes no result of diff', async () => {
   const paths = [await runWith('changed'), await runWith('')];
   expect(paths.map((path) => bandsOf(loadTrace(path).trace, 'mode')[0])).toEqual(['idle busy', 'idle done']);
   const { code, stdout } = await runCliHere(process.cwd(), 'diff', '--json', ...paths);
-  expect([code, /busy|done/.test(stdout)]).toEqual([0, false]);
+  expect([code, /\b(?:busy|done)\b/.test(stdout)]).toEqual([0, false]);
 });
 
 it('the small numbers and the flags of messages are offered, with the band and the number that the nodes keep too', async () => {

@@ -1,6 +1,7 @@
 // The rule `request-failed`: requests that got a status of 500 or above, or lost their response to an error.
 
 import { activityCode, spanCode } from '../../../model/codes.ts';
+import { droppedErrorsNote } from '../../../model/kinds/errorSteps.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import { type SourceLocation, sourceLocation } from '../../../model/trace/sourceLocation.ts';
@@ -43,9 +44,13 @@ export const requestFailed: Rule = {
 
 type Callers = ReadonlyMap<SpanIndex, readonly Failure[]>;
 
-const findErrorSuggestion = translatableText(
-  'Add an error handler to the server, so that the next run records the error. If your code sets this status itself, check its condition.',
-);
+function howToFindError({ header }: Trace): TranslatableText {
+  if (header.gaps.some((gap) => gap.startsWith(droppedErrorsNote)))
+    return translatableText('This run threw too many errors to record them all. Record it again with fewer requests.');
+  return translatableText(
+    'Add an error handler to the server, so that the next run records the error. If your code sets this status itself, check its condition.',
+  );
+}
 
 /** The key of a group is the id of its finding. */
 function groupFailures(trace: Trace, failures: readonly Failure[]): readonly Alike<Failure>[] {
@@ -81,7 +86,7 @@ function describeFailures(trace: Trace, { key: id, items: all, isRest }: Alike<F
     count: alike.length,
     evidence: [...alike, ...later].map(({ span }): Evidence => ({ kind: 'span', index: span })),
     message: isRest ? describeRest(trace, alike) : describeOutcome(trace, alike),
-    ...(error === null ? { suggestion: findErrorSuggestion } : { errorSteps: deedsOfError(trace, error) }),
+    ...(error === null ? { suggestion: howToFindError(trace) } : { errorSteps: deedsOfError(trace, error) }),
     related: [
       ...(error === null ? otherFailuresOf(trace, first.span) : [...causesOfError(trace, error), ...pathOfError(trace, error)]),
       ...describeFailedCall(trace, first),

@@ -1,7 +1,7 @@
 // Records each error that a probe has seen once, and then each step of it.
 
 import type { FieldsOf } from '../../../model/facts/observations.ts';
-import type { ErrorStep } from '../../../model/kinds/errorSteps.ts';
+import { droppedErrorsNote, type ErrorStep } from '../../../model/kinds/errorSteps.ts';
 import { causeOf, isError, maskedMessageOf, maxCauses, messageOf, nameError } from '../../base/describeError.ts';
 import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { keepingLastMatch } from '../../base/lastMatch.ts';
@@ -63,7 +63,7 @@ export class ErrorRecorder {
     if (this.#notedAtCheckpoint === recorder.checkpoints) return false;
     this.#notedAtCheckpoint = recorder.checkpoints;
     const limits = `${maxPerSecond.program} errors a second, or ${maxPerSecond.server} in a server`;
-    keepingLastMatch(() => recorder.note(`Some errors were not recorded, because a line records at most ${limits}.`));
+    keepingLastMatch(() => recorder.note(`${droppedErrorsNote}, because a line records at most ${limits}.`));
     return false;
   }
 

@@ -2,7 +2,7 @@
 //
 // A reaction would cost each request, and would hide an unhandled rejection. So the promises are only looked at when a request fails.
 
-import { getPrototypeOf, SafeWeakRef } from '../../base/intrinsics.ts';
+import { getPrototypeOf, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Connection } from '../requests/connection.ts';
@@ -24,6 +24,8 @@ type State = { readonly kind: 'pending' | 'other' } | { readonly kind: 'rejected
 const slots = 512;
 /** A rejected promise is garbage before its response is sent. But the tracer must not be what retains the promise of a request that hangs. */
 const retainedNs = 1e9;
+/** The promises of one request are close together. Without a limit, each failure of an outage would inspect all open requests. */
+const maxPendingAfterError = 16;
 const promisePrototype: object = Promise.prototype;
 const { inspect } = util;
 const { isPromise } = util.types;
@@ -37,11 +39,12 @@ export const returnedRejections: Feature = {
     const errors = errorRecorderOf(tracer);
     const returned = returnedPromisesOf(tracer);
     return {
-      requestReceived() {
+      requestReceived(_handle, { response }) {
         errors.isServer = true;
+        returned.noteArrival(response);
       },
       responseSent({ response }) {
-        if (response.statusCode >= 500) returned.recordRejections();
+        if (response.statusCode >= 500) returned.recordRejections(response);
       },
       afterActivity: () => returned.release(retainedNs),
       beforeEnd: () => returned.release(0),
@@ -52,11 +55,17 @@ export const returnedRejections: Feature = {
 export class ReturnedPromises {
   readonly #tracer: Tracer;
   readonly #returned: (Returned | undefined)[] = [];
+  /** By response: how many promises had been returned when its request arrived. */
+  readonly #earlier = new SafeWeakMap<object, number>();
   #count = 0;
   #retainsAny = false;
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
+  }
+
+  noteArrival(response: object): void {
+    if (this.#count > 0) this.#earlier.set(response, this.#count);
   }
 
   add(site: number, value: unknown): void {
@@ -86,20 +95,28 @@ export class ReturnedPromises {
     return this.#retainsAny;
   }
 
-  recordRejections(): void {
+  /** Starts with the first promise that the request of a response can have returned. */
+  recordRejections(response: object): void {
+    const first = Math.max(this.#earlier.get(response) ?? 0, this.#count - slots);
+    let pendingLeft = Number.POSITIVE_INFINITY;
+    for (let at = first; at < this.#count && pendingLeft > 0; at++) {
+      const kind = this.#recordRejection(at % slots);
+      if (kind === 'rejected') pendingLeft = maxPendingAfterError;
+      if (kind === 'pending') pendingLeft--;
+    }
+  }
+
+  #recordRejection(slot: number): State['kind'] {
     const errors = errorRecorderOf(this.#tracer);
-    this.#returned.forEach((returned, slot) => {
-      const promise = returned?.promise ?? returned?.reference?.deref();
-      if (returned === undefined || promise === undefined) return;
-      const state = stateOf(promise);
-      if (state.kind !== 'pending') this.#returned[slot] = undefined;
-      if (state.kind !== 'rejected' || !errors.takeBudget(returned.site)) return;
-      errors.record(returned.site, 'returned', state.reason, {
-        isAwaited: false,
-        ...arrivalOf(undefined, returned.contextId),
-        returnedNs: returned.timeNs,
-      });
-    });
+    const returned = this.#returned[slot];
+    const promise = returned?.promise ?? returned?.reference?.deref();
+    if (returned === undefined || promise === undefined) return 'other';
+    const state = stateOf(promise);
+    if (state.kind !== 'pending') this.#returned[slot] = undefined;
+    if (state.kind !== 'rejected' || !errors.takeBudget(returned.site)) return state.kind;
+    const arrival = arrivalOf(undefined, returned.contextId);
+    errors.record(returned.site, 'returned', state.reason, { isAwaited: false, ...arrival, returnedNs: returned.timeNs });
+    return state.kind;
   }
 }
 
