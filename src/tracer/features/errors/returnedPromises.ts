@@ -24,8 +24,8 @@ type State = { readonly kind: 'pending' | 'other' } | { readonly kind: 'rejected
 const slots = 512;
 /** A rejected promise is garbage before its response is sent. But the tracer must not be what retains the promise of a request that hangs. */
 const retainedNs = 1e9;
-/** The promises of one request are close together. Without a limit, each failure of an outage would inspect all open requests. */
-const maxPendingAfterError = 16;
+/** So many pending promises after a settled one belong to later requests. In an outage, each failure would otherwise inspect them all. */
+const maxPendingInRow = 16;
 const promisePrototype: object = Promise.prototype;
 const { inspect } = util;
 const { isPromise } = util.types;
@@ -101,8 +101,7 @@ export class ReturnedPromises {
     let pendingLeft = Number.POSITIVE_INFINITY;
     for (let at = first; at < this.#count && pendingLeft > 0; at++) {
       const kind = this.#recordRejection(at % slots);
-      if (kind === 'rejected') pendingLeft = maxPendingAfterError;
-      if (kind === 'pending') pendingLeft--;
+      pendingLeft = kind === 'pending' ? pendingLeft - 1 : maxPendingInRow;
     }
   }
 
