@@ -160,7 +160,7 @@ function lastRuns(trace: Trace, workers: readonly Worker[]): readonly Nanosecond
   return callbacks.flatMap(({ task }) => (tasks.lastSlice[task] < 0 ? [] : [slices.startNs.at(tasks.lastSlice[task])]));
 }
 
-/** The end of the caller's own wait, if the work is that of a package. */
+/** If a package does the work, returns the end of the caller's wait. */
 function waitInPackage(trace: Trace, giveUp: GiveUp, callerWait: WaitIndex, workers: readonly Worker[]): readonly Nanoseconds[] {
   const isDirect = callerWait >= 0 && !giveUp.tasks.some((task) => isCall(trace, task)) && workers.length > 0;
   return isDirect ? [lastKnownEnd(trace, giveUp, callerWait, callerWait)] : [];

@@ -32,7 +32,8 @@ export function findAborts(trace: Trace): readonly GiveUp[] {
     return isOwnLimit ? { ...moment, ...workOfTimer(trace, task, timeNs), isPresumed: true } : { ...moment, ...work };
   });
   const timedOut = timersOfSignals(trace).map((block): GiveUp => {
-    const [timer, atNs] = [slices.task[block], slices.startNs.at(block)];
+    const timer = slices.task[block];
+    const atNs = slices.startNs.at(block);
     return { kind: 'timeout', thread: tasks.thread[timer], atNs, source: 0, block, request: -1, ...workOfTimer(trace, timer, atNs) };
   });
   return [...called, ...timedOut];

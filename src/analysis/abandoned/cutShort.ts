@@ -223,7 +223,9 @@ function failedUse(
   const wait = call < 0 || resources.length === 0 ? -1 : failingWait(trace, call, resources[0].atNs, endNs);
   if (!isLibraryWait(trace, wait) || isSleep(trace, wait) || isBlocking(trace, wait)) return null;
   if (trace.events.kind[wakerOf(trace, wait)] === eventCode.abort) return null;
-  const [task, fromNs, toNs] = [waits.task[wait], waits.endNs.at(waits.previous[wait]) || 0, endOfWait(trace, wait)];
+  const task = waits.task[wait];
+  const fromNs = waits.endNs.at(waits.previous[wait]) || 0;
+  const toNs = endOfWait(trace, wait);
   const sent = spansOf(trace, task, fromNs, toNs);
   if (sent.some((span) => isAnswered(trace, span))) return null;
   const [afterNs, beforeNs] = sent.length > 0 ? [spans.startNs.at(sent[0]), toNs] : [0, waits.startNs.at(wait)];

@@ -111,6 +111,7 @@ function loopsOf(trace: Trace, request: SpanIndex, atNs: Nanoseconds): readonly 
 /** Whether its function is the last one that has received the request. */
 function isHandler(trace: Trace, request: SpanIndex, task: TaskIndex): boolean {
   const { sources, spans, tasks } = trace;
-  const [handler, own] = [spans.source[request], tasks.source[task]];
+  const handler = spans.source[request];
+  const own = tasks.source[task];
   return isCall(trace, task) && handler > 0 && sources.file[handler] === sources.file[own] && sources.line[handler] === sources.line[own];
 }

@@ -56,12 +56,13 @@ function findLostRaces(trace: Trace, aborts: ReadonlyMap<SliceIndex, GiveUp>): r
   });
 }
 
-/** If the promise is not that of a call, the work is what was started for it in the callback that has subscribed to it. */
+/** For a promise that no async function returned, the work is what the subscribing callback started. */
 function workOf(trace: Trace, { loser, start }: LostRace, previousNs: Nanoseconds): Pick<GiveUp, 'tasks' | 'spans' | 'caller'> {
   const { work, creator, subscribedNs, settleEvent } = loser;
   const { tasks, slices, events } = trace;
   if (isCall(trace, work)) return { tasks: [work], spans: [], caller: tasks.parent[work] };
-  const [fromNs, atNs] = [Math.max(slices.startNs.at(start), previousNs), events.timeNs.at(settleEvent)];
+  const fromNs = Math.max(slices.startNs.at(start), previousNs);
+  const atNs = events.timeNs.at(settleEvent);
   const starters = tasks.createdNs.at(creator) >= fromNs && tasks.parent[creator] >= 0 ? [tasks.parent[creator], creator] : [creator];
   const started = starters.flatMap((task) => [...childrenOf(trace, task, fromNs, subscribedNs)]).filter((task) => task !== creator);
   // A package calls the user's function last, and subscribes to its result.

@@ -61,7 +61,7 @@ export function deedsOfError(trace: Trace, { facts, steps, thrownAt }: RecordedE
   });
 }
 
-/** A cause whose stack has no line gets that of the error. */
+/** A cause without a line in its stack is shown at the line of the error. */
 export function causesOfError(trace: Trace, { causes, thrownAt }: RecordedError): readonly ErrorLine[] {
   return causes.flatMap((cause) => {
     const location = sourceLocation(trace, isUserSource(trace, cause.source) ? cause.source : thrownAt);

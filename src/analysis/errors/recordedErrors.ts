@@ -21,7 +21,7 @@ export interface StepOfError {
   readonly step: ErrorStep;
   readonly task: TaskIndex;
   readonly timeNs: Nanoseconds;
-  /** That of the probe. */
+  /** The location of the probe that recorded this step. */
   readonly source: SourceIndex;
   /** The `await` that has thrown the error into this code; 0 if there is none, or it is unknown. */
   readonly awaitSource: SourceIndex;

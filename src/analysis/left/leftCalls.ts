@@ -81,7 +81,8 @@ function openCalls({ trace, timeOf, hasThings, hasLasted }: Moment): readonly Le
 
 /** A client can reject an aborted call at once, and yet keep it in its queue until a connection is ready. */
 function hasAwaitEnded(trace: Trace, call: SpanIndex, atNs: number): boolean {
-  const [task, startNs] = [trace.spans.task[call], trace.spans.startNs.at(call)];
+  const task = trace.spans.task[call];
+  const startNs = trace.spans.startNs.at(call);
   const wait = isPlainCall(trace, task) ? waitAt(trace, task, startNs) : awaitBehind(trace, task, startNs);
   if (wait < 0 || !(trace.waits.endNs.at(wait) <= atNs)) return false;
   return placeOf(trace, trace.waits.source[wait]) === placeOf(trace, sourceBehind(trace, task, startNs));

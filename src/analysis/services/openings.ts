@@ -14,7 +14,8 @@ const openingsOf = oncePerTrace((trace) => {
   const starts = new Map(opened.map(({ task, connection, connectNs }) => [`${trace.tasks.thread[task]} ${connection}`, connectNs]));
   return new Map(
     connectionsOf(trace).map((commands): [string, TimeRange] => {
-      const [key, firstNs] = [connectionKey(trace, commands[0]), sentAt(trace, commands[0])];
+      const key = connectionKey(trace, commands[0]);
+      const firstNs = sentAt(trace, commands[0]);
       const work = commands.findIndex(({ role }) => role !== 'connect');
       const login = commands[(work < 0 ? commands.length : work) - 1];
       return [key, { fromNs: starts.get(key) ?? firstNs, toNs: login === undefined ? firstNs : endedAt(trace, login) }];

@@ -1,4 +1,4 @@
-// The result of `check`: how the run went, its findings and its critical path. It is also the format of `check --json`.
+// The result of `check`: how the run went, its findings and its critical path. Long because it declares all of `check --json`.
 // Long because it declares every field of that format.
 
 import { type FailedRequests, findFailedRequests } from '../../analysis/activities/failedRequests.ts';

@@ -31,7 +31,8 @@ export function findFailedCalls(trace: Trace): readonly Found[] {
     const { location } = callerOf(trace, first);
     if (location === null) return [];
 
-    const [name, status] = [strings[spans.name[first]], String(spans.status[first])];
+    const name = strings[spans.name[first]];
+    const status = String(spans.status[first]);
     const id = findingId('callFailed', location, key);
     const message = describeCalls(name, status, alike.length, isRest);
     const evidence = alike.map((index): Evidence => ({ kind: 'span', index }));
