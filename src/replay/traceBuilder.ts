@@ -174,15 +174,17 @@ export class TraceBuilder {
     const spans = assembleSpans(metadata.parts);
     blameStalls(spans, tables.tasks, tables.slices);
     const commands = metadata.parts.flatMap(({ replay }) => replay.commands.assemble());
-    const claims = metadata.parts.flatMap(({ replay }) => replay.claims.assemble(replay.activities));
+    const activities = metadata.parts.map(({ replay }) => replay.activities.spansById());
+    const claims = metadata.parts.flatMap(({ replay }, thread) => replay.claims.assemble(activities[thread]));
     const endedCalls = new Map(metadata.parts.flatMap(({ replay }) => [...replay.endedCalls.byWait]));
+    const hasAttribution = claims.length + endedCalls.size > 0 || activities.some(({ size }) => size > 0);
     return {
       aggregates: assembleAggregates(metadata.parts),
       promises: assemblePromises(metadata.parts),
       ...assembleMessages(metadata, this.#rows, tables, this.#derived?.messages, this.#isClosed),
       spans,
       ...(commands.length > 0 && { commands }),
-      ...(claims.length + endedCalls.size > 0 && { attribution: { claims, endedCalls } }),
+      ...(hasAttribution && { attribution: { claims, activities, endedCalls } }),
       ...assembleCounters(metadata, activityOf(tables, metadata.header.durationNs)),
     };
   }

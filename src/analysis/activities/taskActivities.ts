@@ -1,14 +1,20 @@
-// Lists the tests and requests of each thread, and finds the one that was open at a time. Which calls belong to them: see attribution/.
+// Lists the tests, requests, jobs and handlers of each thread, and finds the one that was open at a time. Which calls belong to them: see attribution/.
 
+import { servedKinds } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
-import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 import { spansByThread } from '../spansByThread.ts';
 
 /** By thread, in the order of their starts. */
-export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', 'request');
+export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('test', ...servedKinds);
+
+/** The span of the activity that an observation names by its id; −1 if that has no record. */
+export function spanOfFact(trace: Trace, { task, activity }: { readonly task: TaskIndex; readonly activity: number }): SpanIndex {
+  return trace.attribution?.activities[trace.tasks.thread[task]]?.get(activity) ?? -1;
+}
 
 /** The last of `sorted` that has started by a time; −1 if there is none, or it has ended before. */
 export function lastOpenAt({ spans }: Trace, sorted: readonly SpanIndex[], atNs: Nanoseconds): SpanIndex {

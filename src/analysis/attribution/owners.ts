@@ -8,7 +8,7 @@
 //
 // So the owner is what `AsyncLocalStorage` would say. A queue that starts one request's job from the end of another's passes on the wrong one.
 
-import { eventCode, functionCodes, spanCode, taskCode } from '../../model/codes.ts';
+import { eventCode, functionCodes, servedCodes, spanCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
 import { type Basis, type Claim, presumedWithinNs } from '../../model/trace/attribution.ts';
@@ -18,7 +18,7 @@ import { adjacentEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserTask } from '../../model/userCode.ts';
-import { activitiesOf, lastOpenAt, testAt } from '../activities/taskActivities.ts';
+import { activitiesOf, lastOpenAt, spanOfFact, testAt } from '../activities/taskActivities.ts';
 import { pointOfThread } from '../blocks/blocks.ts';
 import { byThread, observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -165,13 +165,17 @@ function isSharedHandle(trace: Trace, task: TaskIndex): boolean {
 
 const returnsByThread = oncePerTrace((trace) => byThread(trace, observationsOf(trace, 'testReturned')));
 
+const handlerReturnsOf = oncePerTrace(
+  (trace) => new Map(observationsOf(trace, 'handlerReturned').map((fact) => [spanOfFact(trace, fact), fact.timeNs])),
+);
+
 /**
  * Whether a claim of the kind `start` includes what its task does at a time. The callback of a connection reads the body of its request
- * later. A test has only the slice that starts it, and only until its function returns, if the runner calls that at once.
+ * later. A library that has called a handler continues with its own work. A test has only the slice that starts it, and only until its function returns, if the runner calls that at once.
  */
 function isCovered(trace: Trace, { task, span }: Claim, atNs: Nanoseconds, isUserWork: boolean): boolean {
   const { spans, slices } = trace;
-  if (spans.kind[span] === spanCode.request) return true;
+  if (servedCodes.has(spans.kind[span])) return atNs <= (handlerReturnsOf(trace).get(span) ?? Number.POSITIVE_INFINITY);
   const startNs = spans.startNs.at(span);
   const sliceEndNs = slices.endNs.at(lastSliceBy(trace, task, startNs));
   const returns = returnsByThread(trace).get(spans.thread[span]) ?? [];

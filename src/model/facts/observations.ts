@@ -9,6 +9,7 @@ import { errorSteps } from '../kinds/errorSteps.ts';
 import { exitKinds } from '../kinds/exitKinds.ts';
 import { failureKinds, faultKinds } from '../kinds/faultKinds.ts';
 import { cutStreams, handleKinds } from '../kinds/handleKinds.ts';
+import { handoffKinds } from '../kinds/handoffKinds.ts';
 import { linkKinds, linkRoles } from '../kinds/linkKinds.ts';
 import { memoryDoubts, memorySteps } from '../kinds/memorySteps.ts';
 import { recordedOrigins } from '../kinds/nameOrigins.ts';
@@ -600,6 +601,56 @@ const rows = {
   writtenAfterShutdown: { endSource: 'site', endNs: 'time' },
   /** The site closes a connection to a service. `connection`: as in its commands. */
   serviceClosed: { connection: 'number' },
+  /**
+   * The site passes work to a library, which takes it to a handler. `send` counts the sends of the thread. The keys are keyed hashes of
+   * the channel, of the channel with the id, and of the channel with the payload; 0 if there is no such value. `hasOwnMessage`: other
+   * records show its message, as for a port or a stream of HTTP/2. `name`: of the job or method, if the channel does not say it.
+   * `delayNs`: how long the sender wants it to wait. `activity`: at level `watch`, the id of its owner.
+   */
+  handoffSent: {
+    handoff: handoffKinds as typeof handoffKinds,
+    library: 'text',
+    channel: 'text',
+    channelKey: 'number',
+    idKey: 'number',
+    payloadKey: 'number',
+    hasOwnMessage: 'flag',
+    send: 'number',
+    name: 'text',
+    delayNs: 'number',
+    activity: 'number',
+  },
+  /**
+   * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or
+   * class of its error. `queueLength`: how many items its channel had with this one, if the broker says so.
+   */
+  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number' },
+  /**
+   * The activity that has just started handles a handoff, which the first fields describe as in `handoffSent`. A batch has one row for each
+   * item. `attempt`: from 1; 0 if unknown. `subscriber`: equal for consumers that compete, and different for those that each get a copy.
+   * `handler`: the name of the function.
+   */
+  handoffReceived: {
+    handoff: handoffKinds as typeof handoffKinds,
+    library: 'text',
+    channel: 'text',
+    channelKey: 'number',
+    idKey: 'number',
+    payloadKey: 'number',
+    hasOwnMessage: 'flag',
+    activity: 'number',
+    attempt: 'number',
+    subscriber: 'number',
+    handler: 'text',
+  },
+  /** The function that handles an activity has returned to the library, perhaps with a promise. */
+  handlerReturned: { activity: 'number' },
+  /** An activity is about to end as `failed` or `retried`, because its handler has thrown, rejected with or reported this `error`. */
+  handlerFailed: { activity: 'number', error: 'number' },
+  /** The library or the caller no longer waits for an activity whose handler still runs. */
+  handlerExpired: { activity: 'number' },
+  /** A span of OpenTelemetry has started. `parent`: the id of the activity of its parent span in this thread; otherwise 0. */
+  otelSpanStarted: { activity: 'number', parent: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -28,6 +28,9 @@ export const linkKinds = Object.keys(rows) as readonly LinkKind[];
 export const linkRoles = ['put', 'take'] as const;
 export type LinkRole = (typeof linkRoles)[number];
 
-/** Why a send and a receive are known to belong together: both ends have recorded their channel, or the same key, or another tool says so. */
-export const messageBases = ['connection', 'key', 'imported'] as const;
+/**
+ * Why a send and a receive belong together: both ends have recorded their channel, or the same key, or another tool says so. With
+ * `payload`, it is presumed, because only one send had the same payload.
+ */
+export const messageBases = ['connection', 'key', 'imported', 'payload'] as const;
 export type MessageBasis = (typeof messageBases)[number];

@@ -42,6 +42,18 @@ const rows = {
   tracer: { label: 'work of the tracer', shape: 'cover', isDerived: true },
   /** The process was stopped, for example by Ctrl+Z or SIGSTOP. From the observation `processStopped`. */
   stopped: { label: 'process stopped', shape: 'shade', isDerived: true },
+  /** One attempt of a job of a queue. */
+  job: { label: 'job', shape: 'box', group: 'jobs' },
+  /** The handling of a message from a broker. */
+  message: { label: 'message handler', shape: 'box', group: 'message handlers' },
+  /** The handling of a remote call, such as one of gRPC or a call of an MCP tool. */
+  rpc: { label: 'remote call', shape: 'box', group: 'remote calls' },
+  /** The handling of an event of a socket. */
+  event: { label: 'socket event', shape: 'box', group: 'socket events' },
+  /** A task of a pool of workers. */
+  poolTask: { label: 'pool task', shape: 'box', group: 'pool tasks' },
+  /** A span of the program's own OpenTelemetry. */
+  otelSpan: { label: 'OpenTelemetry span', shape: 'box', group: 'OpenTelemetry spans' },
 } as const;
 
 export const spanTraits: Readonly<Record<keyof typeof rows, SpanKindTraits>> = rows;

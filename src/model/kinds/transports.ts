@@ -11,6 +11,7 @@ export type Matching =
   | 'unixSockets'
   | 'pipes'
   | 'sharedMemory'
+  | 'handoffs'
   | 'imported';
 
 interface TransportTraits {
@@ -47,6 +48,8 @@ const rows = {
   imported: { label: 'imported', matching: 'imported' },
   /** From the release of a lock of `navigator.locks` to a request of another thread that has waited for it. */
   webLock: { label: 'Web Lock', matching: 'sharedMemory' },
+  /** From the call that gives a job or a message to a broker, to the start of its handler. */
+  broker: { label: 'broker', matching: 'handoffs' },
 } as const;
 
 export const transportTraits: Readonly<Record<keyof typeof rows, TransportTraits>> = rows;

@@ -24,6 +24,8 @@ export interface Claim {
 export interface Attribution {
   /** Those of one thread are in order of time. */
   readonly claims: readonly Claim[];
+  /** By thread, then by the id under which observations refer to an activity. */
+  readonly activities: readonly ReadonlyMap<number, SpanIndex>[];
   /**
    * By wait without a waker: the call that its task made right before it, and that has ended in the same turn of the event loop.
    * That the wait was for it is presumed.

@@ -1,7 +1,8 @@
 // Decides which put a take of the same key belongs to. What is ambiguous, or may have lost records, stays unlinked.
 
-import { countBefore } from '../../model/columns/binarySearch.ts';
 import { linkTraits } from '../../model/kinds/linkKinds.ts';
+import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { createGapTest } from '../../model/trace/gapTest.ts';
 import type { RecordedLink, ThreadMessages } from './messageOperations.ts';
 import type { ThreadEndpoint } from './threadEndpoints.ts';
 
@@ -20,7 +21,7 @@ const overtakingNs = 1e9;
 
 /** The function takes all ends of one key. O(ends log (ends + gaps)). */
 export function createJoin(threads: readonly ThreadMessages[]): (ends: readonly LinkEnd[]) => readonly Pair[] {
-  const lacksRecords = createGapTest(threads);
+  const lacksRecords = createGapTest(threads.flatMap(missingTimesOf));
   const hasWatched = threads.some((thread) => thread.hasWatched === true);
   const isCertain = ([put, take]: Pair): boolean =>
     put.row >= 0 && take.row >= 0 && canPrecede(put, take) && !lacksRecords(put.timeNs - overtakingNs, take.timeNs);
@@ -51,15 +52,7 @@ function canPrecede(put: LinkEnd, take: LinkEnd): boolean {
   return put.timeNs <= take.timeNs + from.of.clockErrorNs + to.of.clockErrorNs;
 }
 
-/** The function says whether any thread may lack records from a range of time. One that was killed may lack those after its last one. */
-function createGapTest(threads: readonly ThreadMessages[]): (fromNs: number, toNs: number) => boolean {
-  const gaps = threads
-    .flatMap(({ gaps = [], complete, endedNs }) => (complete || gaps.length > 0 ? gaps : [{ fromNs: endedNs, toNs: endedNs }]))
-    .sort((a, b) => a.fromNs - b.fromNs);
-  let latestNs = 0;
-  const reaches = gaps.map(({ toNs }) => {
-    latestNs = Math.max(latestNs, toNs);
-    return latestNs;
-  });
-  return (fromNs, toNs) => reaches[countBefore(gaps.length, (at) => gaps[at].fromNs < toNs) - 1] > fromNs;
+/** A thread that was killed may lack the records after its last one. */
+function missingTimesOf({ gaps = [], complete, endedNs }: ThreadMessages): readonly TimeRange[] {
+  return complete || gaps.length > 0 ? gaps : [{ fromNs: endedNs, toNs: endedNs }];
 }

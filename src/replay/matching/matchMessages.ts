@@ -8,6 +8,7 @@ import { connectUnixSockets } from './connectUnixSockets.ts';
 import { LinkedMessages } from './linkedMessages.ts';
 import { matchBroadcasts } from './matchBroadcasts.ts';
 import { matchDatagrams } from './matchDatagrams.ts';
+import { matchHandoffs } from './matchHandoffs.ts';
 import { matchImported } from './matchImported.ts';
 import { matchPorts } from './matchPorts.ts';
 import { matchStreams } from './matchStreams.ts';
@@ -26,6 +27,8 @@ const matchers: Readonly<Record<Matching, (endpoints: readonly ThreadEndpoint[],
   pipes: (endpoints, messages) => matchStreams(within('run', endpoints, connectPipes), messages),
   // It has no endpoints: see synchronization/wakeMessages.ts.
   sharedMemory: () => {},
+  // See matchHandoffs, which needs all threads.
+  handoffs: () => {},
   imported: (endpoints, messages) => {
     for (const ofRun of Map.groupBy(endpoints, ({ of }) => of.run).values()) matchImported(ofRun, messages);
   },
@@ -60,4 +63,5 @@ export function visitMessages(
   const groups = Map.groupBy(endpoints, ({ of, index }): string => transportTraits[of.endpoints[index].transport].matching);
   for (const [matching, match] of Object.entries(matchers)) match(groups.get(matching) ?? [], messages);
   linked?.finish();
+  matchHandoffs(threads, visit);
 }

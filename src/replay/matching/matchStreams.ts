@@ -117,6 +117,7 @@ export function describePeer({ of, index }: ThreadEndpoint): string {
     case 'broadcasts':
     case 'datagrams':
     case 'sharedMemory':
+    case 'handoffs':
     case 'imported':
       return ''; // not streams
     default:

@@ -2,6 +2,7 @@
 
 import type { LinkKind, LinkRole, MessageBasis } from '../../model/kinds/linkKinds.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import type { HandoffFact } from '../../model/trace/handoffs.ts';
 import type { HttpMark, Transport, UnmatchedReason } from '../../model/vocabulary.ts';
 import type { ResponseFacts } from '../../model/wire/responses.ts';
 import type { IdsByRow } from '../rows/idsByRow.ts';
@@ -114,6 +115,8 @@ export interface ThreadMessages {
   readonly endpoints: readonly MessageEndpoint[];
   readonly operations: MessageOperations;
   readonly links?: readonly RecordedLink[];
+  /** In the order of their records, each with the row of its send or receive; −1 if it has none. */
+  readonly handoffs?: ReadonlyMap<HandoffFact, number>;
   /** See `Thread.gaps`. */
   readonly gaps?: readonly TimeRange[];
 }

@@ -5,6 +5,7 @@ import { freeColumn } from '../../model/columns/freeColumn.ts';
 import type { FieldsOf } from '../../model/facts/observations.ts';
 import { linkTraits } from '../../model/kinds/linkKinds.ts';
 import { transportTraits } from '../../model/kinds/transports.ts';
+import type { HandoffFact } from '../../model/trace/handoffs.ts';
 import { maxNameLength } from '../../model/trace/nodes.ts';
 import { codeOf, type HttpMark, httpMarks, type Transport, transports } from '../../model/vocabulary.ts';
 import { empty, firstCapacity, grown, type TypedArray } from '../rows/growableColumns.ts';
@@ -50,6 +51,9 @@ interface Announcement {
 /** Code of the transport of an endpoint that was opened in a gap, until its next record. */
 const unknownTransport = codeOf(transports, 'pipe');
 
+/** The id of the one endpoint of all handoffs. No record defines it. */
+const brokerEndpoint = -1;
+
 const none: readonly number[] = [];
 /** Shared by endpoints until they have a name. */
 const noNames: HttpName[] = [];
@@ -79,6 +83,7 @@ export class MessageOperationsBuilder {
   #socketCount = 0;
   readonly names: SendNames = new SendNames();
   readonly #links: RecordedLink[] = [];
+  readonly #handoffs = new Map<HandoffFact, number>();
   /** The row of the last read, and whether something was taken from it. */
   #lastRead = -1;
   #isTaken = false;
@@ -94,7 +99,7 @@ export class MessageOperationsBuilder {
 
   /** Number of rows, and of further messages in them. */
   get size(): number {
-    return this.#length + this.names.partCount + this.#links.length;
+    return this.#length + this.names.partCount + this.#links.length + this.#handoffs.size;
   }
 
   get endpoints(): readonly MessageEndpoint[] {
@@ -197,6 +202,17 @@ export class MessageOperationsBuilder {
     this.#links.push({ link, role, index, offset, key, name: name.slice(0, maxNameLength), timeNs, ownRow, own });
   }
 
+  /** `addEvent`: adds the event of a send or a receive. */
+  handoff(fact: HandoffFact, addEvent: (kind: 'send' | 'receive') => number): void {
+    if (fact.kind === 'handoffSettled' || fact.hasOwnMessage) return void this.#handoffs.set(fact, -1);
+    if (!this.#indexOf.has(brokerEndpoint)) this.#open(brokerEndpoint, codeOf(transports, 'broker'), '', fact.timeNs);
+    const kind = fact.kind === 'handoffSent' ? 'send' : 'receive';
+    // The next name in the records is that of the last write.
+    const lastSend = this.#lastSend;
+    this.#handoffs.set(fact, this.add(kind, fact.timeNs, addEvent(kind), brokerEndpoint, 0, 0));
+    this.#lastSend = lastSend;
+  }
+
   announce(endpoint: number, name: SendName | undefined, isTimed: boolean): void {
     if (endpoint === 0) this.#ahead.pop();
     else if (this.#ahead.length < maxAhead) this.#ahead.push({ endpoint, name, isTimed });
@@ -257,7 +273,7 @@ export class MessageOperationsBuilder {
   }
 
   /** The result is valid until more rows are added. */
-  finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links'>): ThreadMessages {
+  finish(thread: Omit<ThreadMessages, 'endpoints' | 'operations' | 'links' | 'handoffs'>): ThreadMessages {
     const length = this.#length;
     return {
       endpoints: this.#endpoints satisfies readonly MessageEndpoint[],
@@ -275,6 +291,7 @@ export class MessageOperationsBuilder {
         parts: this.names.parts,
       },
       links: this.#links,
+      handoffs: this.#handoffs,
       ...thread,
     };
   }

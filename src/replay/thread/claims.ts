@@ -2,7 +2,6 @@
 
 import type { ClaimKind } from '../../model/kinds/claimKinds.ts';
 import type { Claim } from '../../model/trace/attribution.ts';
-import type { Activities } from './activities.ts';
 
 export class Claims {
   readonly #kinds: ClaimKind[] = [];
@@ -21,10 +20,8 @@ export class Claims {
     this.#ids.push(id);
   }
 
-  /** To be called after the spans have their indexes. O(activities + claims). */
-  assemble(activities: Activities): readonly Claim[] {
-    if (this.size === 0) return [];
-    const spans = activities.spansById();
+  /** `spans`: by the ids of their activities. O(claims). */
+  assemble(spans: ReadonlyMap<number, number>): readonly Claim[] {
     return this.#ids.flatMap((id, at) => {
       const claim = { kind: this.#kinds[at], task: this.#tasks[at], span: spans.get(id) ?? -1 };
       return claim.span < 0 && claim.kind === 'start' ? [] : [claim];

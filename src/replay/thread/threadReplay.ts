@@ -11,6 +11,7 @@ import { recordedOrigins } from '../../model/kinds/nameOrigins.ts';
 import type { SamplerDescription } from '../../model/stored/machine.ts';
 import { counterScale } from '../../model/trace/counters.ts';
 import type { TimeRange } from '../../model/trace/excerpt.ts';
+import { isHandoffFact } from '../../model/trace/handoffs.ts';
 import type { IgnoredPromise } from '../../model/trace/promiseFacts.ts';
 import type { TimeBound } from '../../model/trace/trace.ts';
 import { topLevelName } from '../../model/userCode.ts';
@@ -757,6 +758,8 @@ export class ThreadReplay implements Records {
       return this.messages.link(time, observation, () =>
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
+    if (observation !== null && isHandoffFact(observation))
+      this.messages.handoff(observation, (side) => this.#event(time, eventCode[side], '', transportCode.broker, observation.source));
     if (observation?.kind === 'streamStage') return this.#resources.stage(this.#ids.sourceOf(site), observation.isOver);
     if (observation?.kind === 'loopWaits') return this.#reactions.loopWaits();
     if (observation?.kind === 'tracerWork' && time - observation.startNs >= minTracerSpanNs)
