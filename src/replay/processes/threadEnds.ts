@@ -42,7 +42,8 @@ export function threadEnds({ processes, joins, sampled, lifetimes, ended, live, 
     for (const thread of threads) {
       const { ended: own, state } = thread.replay;
       const ownSampledNs = sampled.of(thread)?.endNs;
-      const isEarlier = ownSampledNs !== undefined && mainSampledNs !== undefined && ownSampledNs < mainSampledNs;
+      // The last sample of a process that is being killed can already lack its workers.
+      const isEarlier = ownSampledNs !== undefined && mainSampledNs !== undefined && mainSampledNs - ownSampledNs > maxSampleNs;
       const knownNs = notifiedNs.get(ends.length) ?? (live ? goneNs : earliest(goneNs, isEarlier ? ownSampledNs : processNs) || 0);
       ends.push(own === null && !thread.replay.node.hasStopSignal ? Math.max(state.nowNs, knownNs) : state.nowNs);
     }
