@@ -140,7 +140,7 @@ it('stops a real server on Cancel, and shows its output, the report, the run and
   expect(w.cursor()).toBe('shop.cjs:12');
 });
 
-it('takes no argument of a program for its own option @variant', async () => {
+it('takes no argument of a program for its own option', async () => {
   const w = openShop({ 'explore.runs': 1, findings: 'never' }, { isLive: true });
   const done = w.execute('findFailure', await w.run('--duplicate'));
   await w.answer(offer, 'Try Other Orders');

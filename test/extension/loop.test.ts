@@ -40,7 +40,7 @@ describe('the run button', () => {
   });
 
   it.each(['server.cjs', 'npm run dev'])(
-    'restarts %s, which has loaded the file, and runs another file beside it @variant',
+    'restarts %s, which has loaded the file, and runs another file beside it @variant %#',
     async (name) => {
       const files = {
         'package.json': '{"scripts":{"dev":"node server.cjs"}}',

@@ -105,7 +105,7 @@ it('clicks and keys during the first frame act on what it shows', async () => {
   await expect.poll(() => page.locator('[data-page=selection]').textContent(), { timeout: timeoutMs }).toContain('watchForChanges');
 });
 
-it('damaged first answers are ignored @variant', async () => {
+it('damaged first answers are ignored', async () => {
   const page = await openChanged((html) => html.replaceAll('{"overview":', '{"overview"'));
   await page.locator('[data-page=time] .bars').waitFor({ state: 'attached' });
   expect(await page.getByRole('treeitem', { name: 'reader 1' }).count()).toBeGreaterThan(0);

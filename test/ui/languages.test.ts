@@ -84,7 +84,7 @@ describe('translated timeline', () => {
     expect(await findUntranslated(page)).toEqual([]);
   });
 
-  it.each(['es', ...onlyThorough('pt-br')])('fits into narrow and wide windows in %s @variant', async (language) => {
+  it.each(['es', ...onlyThorough('pt-br')])('fits into narrow and wide windows in %s', async (language) => {
     const page = await openRunPage(fixture, sampleRun, { language, texts: readTexts(language) });
     expect(await page.locator('.status').innerText()).toContain('2.063');
     // The buttons for live traces need space too.

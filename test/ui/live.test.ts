@@ -52,7 +52,7 @@ describe('live timeline', () => {
     expect(pageErrors).toEqual([]);
   });
 
-  it('the switch to Messages stays under the pointer when the program ends, in a narrow and a wide window @variant', async () => {
+  it('the switch to Messages stays under the pointer when the program ends, in a narrow and a wide window', async () => {
     const { page, end } = await openPartialRun(0.15);
     const placeAt = (width: number) => page.setViewportSize({ width, height: 700 }).then(() => page.locator('.views').boundingBox());
     const before = [await placeAt(620), await placeAt(1400)];

@@ -209,7 +209,7 @@ it('PNG saves the picture', async () => {
   expect(readFileSync(await download.path(), 'latin1').slice(1, 4)).toBe('PNG');
 });
 
-it('a state with many fields loses no column @variant', async () => {
+it('a state with many fields loses no column', async () => {
   const { trace: wide } = await record([resolve('test/fixtures/wideState.mjs')], { node: process.execPath });
   // The fixture keeps a page for each name.
   const renamed = join(fixture.folder, 'wide.ctrace');

@@ -79,7 +79,7 @@ it('a search for a path leads to the lanes of its request, and the menu of a bar
   expect(pageErrors).toEqual([]);
 });
 
-it('a table of 3,000 rows builds only the visible ones @variant', async () => {
+it('a table of 3,000 rows builds only the visible ones', async () => {
   const records = new RecordBytes().add(threadRecord({}));
   for (let id = 1; id <= 3000; id++) {
     const name = `GET /${id % 20}`;

@@ -144,7 +144,7 @@ it('the name and the outcome are whole beside the commands of the editor, and an
   expect(await stuck.locator('.status').innerText()).toMatch(/^errors found · [\d.]+\sm?s$/);
 });
 
-it('a slow script opens on the time axis, and its verdict says where the time went @variant', async () => {
+it('a slow script opens on the time axis, and its verdict says where the time went', async () => {
   const file = join(fixture.folder, 'report.mjs');
   const source = `import { setTimeout as delay } from 'node:timers/promises';
 async function fetchSales(region) { await delay(150); return region; }

@@ -9,7 +9,7 @@ import { denseTrace } from '../../support/dense/denseTrace.ts';
 import { waitTimeoutMs } from '../../support/timeouts.ts';
 import { commandLine, makeFolder } from '../support/runs.ts';
 
-it('diff ends for runs with so many calls that their tables are freed @variant', () => {
+it('diff ends for runs with so many calls that their tables are freed', () => {
   const trace = join(makeFolder(), 'calls.ctrace');
   writeFileSync(trace, denseTrace(denseKinds.exitSettle['calls that settle'], 1e6));
   // In a process of its own, because no time limit of a test ends an endless loop.

@@ -53,7 +53,7 @@ it('resets the data first, and exits with 2 if no route was checked', async () =
   expect(code).toBe(2);
 });
 
-it('counts work after a response for its route, which is never "the same", and fails on that with --fail-on doubt @variant', async () => {
+it('counts work after a response for its route, which is never "the same", and fails on that with --fail-on doubt', async () => {
   const cwd = makeProject();
   const verdictsOf = async (route: string): Promise<unknown> => {
     const { stdout, code } = await launchHere(cwd, ['explore', '--duplicate', '--json', '--fail-on=doubt', 'laterJobs.mjs', route]);

@@ -75,7 +75,7 @@ describe.each(nodes)('under Node $version', ({ path, version }) => {
     expect([kindsAt(spawnedNs + 1e6).includes('child 42'), kindsAt(1)]).toEqual([false, []]);
   });
 
-  it('a stream that the collector takes right after a use has its state after that use @variant', async () => {
+  it('a stream that the collector takes right after a use has its state after that use', async () => {
     const { trace } = await record(['--', path, '--expose-gc', 'collected.mjs'], { node: path, cwd: makeProject() });
     expectAnnounced(leftOf(trace), 'collected.mjs');
   });
@@ -144,7 +144,7 @@ globalThis.members = () => [jobs, byId];`;
   });
 });
 
-it('"check PID" and a stop take a snapshot each, and the signal still ends the program @variant', async () => {
+it('"check PID" and a stop take a snapshot each, and the signal still ends the program', async () => {
   const cwd = makeProject();
   const started = Promise.withResolvers<string>();
   // A snapshot must not count as a stall.

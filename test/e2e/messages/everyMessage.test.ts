@@ -22,7 +22,7 @@ async function expectEveryMessage(pairs: readonly Pair[]): Promise<void> {
 }
 
 const seeds = Array.from({ length: seedsForAll * byEffort(1, 20) }, (_, at) => seed + at);
-it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i @variant %#', (each) =>
+it.each(seeds)('no message is missing if only one side sends, or a node is killed with open connections: seed %i', (each) =>
   expectEveryMessage(generatePairs(each)),
 );
 

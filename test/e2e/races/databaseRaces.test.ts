@@ -73,7 +73,7 @@ it('says that a hot loop has left commands unchecked @variant', async () => {
   expect(missing).toContainEqual(expect.stringContaining('too many commands of databases'));
 });
 
-it('warns of no generated run that is serializable @variant', async () => {
+it('warns of no generated run that is serializable', async () => {
   const results = await judgeGenerated('sqlite', seed, byEffort(60, 250), { services: {}, folder: makeFolder() });
   expect(falseAmong(results)).toEqual([]);
   expect(results.filter(({ told }) => told === 'error')).not.toEqual([]);

@@ -112,7 +112,7 @@ describe('a program under register', () => {
     },
   );
 
-  it('has its trace saved by the next start, or by "save", if it was killed together with its helper @variant', async () => {
+  it('has its trace saved by the next start, or by "save", if it was killed together with its helper', async () => {
     const cwd = makeFolder(files);
     const server = startRegistered(cwd, '');
     await request(server, '/first');

@@ -39,7 +39,7 @@ await Promise.all([sell('ann', 1), sell('bob', 40)]);
 console.log(stock);
 assert.equal(stock, 0);`;
 
-it('names the calls of a lost update, with their arguments and their lines in TypeScript @variant', async () => {
+it('names the calls of a lost update, with their arguments and their lines in TypeScript', async () => {
   const { report, outcomes } = await explore({ 'app.mts': lostUpdate }, '--all', '--for=10m');
   expect({ outcomes, isComplete: report.isComplete }).toEqual({ outcomes: ['1: failed', '0: passed'], isComplete: true });
   expect(translateText(report.failure.story.sentence)).toMatch(

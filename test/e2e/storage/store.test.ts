@@ -23,7 +23,7 @@ async function start(cwd: string, args: readonly string[], options = ''): Promis
   return { url: `http://127.0.0.1:${Number(await once(child.stdout, 'data'))}`, ended };
 }
 
-it('a slow request makes both services upload, and its trace id leads to the line in the second @variant', async () => {
+it('a slow request makes both services upload, and its trace id leads to the line in the second', async () => {
   const cwd = makeFolder();
   const stock = await start(cwd, [commandLine, 'run', '--store', 'store', '--keep', '10m', service, '127.0.0.1:0']);
   const register = ['--require', join(root, 'dist/register.cjs')];

@@ -36,7 +36,7 @@ beforeAll(async () => {
   writeFileSync(reader.code, '');
 });
 
-it('the story of a page, and that of a second opening, equal the one that a view computes @variant', async () => {
+it('the story of a page, and that of a second opening, equal the one that a view computes', async () => {
   const run = readRecordedRun(trace);
   expect(countRecords(run)).toBeGreaterThan(maxRecordsAtOnce);
   const first = await open(trace, reader);
@@ -48,7 +48,7 @@ it('the story of a page, and that of a second opening, equal the one that a view
   expect(parseStory(/>(.*)<\/script>/s.exec(storyElementOf(run))[1])).toEqual(computed);
 });
 
-it('is ignored for another language, another trace, other code, and if it is damaged @variant', async () => {
+it('is ignored for another language, another trace, other code, and if it is damaged', async () => {
   const copy = join(makeFolder(), 'copy.ctrace');
   copyFileSync(trace, copy);
   const fileOf = (by = reader) => findStoryFile(copy, readRecordedRun(copy), by);
