@@ -16,11 +16,12 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 import { findAborts } from './aborts.ts';
 import { shutdownOf } from './cutShort.ts';
 import { isCommit, isEffect, type Operation, operationOf, operationsOf } from './effects.ts';
+import { findExpiries } from './expiries.ts';
 import { awaitedBy, followWork, isCleanupWait, isWaitFor, type Worker, waitsEndedBy } from './followWork.ts';
 import type { GiveUp } from './giveUp.ts';
 import { hasNoticed, isProvidedFor } from './provisions.ts';
 import { findRequestEnds } from './requestEnds.ts';
-import { retryOfCall, retryOfHandler, retryOfRequest } from './secondRuns.ts';
+import { retryOfCall, retryOfHandler, retryOfJob, retryOfRequest } from './secondRuns.ts';
 import { isCall, isPendingAt, waitFrom } from './taskFacts.ts';
 import { thresholds } from './thresholds.ts';
 import { findTimeouts } from './timeouts.ts';
@@ -56,7 +57,7 @@ export const abandonedWorkOf: (trace: Trace) => readonly AbandonedWork[] = onceP
   const timeouts = findTimeouts(trace, new Map(aborts.map((each) => [each.block, each])));
   const followed = new Set<TaskIndex>();
   // One cause often leads to others, as a disconnect does to an abort. The first one counts.
-  const giveUps = [...findRequestEnds(trace), ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
+  const giveUps = [...findRequestEnds(trace), ...findExpiries(trace), ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
   return giveUps.flatMap((all) => {
     const isOver = (task: TaskIndex): boolean => isCall(trace, task) && !isPendingAt(trace, task, all.atNs);
     const giveUp = { ...all, tasks: all.tasks.filter((task) => !followed.has(task) && !isOver(task)) };
@@ -189,6 +190,7 @@ function effectsBegun(trace: Trace, { atNs }: GiveUp, steps: readonly Step[]): r
 
 function findRetry(trace: Trace, giveUp: GiveUp, workers: readonly Worker[], steps: readonly Step[]): Evidence | null {
   const pending = workers.map(({ task }) => task).filter((task) => isCall(trace, task) && isPendingAt(trace, task, giveUp.atNs));
+  if (giveUp.kind === 'expiry') return pending.length === 0 ? null : retryOfJob(trace, giveUp, pending[0]);
   if (giveUp.request >= 0) return pending.length === 0 ? null : retryOfHandler(trace, giveUp, pending.at(-1)!);
   // Unless a timer has aborted it, the next call is mostly for newer input.
   if (giveUp.block < 0 || !isTimerBlock(trace, giveUp.block)) return null;

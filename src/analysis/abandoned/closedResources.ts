@@ -1,6 +1,6 @@
 // Lists the lines that have closed pools, connections and streams outside of any request.
 
-import { spanCode } from '../../model/codes.ts';
+import { servedCodes } from '../../model/codes.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { factsAt, nameOfSource } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -28,7 +28,7 @@ export const unnamed = { name: '', isPool: false } as const;
 
 export function requestOf(trace: Trace, task: TaskIndex): SpanIndex {
   const span = ownerOf(trace, task)?.span ?? -1;
-  return trace.spans.kind[span] === spanCode.request ? span : -1;
+  return servedCodes.has(trace.spans.kind[span]) ? span : -1;
 }
 
 /** By `connectionKey`: the closings of connections to services, outside of any request. */

@@ -9,4 +9,6 @@ export const momentClauses: Readonly<Record<GiveUpKind, TranslatableText>> = {
   abort: translatableText('its signal had been aborted'),
   disconnect: translatableText('its client had disconnected'),
   close: translatableText('the server had closed its connection'),
+  expiry: translatableText('its job had expired'),
+  cancel: translatableText('its caller had cancelled the call'),
 };

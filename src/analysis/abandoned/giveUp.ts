@@ -3,10 +3,10 @@
 import type { SliceIndex, SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 
-export type GiveUpKind = 'timeout' | 'abort' | 'disconnect' | 'close';
+export type GiveUpKind = 'timeout' | 'abort' | 'disconnect' | 'close' | 'expiry' | 'cancel';
 
 export interface GiveUp {
-  /** `close`: the server has closed the connection of a request. */
+  /** `close`: the server has closed the connection of a request. `expiry`: of a job or message. `cancel`: of a remote call. */
   readonly kind: GiveUpKind;
   readonly thread: ThreadIndex;
   readonly atNs: Nanoseconds;
@@ -14,7 +14,7 @@ export interface GiveUp {
   readonly source: SourceIndex;
   /** The callback in which it happened; −1 for a request. */
   readonly block: SliceIndex;
-  /** −1 unless a request has ended with it. */
+  /** The request, job or handler that was given up; otherwise −1. */
   readonly request: SpanIndex;
   /** The calls, reactions and timers that the caller had started for its result. */
   readonly tasks: readonly TaskIndex[];

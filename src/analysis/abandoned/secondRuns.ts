@@ -7,6 +7,7 @@ import type { TaskIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOfMessage, exchangeOf } from '../activities/httpExchanges.ts';
+import { nextAttemptOf } from '../attribution/handoffs.ts';
 import { tasksOfActivity } from '../attribution/owners.ts';
 import { type Point, pointOfEvent, pointOfTask } from '../blocks/blocks.ts';
 import { callStartedAt } from '../calls/outgoingCalls.ts';
@@ -54,6 +55,12 @@ export function retryOfRequest(trace: Trace, giveUp: GiveUp, { startNs }: Operat
 function followsFrom(trace: Trace, point: Point | null, { block, kind }: GiveUp): boolean {
   if (kind === 'abort' && point?.block === block) return false;
   return [...localCauses(trace, point, maxBlocks)].includes(block);
+}
+
+/** The next attempt of an expired job, if it has started while `call` was pending. */
+export function retryOfJob(trace: Trace, { request }: GiveUp, call: TaskIndex): Evidence | null {
+  const index = nextAttemptOf(trace, request);
+  return index >= 0 && isPendingAt(trace, call, trace.spans.startNs.at(index)) ? { kind: 'span', index } : null;
 }
 
 /** By a request at a traced server: the one with which its client has repeated it. */

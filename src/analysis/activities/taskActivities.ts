@@ -1,6 +1,6 @@
 // Lists the tests, requests, jobs and handlers of each thread, and finds the one that was open at a time. Which calls belong to them: see attribution/.
 
-import { servedKinds } from '../../model/codes.ts';
+import { activityCode, servedKinds } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -14,6 +14,11 @@ export const activitiesOf: ReturnType<typeof spansByThread> = spansByThread('tes
 /** The span of the activity that an observation names by its id; −1 if that has no record. */
 export function spanOfFact(trace: Trace, { task, activity }: { readonly task: TaskIndex; readonly activity: number }): SpanIndex {
   return trace.attribution?.activities[trace.tasks.thread[task]]?.get(activity) ?? -1;
+}
+
+/** Also true for an attempt that is tried again. */
+export function hasFailed({ spans }: Trace, span: SpanIndex): boolean {
+  return spans.outcome[span] === activityCode.failed || spans.outcome[span] === activityCode.retried;
 }
 
 /** The last of `sorted` that has started by a time; −1 if there is none, or it has ended before. */

@@ -33,6 +33,13 @@ export function sendsOf(trace: Trace): readonly Send[] {
   return handoffsOf(trace).sends;
 }
 
+/** In order of time. */
+export function sendsOfActivity(trace: Trace, span: SpanIndex): readonly Send[] {
+  return sendsByOwner(trace).get(span) ?? [];
+}
+
+const sendsByOwner = oncePerTrace((trace) => Map.groupBy(sendsOf(trace), (send) => ownerOfSend(trace, send)?.span ?? -1));
+
 /** Empty for a request or a test. */
 export function causesOfActivity(trace: Trace, span: SpanIndex): readonly Cause[] {
   return linksOf(trace).causes.get(span) ?? [];
@@ -47,6 +54,26 @@ export function handlersOfSend(trace: Trace, send: Send): readonly SpanIndex[] {
 export function previousAttemptOf(trace: Trace, span: SpanIndex): SpanIndex {
   return linksOf(trace).previous.get(span) ?? -1;
 }
+
+/** The attempt of the same job or delivery after this one; −1 if there is none. */
+export function nextAttemptOf(trace: Trace, span: SpanIndex): SpanIndex {
+  return laterAttemptsOf(trace).next.get(span) ?? -1;
+}
+
+/** The activity itself if the trace has no later attempt. */
+export function lastAttemptOf(trace: Trace, span: SpanIndex): SpanIndex {
+  return laterAttemptsOf(trace).last.get(span) ?? span;
+}
+
+const laterAttemptsOf = oncePerTrace((trace) => {
+  const next = new Map<SpanIndex, SpanIndex>();
+  const last = new Map<SpanIndex, SpanIndex>();
+  for (const [span, previous] of [...linksOf(trace).previous].reverse()) {
+    next.set(previous, span);
+    last.set(previous, last.get(span) ?? span);
+  }
+  return { next, last };
+});
 
 /** From when an activity has waited for its start: its earliest send, or the end of the previous attempt. Null if unknown. */
 export function queuedSinceNs(trace: Trace, span: SpanIndex): Nanoseconds | null {

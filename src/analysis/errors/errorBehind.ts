@@ -1,11 +1,12 @@
-// Decides which error has made an activity fail. An error counts only if its steps connect it with the outcome:
+// Decides which error has made an activity fail. The library of a job or a handler receives that error, so it is recorded. In a
+// request, an error counts only if its steps connect it with the outcome:
 //
 // - The code that handled it has set the status of the response.
 // - It has escaped: the user's code has left it to the framework, and no code of the user can have handled it afterwards.
 //
 // Any other error was handled, however close to the failure it was.
 
-import { activityCode, coroutineCodes, outcomeCode, taskCode } from '../../model/codes.ts';
+import { activityCode, coroutineCodes, outcomeCode, spanCode, taskCode } from '../../model/codes.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { factsAt } from '../../model/trace/sourceLocation.ts';
 import { firstSliceAfter, lastSliceBy } from '../../model/trace/taskHistory.ts';
@@ -23,7 +24,8 @@ const maxCandidates = 16;
 
 /** Null if the activity has not failed, or no error is known to be the reason. O(its errors + its tasks). */
 export function errorBehind(trace: Trace, span: SpanIndex): RecordedError | null {
-  const { outcome, endNs } = trace.spans;
+  const { kind, outcome, endNs } = trace.spans;
+  if (kind[span] !== spanCode.request) return errorsOfActivity(trace, span).findLast(({ isResult }) => isResult) ?? null;
   if (outcome[span] !== activityCode.failed && outcome[span] !== activityCode.unfinished) return null;
   const untilNs = endNs.at(span) || Number.POSITIVE_INFINITY;
   const candidates = errorsOfActivity(trace, span).flatMap((error) => decidingSteps(error, untilNs).map((step) => ({ error, step })));

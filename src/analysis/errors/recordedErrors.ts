@@ -9,7 +9,7 @@ import { lastWaitEndedBy } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { isUserSource } from '../../model/userCode.ts';
-import { activitiesOf } from '../activities/taskActivities.ts';
+import { activitiesOf, spanOfFact } from '../activities/taskActivities.ts';
 import { ownerAt, ownerOfMoment } from '../attribution/owners.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
@@ -42,6 +42,8 @@ export interface RecordedError {
   readonly thrownAt: SourceIndex;
   /** −1 if unknown. */
   readonly activity: SpanIndex;
+  /** Whether the handler of that activity has passed it to its library as its result. */
+  readonly isResult: boolean;
 }
 
 interface Description {
@@ -58,25 +60,33 @@ const maxTextLength = 300;
 export const recordedErrorsOf: (trace: Trace) => readonly RecordedError[] = oncePerTrace((trace) => {
   const described = new Map<string, Description>();
   const found = new Map<string, { description: Description; readonly steps: StepOfError[]; readonly activity: SpanIndex }>();
-  for (const row of observationsOf(trace, 'error', 'errorStep')) {
+  const results = new Set<readonly StepOfError[]>();
+  for (const row of observationsOf(trace, 'error', 'errorStep', 'handlerFailed')) {
     const key = `${trace.tasks.thread[row.task]} ${row.error}`;
     if (row.kind === 'error' && row.depth === 0) described.set(key, { facts: row, causes: [], callers: [] });
     const description = described.get(key);
     if (description === undefined) continue;
     if (row.kind === 'error') {
       if (row.depth > 0) description.causes.push(row);
-    } else if (row.step === 'called') description.callers.push(row.source);
-    else {
-      const activity = activityOfStep(trace, row);
-      const entry = entryOf(found, `${key} ${activity}`, () => ({ description, steps: [], activity }));
-      entry.description = description;
-      entry.steps.push(stepOf(trace, row));
+      continue;
     }
+    if (row.kind === 'errorStep' && row.step === 'called') {
+      description.callers.push(row.source);
+      continue;
+    }
+
+    const activity = row.kind === 'errorStep' ? activityOfStep(trace, row) : spanOfFact(trace, row);
+    const entry = entryOf(found, `${key} ${activity}`, () => ({ description, steps: [], activity }));
+    entry.description = description;
+    if (row.kind === 'errorStep') entry.steps.push(stepOf(trace, row));
+    else if (entry.steps.length === 0) entry.steps.push(stepOfResult(row));
+    if (row.kind === 'handlerFailed') results.add(entry.steps);
   }
   return Array.from(found.values(), ({ description, steps, activity }) => ({
     ...description,
     steps,
     activity,
+    isResult: results.has(steps),
     thrownAt: findThrow(trace, description.facts, steps[0]),
   }));
 });
@@ -117,6 +127,11 @@ function stepOf(trace: Trace, { step, task, timeNs, source, isAwaited, returnedN
   const wait = isAwaited ? lastWaitEndedBy(trace, task, timeNs) : -1;
   const endsTask = (step === 'left' || step === 'left handler') && trace.tasks.source[task] === source;
   return { step, task, timeNs: returnedNs || timeNs, source, awaitSource: wait < 0 ? 0 : trace.waits.source[wait], endsTask };
+}
+
+/** For an error that has passed no probe, because a package has created it and the handler has returned its promise. */
+function stepOfResult({ task, timeNs, source }: Observation<'handlerFailed'>): StepOfError {
+  return { step: 'returned', task, timeNs, source, awaitSource: 0, endsTask: false };
 }
 
 function findThrow(trace: Trace, created: ErrorFacts, first: StepOfError): SourceIndex {

@@ -1,6 +1,6 @@
 // Lists what is still there at the end of a run, or at any moment of it.
 
-import { activityCode, spanCode } from '../../model/codes.ts';
+import { activityCode, servedCodes, spanCode } from '../../model/codes.ts';
 import { isSimulated } from '../../model/stored/machine.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import { runOf, runsOf } from '../../model/trace/runs.ts';
@@ -47,9 +47,9 @@ export const findLeft: (trace: Trace) => readonly Left[] = oncePerTrace((trace) 
 function isHealthy(trace: Trace, left: readonly Left[]): boolean {
   const { spans } = trace;
   if (testsByRun(trace).size === 0 && left.some(({ isUnusual }) => isUnusual)) return false;
-  const judged = testsByRun(trace).size > 0 ? spanCode.test : spanCode.request;
+  const judged = testsByRun(trace).size > 0 ? new Set([spanCode.test]) : servedCodes;
   for (let span = 0; span < spans.count; span++)
-    if (spans.outcome[span] === activityCode.failed && spans.kind[span] === judged) return false;
+    if (spans.outcome[span] === activityCode.failed && judged.has(spans.kind[span])) return false;
   return !isSimulated(trace.header) && runsOf(trace).every(({ header }) => header.ended?.code === 0 && header.stoppedNs === undefined);
 }
 

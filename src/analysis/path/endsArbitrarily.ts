@@ -1,10 +1,11 @@
 // Recognizes traces whose critical path says nothing.
 
+import { servedCodes } from '../../model/codes.ts';
 import { isStop } from '../../model/contract/launch.ts';
 import { localMatchings, transportTraits } from '../../model/kinds/transports.ts';
 import { hasImported, runOf } from '../../model/trace/runs.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { codeOf, spanKinds, transports } from '../../model/vocabulary.ts';
+import { transports } from '../../model/vocabulary.ts';
 import { hasTests } from '../activities/tests.ts';
 import { hasOnlySamples } from '../coverage.ts';
 import { hasListeningThread } from '../handles/openHandles.ts';
@@ -20,7 +21,7 @@ export function endsArbitrarily(trace: Trace): boolean {
   const header = runOf(trace, thread);
   const { trigger, ended, excerpt } = header;
   if ((trigger !== undefined && ended === null) || hasImported(trace)) return true;
-  const hasRequests = (): boolean => [...spans.kind].includes(codeOf(spanKinds, 'request'));
+  const hasRequests = (): boolean => [...spans.kind].some((kind) => servedCodes.has(kind));
   if (trigger !== undefined || excerpt !== null) return hasRequests();
   if (hasOnlySamples(trace) && hasRequests()) return true;
   if (header.isRunning && hasListeningThread(trace)) return !hasTests(trace, thread);

@@ -57,6 +57,10 @@ function describeMark(mark: GiveUpMark): string {
       return t('client disconnected; work went on for {0}', duration);
     case 'close':
       return t('connection closed; work went on for {0}', duration);
+    case 'expiry':
+      return t('expired; work went on for {0}', duration);
+    case 'cancel':
+      return t('cancelled; work went on for {0}', duration);
     case 'shutdown':
       return t('cut short by the shutdown');
   }

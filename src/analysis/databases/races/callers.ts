@@ -1,6 +1,6 @@
 // Finds the calls of the user for which a command was sent, and what their source does with the result of a read.
 
-import { functionCodes, spanCode, taskCode } from '../../../model/codes.ts';
+import { functionCodes, servedCodes, taskCode } from '../../../model/codes.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import { decodeUses, endOfCallers, endOfFunction, isCondition, type ResultUse, toCaller } from '../../../model/facts/resultUses.ts';
 import { lastName } from '../../../model/facts/sites.ts';
@@ -26,7 +26,7 @@ export interface Caller extends UserCall {
 export interface CalledAccess extends RowAccess {
   /** The innermost first, and at least one. */
   readonly callers: readonly Caller[];
-  /** The request for which they work; −1 if there is none. */
+  /** The request, job or handler for which they work; −1 if there is none. */
   readonly request: SpanIndex;
 }
 
@@ -58,7 +58,7 @@ export function withCallers(trace: Trace, access: RowAccess): readonly CalledAcc
 /** −1 if the task works for no request. */
 function requestAt(trace: Trace, task: TaskIndex, atNs: number): SpanIndex {
   const span = activityAt(trace, task, atNs);
-  return span >= 0 && trace.spans.kind[span] === spanCode.request ? span : -1;
+  return servedCodes.has(trace.spans.kind[span]) ? span : -1;
 }
 
 /**

@@ -1,6 +1,6 @@
 // Says whether the requests of a run have written to a database only one after another, so that none of their races could happen.
 
-import { spanCode } from '../../../model/codes.ts';
+import { servedCodes } from '../../../model/codes.ts';
 import type { Command } from '../../../model/trace/commands.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
@@ -34,7 +34,7 @@ function mayWrite(trace: Trace, command: Command): boolean {
 function requestOf(trace: Trace, command: Command): SpanIndex {
   const [call] = allCallsOf(trace, command);
   const span = ownerAt(trace, call?.task ?? -1, sentAt(trace, command))?.span ?? -1;
-  return span >= 0 && trace.spans.kind[span] === spanCode.request ? span : -1;
+  return servedCodes.has(trace.spans.kind[span]) ? span : -1;
 }
 
 function overlap({ spans }: Trace, one: SpanIndex, other: SpanIndex): boolean {

@@ -9,7 +9,7 @@ import { sourceLocation } from '../../../model/trace/sourceLocation.ts';
 import { eventAt, threadOfEvent } from '../../../model/trace/threadEvents.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../../model/vocabulary.ts';
-import { activitiesOf } from '../../activities/taskActivities.ts';
+import { requestsOf } from '../../abandoned/requestEnds.ts';
 import { nearestUserCode } from '../../blocks/nearestUserCode.ts';
 import { exitCallOf } from '../../exitCalls.ts';
 import { findingId } from '../../findings/finding.ts';
@@ -97,7 +97,7 @@ function findLostAnswers(trace: Trace): readonly Found[] {
 function describeLostAnswer(trace: Trace, exit: EventIndex, request: MessageIndex, { errorCode }: Observation<'connectionFailed'>): Found {
   const { events, messages, strings, spans } = trace;
   const [server, location, send] = [threadOfEvent(trace, exit), sourceLocation(trace, events.source[exit]), messages.send[request]];
-  const open = activitiesOf(trace)[server].find(
+  const open = requestsOf(trace)[server].find(
     (span) => spans.outcome[span] === activityCode.unfinished && spans.endNs.at(span) >= events.timeNs.at(exit),
   );
   const route = open === undefined ? '' : strings[spans.name[open]];

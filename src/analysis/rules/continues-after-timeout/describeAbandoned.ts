@@ -27,6 +27,8 @@ export const suggestions: Readonly<Record<GiveUpKind, TranslatableText>> = {
   abort: translatableText('Pass the signal to each wait of this work, and check it before each write.'),
   disconnect: cancelOnClose,
   close: cancelOnClose,
+  expiry: translatableText('Give the job more time, or stop its work when it expires. Make it safe to run twice.'),
+  cancel: translatableText('Stop this work when the call is cancelled. If the work must finish, make it safe to run twice.'),
 };
 
 export function describeAbandoned(trace: Trace, work: AbandonedWork): Found {

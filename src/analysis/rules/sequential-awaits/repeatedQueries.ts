@@ -1,5 +1,6 @@
 // Finds loops that send one query for each item: the N+1 problem, from the commands that a service has really got.
 
+import { servedCodes } from '../../../model/codes.ts';
 import { countBefore } from '../../../model/columns/binarySearch.ts';
 import { entryOf } from '../../../model/entryOf.ts';
 import type { AnyService } from '../../../model/kinds/serviceKinds.ts';
@@ -8,7 +9,6 @@ import { type Command, isSynchronous } from '../../../model/trace/commands.ts';
 import type { TaskIndex, WaitIndex } from '../../../model/trace/indexes.ts';
 import { waitAt, waitsOf } from '../../../model/trace/taskHistory.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { spanKinds } from '../../../model/vocabulary.ts';
 import { callsOf, sourceOfCommand } from '../../attribution/commandCalls.ts';
 import { endedAt, nameOf, sentAt } from '../../attribution/commandFacts.ts';
 import { ownerOf } from '../../attribution/owners.ts';
@@ -80,7 +80,7 @@ function isWorthCombining(trace: Trace, task: TaskIndex, steps: readonly Awaited
 
 function isInRequest(trace: Trace, task: TaskIndex, untilNs: number): boolean {
   const span = ownerOf(trace, task)?.span ?? -1;
-  return spanKinds[trace.spans.kind[span]] === 'request' && trace.spans.endNs.at(span) >= untilNs;
+  return servedCodes.has(trace.spans.kind[span]) && trace.spans.endNs.at(span) >= untilNs;
 }
 
 const singleQuery = translatableText('Read all rows with one query, such as a join or a list of ids.');

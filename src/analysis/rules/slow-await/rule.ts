@@ -1,6 +1,6 @@
 // The rule `slow-await`: one `await` that accounts for most of the time of a request, a test or the run.
 
-import { ownerCodes } from '../../../model/codes.ts';
+import { ownerCodes, servedCodes } from '../../../model/codes.ts';
 import { type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { Basis } from '../../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex, WaitIndex } from '../../../model/trace/indexes.ts';
@@ -94,7 +94,7 @@ function slowActivities({ spans }: Trace): readonly SpanIndex[] {
   // A test can fail by a timeout, so that its path leads to the runner's timer.
   const hasCompleted = (span: SpanIndex): boolean => {
     const outcome = activityOutcomes[spans.outcome[span]];
-    return outcome === 'succeeded' || (outcome === 'failed' && spanKinds[spans.kind[span]] === 'request');
+    return outcome === 'succeeded' || (outcome === 'failed' && servedCodes.has(spans.kind[span]));
   };
   const slow: SpanIndex[] = [];
   for (let span = 0; span < spans.count; span++) if (hasCompleted(span) && lengthOf(span) >= thresholds.minRequestNs.value) slow.push(span);
