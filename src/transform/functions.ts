@@ -50,6 +50,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
   const site = walk.edits.site(node.generator ? 'async generator' : 'async function', name, node, {
     ...factsOfCallback(node, parent, walk.source),
     ...(isPassedToPackage(node, parent, walk.bindings) && { isPackageCallback: true }),
+    ...(walk.bufferUsers.has(node) && { usesBuffer: true }),
     ...(node.params.flatMap(boundNames).some((parameter) => namesSecretValue(parameter)) && { takesSecret: true }),
   });
   const machine = walk.compiled.restored.get(node);

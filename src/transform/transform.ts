@@ -7,6 +7,7 @@ import { findIgnoredCalls } from './awaits/ignoredCalls.ts';
 import { findIndependentAwaits } from './awaits/independentAwaits.ts';
 import { findPauses } from './awaits/pauses.ts';
 import { findBindings } from './bindings.ts';
+import { findBufferUsers } from './buffers.ts';
 import { forEachChild } from './children.ts';
 import { restoreAsyncFunctions } from './compiledAsync.ts';
 import { findCompilerHelpers, hideCompilerWrappers } from './compilerHelpers.ts';
@@ -175,6 +176,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     plainFunctions: optional('the names of timers', () => findPlainFunctions(tree, source)) ?? new Set(),
     packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
     streamStages: unlessDebugged('the stages of streams', () => findStreamStages(tree, source, bindings)) ?? new Map(),
+    bufferUsers: optional('the buffers', () => findBufferUsers(tree)) ?? new Set(),
     resultFacts:
       optional('the uses of results', () => findResultFacts(tree, source, (offset) => settings.lines.lineAt(offset))) ?? new Map(),
     ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),

@@ -89,6 +89,8 @@ export interface Walk {
   /** With their names: see packageCallbacks.ts. */
   readonly packageCallbacks: ReadonlyMap<Node, string>;
   readonly resultFacts: ReadonlyMap<Node, SiteFacts>;
+  /** See buffers.ts. */
+  readonly bufferUsers: ReadonlySet<Node>;
   readonly streamStages: ReadonlyMap<Node, string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;

@@ -128,6 +128,8 @@ const types = {
   exitBlock: 'number',
   /** Of an async function: it returns the result of a call from such a block. */
   returnsFromExitBlock: 'flag',
+  /** Of an async function: it fills or drains a list that other calls share. See transform/buffers.ts. */
+  usesBuffer: 'flag',
 } as const;
 
 export type SiteFacts = Partial<Values<typeof types>>;

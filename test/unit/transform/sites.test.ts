@@ -145,3 +145,16 @@ describe('transform, for the sites of calls that create a task', () => {
     expect(sitesOf(source)).toEqual([]);
   });
 });
+
+describe('transform, for the functions that use a buffer', () => {
+  it.each([
+    ['const list = []; async function f() { await send(list.shift()); }', true],
+    ['let list = []; async function f(x) { list.push(x); } function flush() { send(list); list = []; }', true],
+    ['class A { async f() { await send(this.#list.splice(0)); } #list = []; }', true],
+    ['async function f(items) { const list = [...items]; await send(list.pop()); }', false],
+    ['const list = []; async function f(x) { list.push(x); await send(x); list.splice(list.indexOf(x), 1); }', false],
+    ['class A { constructor() { this.log = []; } async f(x) { this.log.push(x); } }', false],
+  ])('says of “%s”: %s', (source, expected) => {
+    expect(transformed(source).sites.some(({ usesBuffer }) => usesBuffer)).toBe(expected);
+  });
+});
