@@ -16,6 +16,7 @@ import { loopCounters } from './features/eventLoop/loopCounters.ts';
 import { stallStacks } from './features/eventLoop/stallStacks.ts';
 import { connectionEnds } from './features/handles/connectionEnds.ts';
 import { openHandles } from './features/handles/handleOrigins.ts';
+import { handoffs } from './features/handoffs/installHandoffs.ts';
 import { blockedStreams } from './features/hangs/blockedStreams.ts';
 import { growingBuffers } from './features/hangs/growingBuffers.ts';
 import { missedEvents } from './features/hangs/missedEvents.ts';
@@ -143,6 +144,7 @@ const features: readonly Feature[] = [
   // The errors of a request precede the record of its end.
   returnedRejections,
   serverRequests,
+  handoffs,
   datagramMessages,
   serviceCommands,
   sqliteCommands,

@@ -49,6 +49,7 @@ import { moduleScope, visitWithWrappers, type Walk } from './walk.ts';
 import { planWatchProbes } from './watchCalls.ts';
 
 export { findTest } from './findTest.ts';
+export { findLibraryEdits } from './libraryProbes.ts';
 export { findModuleFacts } from './moduleFacts.ts';
 
 /**

@@ -11,6 +11,7 @@
 import { eventCode, functionCodes, servedCodes, spanCode, taskCode } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { sortIntoBuckets } from '../../model/columns/selectRows.ts';
+import type { Observation } from '../../model/facts/observations.ts';
 import { type Basis, type Claim, presumedWithinNs } from '../../model/trace/attribution.ts';
 import type { SpanIndex, TaskIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { lastSliceBy, resourceOf } from '../../model/trace/taskHistory.ts';
@@ -80,6 +81,8 @@ class OwnerTable {
   /** By task: 1 more than its span, negated if that is presumed. Empty for a trace without activities. */
   readonly #links: Int32Array;
   readonly #claims: ReadonlyMap<TaskIndex, readonly Claim[]>;
+  /** The callbacks of libraries that write for a send, with that send; null if they write for all senders. */
+  readonly #writers: ReadonlyMap<TaskIndex, Observation<'handoffSent'> | null>;
   readonly #withRecordedCall = new Set<SpanIndex>();
   /** The activities whose calls carry their async context. A later call without it is not theirs. */
   readonly #withContext = new Set<SpanIndex>();
@@ -88,6 +91,7 @@ class OwnerTable {
     const activities = activitiesOf(trace);
     this.#trace = trace;
     this.#claims = Map.groupBy(trace.attribution?.claims ?? [], ({ task }) => task);
+    this.#writers = findWriters(trace);
     this.#links = new Int32Array(activities.some((own) => own.length > 0) ? trace.tasks.count : 0);
     for (let task = 0; task < this.#links.length; task++)
       if (activities[trace.tasks.thread[task]].length > 0) this.#links[task] = this.#linkOf(task);
@@ -108,6 +112,8 @@ class OwnerTable {
   #linkOf(task: TaskIndex): number {
     const { tasks } = this.#trace;
     const [createdNs, parent] = [tasks.createdNs.at(task), tasks.parent[task]];
+    const send = this.#writers.get(task);
+    if (send !== undefined) return send === null || send.task < 0 ? 0 : this.#linkAt(send.task, send.timeNs, false);
     const claim = this.#claims.get(task)?.find(({ kind }) => kind !== 'start');
     if (claim?.span === -1) return 0;
     if (claim !== undefined && this.#isOpen(claim.span, createdNs)) {
@@ -150,6 +156,13 @@ class OwnerTable {
     const span = tasks.parent[ended] < 0 ? (this.of(ended)?.span ?? -1) : -1;
     return span >= 0 && this.#isOpen(span, createdNs) && !this.#withContext.has(span) ? span : -1;
   }
+}
+
+function findWriters(trace: Trace): ReadonlyMap<TaskIndex, Observation<'handoffSent'> | null> {
+  const writes = observationsOf(trace, 'handoffWritten').filter(({ task }) => task >= 0);
+  const keyOf = ({ task, send }: Observation<'handoffSent' | 'handoffWritten'>): string => `${trace.tasks.thread[task]} ${send}`;
+  const sends = new Map(writes.length === 0 ? [] : observationsOf(trace, 'handoffSent').map((fact) => [keyOf(fact), fact]));
+  return new Map(writes.map((fact) => [fact.task, sends.get(keyOf(fact)) ?? null]));
 }
 
 function decode(link: number): Owner | null {

@@ -622,9 +622,10 @@ const rows = {
   },
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or
-   * class of its error. `queueLength`: how many items its channel had with this one, if the broker says so.
+   * class of its error. `queueLength`: how many items its channel had with this one, if the broker says so. `isPending`: the row only
+   * gives it a further id, as each stream of a remote call does.
    */
-  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number' },
+  handoffSettled: { send: 'number', idKey: 'number', failure: 'text', queueLength: 'number', isPending: 'flag' },
   /**
    * The activity that has just started handles a handoff, which the first fields describe as in `handoffSent`. A batch has one row for each
    * item. `attempt`: from 1; 0 if unknown. `subscriber`: equal for consumers that compete, and different for those that each get a copy.
@@ -651,6 +652,10 @@ const rows = {
   handlerExpired: { activity: 'number' },
   /** A span of OpenTelemetry has started. `parent`: the id of the activity of its parent span in this thread; otherwise 0. */
   otelSpanStarted: { activity: 'number', parent: 'number' },
+  /** The running callback of a library works for this send of its thread, whichever code has scheduled it. 0: it writes for all senders. */
+  handoffWritten: { send: 'number' },
+  /** As `omittedRequests`, for jobs and other handlers. `failed` does not count the attempts that are retried. */
+  omittedHandlers: { handoff: handoffKinds as typeof handoffKinds, count: 'number', failed: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

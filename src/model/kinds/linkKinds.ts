@@ -14,7 +14,7 @@ interface LinkTraits {
 const rows = {
   /** A request through a proxy, or its response. */
   proxy: { isForwarded: true, isByContents: false },
-  /** A job in a queue. It is taken again if it is retried. */
+  /** A job in a queue. It is taken again if it is retried. Only older traces have it. */
   job: { isForwarded: false, isByContents: false },
   /** Each subscriber takes it once. */
   publication: { isForwarded: false, isByContents: true },

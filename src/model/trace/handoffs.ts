@@ -1,7 +1,7 @@
 // Decides which sends a handler can have received.
 //
 // A handoff is a job, message or call that a library takes from a send to a handler. Its candidates are the earlier sends with the same
-// id, or, if it has no id, with the same payload on the same channel. The order of the candidates never decides among them.
+// id, or, if no send has its id, with the same payload on the same channel. The order of the candidates never decides among them.
 
 import { countBefore } from '../columns/binarySearch.ts';
 import { entryOf } from '../entryOf.ts';
@@ -31,6 +31,8 @@ interface End<Fact> {
 
 export interface Send extends End<Observation<'handoffSent'>> {
   readonly settled: Observation<'handoffSettled'> | undefined;
+  /** The keys of its ids. A remote call has one for each attempt. */
+  readonly idKeys: readonly number[];
 }
 
 /**
@@ -65,7 +67,8 @@ export function isHandoffFact(fact: Observation): fact is HandoffFact {
 /** O(facts log facts). */
 export function joinHandoffs(threads: readonly HandoffThread[]): Handoffs {
   const { sends, received } = listEnds(threads);
-  const byId = Map.groupBy(sends, ({ fact, settled }) => settled?.idKey || fact.idKey);
+  const byId = new Map<number, Send[]>();
+  for (const send of sends) for (const key of send.idKeys) entryOf(byId, key, () => []).push(send);
   const byPayload = Map.groupBy(sends, ({ fact }) => fact.payloadKey);
   const lacksRecords = createGapTest(threads.flatMap(({ gaps }) => gaps));
   const hasWatched = threads.some((thread) => thread.hasWatched);
@@ -86,7 +89,10 @@ export function joinHandoffs(threads: readonly HandoffThread[]): Handoffs {
     const doubt = doubtOfChannel(end) ?? (oversupplied.has(payloadKey) ? 'notTraced' : undefined);
     return doubt === undefined ? withCandidates(end, byPayload.get(payloadKey) ?? [], 'presumed') : unlinked(end, doubt);
   };
-  return { sends, receives: received.map((end) => (end.fact.idKey === 0 ? joinByPayload(end) : joinById(end))) };
+  // A sender may not learn the id, as when it publishes to a stream without waiting. It then has a payload, which a send with an id lacks.
+  const isOnlyPayloadKnown = ({ fact: { idKey, payloadKey } }: Received): boolean =>
+    idKey === 0 || (payloadKey !== 0 && !byId.has(idKey) && byPayload.has(payloadKey));
+  return { sends, receives: received.map((end) => (isOnlyPayloadKnown(end) ? joinByPayload(end) : joinById(end))) };
 }
 
 function listEnds(threads: readonly HandoffThread[]): { readonly sends: readonly Send[]; readonly received: readonly Received[] } {
@@ -94,14 +100,23 @@ function listEnds(threads: readonly HandoffThread[]): { readonly sends: readonly
   const received: Received[] = [];
   for (const [thread, { facts, clockErrorNs }] of threads.entries()) {
     const own = [...facts];
-    const results = new Map(own.filter((fact) => fact.kind === 'handoffSettled').map((fact) => [fact.send, fact]));
+    const results = Map.groupBy(
+      own.filter((fact) => fact.kind === 'handoffSettled'),
+      (fact) => fact.send,
+    );
     for (const [position, fact] of own.entries()) {
-      if (fact.kind === 'handoffSent') sends.push({ fact, thread, position, clockErrorNs, settled: results.get(fact.send) });
+      if (fact.kind === 'handoffSent')
+        sends.push({ fact, thread, position, clockErrorNs, ...resultOf(fact, results.get(fact.send) ?? []) });
       if (fact.kind === 'handoffReceived') received.push({ fact, thread, position, clockErrorNs });
     }
   }
   const byTime = (a: End<HandoffFact>, b: End<HandoffFact>): number => a.fact.timeNs - b.fact.timeNs;
   return { sends: sends.sort(byTime), received: received.sort(byTime) };
+}
+
+function resultOf(sent: Send['fact'], results: readonly Observation<'handoffSettled'>[]): Pick<Send, 'settled' | 'idKeys'> {
+  const idKeys = [sent, ...results].map(({ idKey }) => idKey).filter((key, at, all) => key !== 0 && all.indexOf(key) === at);
+  return { settled: results.findLast(({ isPending }) => !isPending), idKeys };
 }
 
 function withCandidates(end: Received, sends: readonly Send[], basis: Basis): Receive {
@@ -127,8 +142,8 @@ function findOversupplied(received: readonly Received[], byPayload: ReadonlyMap<
   const found = new Set<number>();
   const tallies = new Map<string, { count: number }>();
   for (const end of received) {
-    const { idKey, payloadKey, subscriber, attempt } = end.fact;
-    if (idKey !== 0 || attempt > 1) continue;
+    const { payloadKey, subscriber, attempt } = end.fact;
+    if (payloadKey === 0 || attempt > 1) continue;
     const tally = entryOf(tallies, `${payloadKey} ${subscriber}`, () => ({ count: 0 }));
     if (++tally.count > countEarlier(byPayload.get(payloadKey) ?? [], end)) found.add(payloadKey);
   }
@@ -140,7 +155,7 @@ function createChannelCheck(sends: readonly Send[]): (end: Received) => NoSender
   const byChannel = Map.groupBy(sends, ({ fact }) => fact.channelKey);
   const withBacklog = new Set([...byChannel].filter(([, own]) => hasBacklog(own)).map(([key]) => key));
   const withoutHash = Map.groupBy(
-    sends.filter(({ fact }) => fact.payloadKey === 0),
+    sends.filter(({ fact, idKeys }) => fact.payloadKey === 0 && idKeys.length === 0),
     ({ fact }) => fact.channelKey,
   );
   return (end) => {

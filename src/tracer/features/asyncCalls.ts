@@ -8,6 +8,7 @@ import { callersOf } from './callers/callers.ts';
 import { createDebugging } from './debugging/createDebugging.ts';
 import { createErrorProbes } from './errors/errorProbes.ts';
 import { createGeneratorProbes } from './generators/generatorProbes.ts';
+import { libraryProbesOf } from './handoffs/libraryProbes.ts';
 import { withObstacles } from './hangs/obstacleProbe.ts';
 import { callStackOf, withInstances } from './instances/installInstances.ts';
 import { createHandlerProbe } from './messages/handlerProbe.ts';
@@ -41,7 +42,7 @@ export const asyncCalls: Feature = {
     const G = createGeneratorProbes(tracer, ofLevel, debugging?.tasks);
     const H = createHandlerProbe(tracer);
     const ofTasks = debugging?.createProbes(G) ?? withValues(withSurvey(probes, tracer), tracer);
-    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H }, loading?.instrumentBundled);
+    installProbes({ ...ofTasks, ...createErrorProbes(tracer, ofLevel.r), G, H, Q: libraryProbesOf(tracer) }, loading?.instrumentBundled);
     return {
       sitesAdded: (first, sites) => foreignTimers.addSites(first, sites),
       checkpoint: () => spelledStatesOf(tracer)?.repeat(),

@@ -24,6 +24,8 @@ export function installFunctionText(files: LoadedSources, prototype: object = Fu
 /** Returns the original source of an instrumented function or expression; `text` itself if that can't be determined. */
 export function originalText(text: string, files: LoadedSources): string {
   try {
+    const ofLibrary = files.findLibraryFile(text);
+    if (ofLibrary !== undefined) return ofLibrary.loaded.edited.undoEdits(text, ofLibrary.code.indexOf(text));
     const probe = probeSite.exec(text);
     const file = probe === null ? undefined : files.findBySite(Number(probe[1]));
     if (probe === null || file === undefined) return text;

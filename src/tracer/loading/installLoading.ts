@@ -18,12 +18,13 @@ import { installFatalExcerpt, type ReportedRejections } from './fatalExcerpt.ts'
 import { installFunctionText } from './functionText.ts';
 import { HookFrames } from './hookFrames.ts';
 import type { Handover, InstrumentRequest, SelectEdits } from './instrument.ts';
+import type { LibraryFiles } from './libraryFiles.ts';
 import { LoadedSources } from './loadedSources.ts';
 import { createLoadHook } from './loadHook.ts';
 import { LoadTriggers } from './loadTriggers.ts';
 import type { ModuleScope } from './moduleScope.ts';
 import { registerOutermostHooks } from './outermostHooks.ts';
-import { prepareSource } from './prepareSource.ts';
+import { type ModuleSource, prepareSource, type SourceFile } from './prepareSource.ts';
 import { installRequireResolution } from './resolution.ts';
 import { visibleProbesNote, watchCoverage } from './skipInstrumentation.ts';
 import { type SourceDependencies, SourcePipeline } from './sourcePipeline.ts';
@@ -49,6 +50,7 @@ export interface LoadingDependencies extends SourceDependencies {
 
 export interface Loading {
   readonly triggers: LoadTriggers;
+  readonly libraries: LibraryFiles;
   readonly unsettled: UnsettledAwaits;
   readonly variables: SourceDependencies['variables'];
   /** To be called before an unhandled rejection is passed to the program's listeners. */
@@ -91,20 +93,24 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
       dependencies.onModule?.(name);
       if (isInPackage(name) && dirname(name) !== dependencies.bundles) dependencies.onFile?.(false);
     });
+  const isOfLibrary = (path: string): boolean => guarded('functions', () => pipeline.libraries.placesOf(path).length > 0) === true;
+  const prepare = (file: SourceFile): ModuleSource | undefined => {
+    const source = isOfLibrary(file.path) ? pipeline.editLibrary(file) : undefined;
+    const edited = source === undefined ? undefined : { source, format: file.format };
+    if (isOfLibrary(file.path) && !getsProbes(file.path)) return edited;
+    guarded('functions', () => dependencies.onSource?.(file.source, file.path));
+    return prepareSource({ ...file, ...edited }, pipeline) ?? edited;
+  };
   const compileHook: CompileHook = new CompileHook((loaded, path) => {
     noteModule(path);
-    if (!getsProbes(path)) return undefined;
-    guarded('functions', () => dependencies.onSource?.(loaded.source, path));
-    return prepareSource({ ...loaded, path, url: path, isCompiled: true, isImported: false }, pipeline);
+    return getsProbes(path) || isOfLibrary(path) ? prepare({ ...loaded, path, url: path, isCompiled: true, isImported: false }) : undefined;
   });
   const load = createLoadHook({
     replacesTool: dependencies.replacesTool === true,
     replacesOldNode: dependencies.replacesOldNode === true,
     compileHook,
-    prepare: (file) => {
-      guarded('functions', () => dependencies.onSource?.(file.source, file.path));
-      return prepareSource(file, pipeline);
-    },
+    prepare,
+    isOfLibrary,
     beforeLoad: (url) => {
       noteModule(url);
       triggers.beforeLoad(url);
@@ -142,6 +148,7 @@ export function installLoading(dependencies: LoadingDependencies): Loading {
   installFatalExcerpt(files, reportedRejections);
   return {
     triggers,
+    libraries: pipeline.libraries,
     unsettled,
     variables: dependencies.variables,
     rejectionReported: (reason) => {

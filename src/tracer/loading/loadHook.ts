@@ -18,6 +18,8 @@ export interface LoadHookOptions {
   readonly compileHook: CompileHook;
   /** Never throws. Returns undefined if the file runs as it is. */
   prepare(file: SourceFile): ModuleSource | undefined;
+  /** Whether the file gets the probes of a described library. Never throws. */
+  isOfLibrary(path: string): boolean;
   /** Called for every module before it is loaded. Never throws. */
   beforeLoad(url: string): void;
   /** Gets the source of a module as it is in its file. Never throws. */
@@ -38,7 +40,8 @@ export function createLoadHook(options: LoadHookOptions): LoadHookSync {
     const path = pathOf(url);
     if (path !== undefined) options.compileHook.prepareFor(path);
     // Node.js refuses TypeScript in packages, and the tools run it.
-    const isPrepared = path !== undefined && (getsProbes(path) || (options.replacesTool && isTypeScriptFile(path)));
+    const isPrepared =
+      path !== undefined && (getsProbes(path) || options.isOfLibrary(path) || (options.replacesTool && isTypeScriptFile(path)));
     if (isPrepared && context.importAttributes !== undefined) refuseLikeOldNode(path, options);
     const loaded = isPrepared ? loadUserFile(url, path, context, next, options) : loadNext(url, context, next, options);
     // A hook of the program may have compiled the file.

@@ -22,6 +22,8 @@ export interface LoadedSource {
   readonly typescript: boolean;
   /** Whether the edits adapt the file's source map to the instrumented text. */
   readonly hasShiftedMap?: boolean;
+  /** Whether it has only the probes of a described library, and so no sites. */
+  readonly isOfLibrary?: boolean;
 }
 
 /** An instrumented file. Its mappings are computed on demand. */
@@ -114,9 +116,9 @@ export class LoadedSources {
     return this.#separateMaps.get(name);
   }
 
-  /** Whether the program has loaded the file, with or without edits. */
+  /** Whether the program has loaded this file of the user, with or without edits. */
   has(name: string): boolean {
-    return this.#byName.has(name) || this.#mapComments.has(name);
+    return (this.#byName.has(name) && !this.#byName.get(name)!.loaded.isOfLibrary) || this.#mapComments.has(name);
   }
 
   /** Whether Node maps an instrumented file to the source with this path or URL. O(size of the source maps). */
@@ -139,6 +141,11 @@ export class LoadedSources {
   findUnchanged(name: string, source: string): LoadedFile | undefined {
     const file = this.#byName.get(name);
     return file?.loaded.source === source ? file : undefined;
+  }
+
+  /** The file of a described library whose code contains this text. */
+  findLibraryFile(text: string): LoadedFile | undefined {
+    return this.#bySite.find(({ loaded, code }) => loaded.isOfLibrary && code.includes(text));
   }
 
   findBySite(site: number): LoadedFile | undefined {

@@ -19,9 +19,10 @@ import {
 } from './instrument.ts';
 import { LazyBundle } from './lazyBundle.ts';
 import { locateLibraries } from './libraries.ts';
+import { type LibraryDependencies, LibraryFiles } from './libraryFiles.ts';
 import type { LoadedSources } from './loadedSources.ts';
 import type { LoadTriggers } from './loadTriggers.ts';
-import type { PrepareDependencies } from './prepareSource.ts';
+import type { PrepareDependencies, SourceFile } from './prepareSource.ts';
 import { ImportResolution } from './resolution.ts';
 import { ResultCache } from './resultCache.ts';
 import { type FindObstacle, skipInstrumentation } from './skipInstrumentation.ts';
@@ -71,11 +72,17 @@ export interface SourceDependencies {
   withoutRecording<T>(body: () => T): T;
 }
 
+interface Transformer extends FactFinder {
+  readonly transform: Transform;
+  readonly findLibraryEdits: LibraryDependencies['findEdits'];
+}
+
 /** The codes of the errors of a program that could not be loaded. */
 const loadErrors = /^(?:(?:ERR_)?MODULE_NOT_FOUND|ERR_(?:UNKNOWN_FILE_EXTENSION|(?:UNSUPPORTED|INVALID)_TYPESCRIPT_SYNTAX))$/;
 
 export class SourcePipeline implements PrepareDependencies {
   readonly noteUninstrumented: NoteUninstrumented;
+  readonly libraries: LibraryFiles;
   readonly #dependencies: SourceDependencies;
   readonly #instrumenting: InstrumentDependencies;
   readonly #findObstacle: FindObstacle;
@@ -90,7 +97,7 @@ export class SourcePipeline implements PrepareDependencies {
     const { bundles, note, isDebugged = false, replacesTool = false, stateFields, instances, holdsMessages, includedPaths } = dependencies;
     const { tracksAccesses = false } = dependencies;
     locateLibraries(bundles, dependencies.cache);
-    const transformer = new LazyBundle<FactFinder & { readonly transform: Transform }>(join(bundles, 'transform.cjs'), dependencies.cache);
+    const transformer = new LazyBundle<Transformer>(join(bundles, 'transform.cjs'), dependencies.cache);
     const uncached: Transform = (request) =>
       transformer.call(({ transform }) => transform({ ...request, isDebugged, stateFields, instances, holdsMessages, tracksAccesses }));
     const cached = cacheTransform(
@@ -100,6 +107,7 @@ export class SourcePipeline implements PrepareDependencies {
     );
     const cache = new ResultCache(dependencies.cache);
     this.noteUninstrumented = createUninstrumentedNotes(dependencies.noteLoss);
+    this.libraries = new LibraryFiles({ files, note, findEdits: cacheLibraryEdits(transformer, cache) });
     this.#dependencies = dependencies;
     this.#findObstacle = findObstacle;
     this.#triggers = triggers;
@@ -140,6 +148,11 @@ export class SourcePipeline implements PrepareDependencies {
     if (code === undefined) this.#instrumenting.files.addUnedited(path, url, source);
     if (code === undefined && replacesTool) this.#unedited[this.#unedited.length] = path;
     return code;
+  }
+
+  /** @returns undefined if the file gets no probes */
+  editLibrary({ source, path, url }: SourceFile): string | undefined {
+    return this.#findObstacle() === undefined ? this.#attempt(path, () => this.libraries.edit(source, path, url)) : undefined;
   }
 
   planTypeScript(source: string, path: string, declared: ModuleFormat | undefined): TypeScriptPlan | undefined {
@@ -217,6 +230,17 @@ export class SourcePipeline implements PrepareDependencies {
       return undefined;
     }
   }
+}
+
+function cacheLibraryEdits(transformer: LazyBundle<Transformer>, cache: ResultCache): LibraryDependencies['findEdits'] {
+  return (source, places) => {
+    const entry = cache.entryOf(['library', transformer.version, JSON.stringify(places), source]);
+    const text = entry.read()?.[0];
+    if (text !== undefined) return JSON.parse(text);
+    const result = transformer.call(({ findLibraryEdits }) => findLibraryEdits(source, places));
+    entry.write([JSON.stringify(result)]);
+    return result;
+  };
 }
 
 function withProgress(transform: Transform, { isDeep, notePreparing }: SourceDependencies): Transform {

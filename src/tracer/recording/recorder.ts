@@ -58,6 +58,8 @@ export class Recorder extends TaskRecorder {
   runsTests = false;
   /** A request takes its id when it arrives, although it may get its records later, or never. */
   lastActivity = 0;
+  /** Counts the records `handoffSent`. */
+  lastSend = 0;
   copy: LaunchContract['copy'];
   readonly triggers: Triggers;
   /** When the thread has started to record. */

@@ -15,8 +15,23 @@ type PendingKind = (typeof pendingKinds)[keyof typeof pendingKinds];
 
 /** The parts of watch/sampler.ts that other probes use. */
 interface SamplerOfRecorder {
-  readonly activity: { enter(id: number): void; markShared(): void; readonly contextId: number };
+  readonly activity: {
+    enter(id: number): void;
+    leave(outerId: number): void;
+    markShared(): void;
+    readonly contextId: number;
+    readonly ownId: number;
+  };
   write(): void;
+}
+
+/** Follows the user's async functions at both levels. No method throws. */
+export interface TaskObserver {
+  looping(task: number, iterable: unknown): void;
+  /** `value`: the result of the `await`. */
+  resumed(task: number, value: unknown): void;
+  throwing(task: number): void;
+  exiting(task: number): void;
 }
 
 /** Every record is written through {@link begin}, as in `recorder.begin().throwing(task)`, or a method that calls it. Methods throw only if the stack overflows. */
@@ -36,6 +51,8 @@ export abstract class TaskRecorder {
   isRootWaiting = false;
   /** Set at level `watch`: has the steps of the calls in progress, which precede the next record. */
   sampler: SamplerOfRecorder | undefined;
+  /** Set once the program has loaded a library whose messages its functions take themselves. */
+  taskObserver: TaskObserver | undefined;
   /** True while the tracer itself works on the program's thread. Promises and async resources created meanwhile are not recorded. */
   isSuppressed = false;
   private pending: PendingKind = pendingKinds.nothing;

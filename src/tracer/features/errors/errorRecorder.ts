@@ -31,7 +31,7 @@ const comparedLength = 200;
 export const errorRecorderOf: (tracer: Tracer) => ErrorRecorder = shared((tracer) => new ErrorRecorder(tracer));
 
 export class ErrorRecorder {
-  /** Whether the thread has received a request. */
+  /** Whether the thread has received a request or a job. */
   isServer = false;
   readonly #tracer: Tracer;
   readonly #described = new SafeWeakMap<object, Described>();
@@ -68,6 +68,11 @@ export class ErrorRecorder {
   }
 
   record(site: number, step: ErrorStep, error: unknown, facts: StepFacts): void {
+    this.#tracer.recorder.observe('errorStep', site, { error: this.identify(error), step, ...facts });
+  }
+
+  /** Describes an error, unless the trace has it already. @returns its id */
+  identify(error: unknown): number {
     const { recorder } = this.#tracer;
     const known = isObject(error) ? this.#described.get(error) : this.#lastPrimitive;
     const message = startOfMessage(error);
@@ -79,7 +84,7 @@ export class ErrorRecorder {
       else this.#lastPrimitive = described;
       keepingLastMatch(() => this.#describe(id, error));
     }
-    recorder.observe('errorStep', site, { error: id, step, ...facts });
+    return id;
   }
 
   #describe(id: number, error: unknown): void {

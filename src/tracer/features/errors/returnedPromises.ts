@@ -4,6 +4,7 @@
 
 import { getPrototypeOf, SafeWeakMap, SafeWeakRef } from '../../base/intrinsics.ts';
 import { util } from '../../base/nodeUtil.ts';
+import { type PromiseState, stateOf } from '../../base/promiseState.ts';
 import { type Feature, shared, type Tracer } from '../../sources/feature.ts';
 import { Connection } from '../requests/connection.ts';
 import { arrivalOf } from './arrivals.ts';
@@ -18,8 +19,6 @@ interface Returned {
   reference: WeakRef<object> | null;
 }
 
-type State = { readonly kind: 'pending' | 'other' } | { readonly kind: 'rejected'; readonly reason: unknown };
-
 /** A later promise takes the slot of an earlier one. */
 const slots = 512;
 /** A rejected promise is garbage before its response is sent. But the tracer must not be what retains the promise of a request that hangs. */
@@ -27,7 +26,6 @@ const retainedNs = 1e9;
 /** So many pending promises after a settled one belong to later requests. In an outage, each failure would otherwise inspect them all. */
 const maxPendingInRow = 16;
 const promisePrototype: object = Promise.prototype;
-const { inspect } = util;
 const { isPromise } = util.types;
 
 export const returnedPromisesOf: (tracer: Tracer) => ReturnedPromises = shared((tracer) => new ReturnedPromises(tracer));
@@ -105,38 +103,16 @@ export class ReturnedPromises {
     }
   }
 
-  #recordRejection(slot: number): State['kind'] {
+  #recordRejection(slot: number): PromiseState['kind'] {
     const errors = errorRecorderOf(this.#tracer);
     const returned = this.#returned[slot];
     const promise = returned?.promise ?? returned?.reference?.deref();
-    if (returned === undefined || promise === undefined) return 'other';
+    if (returned === undefined || promise === undefined) return 'fulfilled';
     const state = stateOf(promise);
     if (state.kind !== 'pending') this.#returned[slot] = undefined;
-    if (state.kind !== 'rejected' || !errors.takeBudget(returned.site)) return state.kind;
+    if (state.kind !== 'rejected' || state.result === undefined || !errors.takeBudget(returned.site)) return state.kind;
     const arrival = arrivalOf(undefined, returned.contextId);
-    errors.record(returned.site, 'returned', state.reason, { isAwaited: false, ...arrival, returnedNs: returned.timeNs });
+    errors.record(returned.site, 'returned', state.result, { isAwaited: false, ...arrival, returnedNs: returned.timeNs });
     return state.kind;
   }
-}
-
-/**
- * Node.js shows the result of a promise only through `inspect`. Before that formats an object, it asks its list `seen` whether the object
- * is a circular reference. Answering yes gives us the result, and keeps `inspect` from reading it. Styling a function gives us the list.
- */
-function stateOf(promise: object): State {
-  let state: State = { kind: 'other' };
-  let result: unknown;
-  const includes = (value: unknown): boolean => {
-    if (value !== promise) result = value;
-    return value !== promise;
-  };
-  function stylize(this: { readonly seen?: { includes: unknown } } | undefined, text: string): string {
-    if (this?.seen !== undefined) this.seen.includes = includes;
-    if (text === '<pending>') state = { kind: 'pending' };
-    if (text === '<rejected>' && result !== undefined) state = { kind: 'rejected', reason: result };
-    return '';
-  }
-  const options = { stylize, depth: 1, colors: false, customInspect: false, getters: false, showHidden: false, maxStringLength: 0 };
-  inspect([stateOf, promise], { ...options, maxArrayLength: 2 });
-  return state;
 }

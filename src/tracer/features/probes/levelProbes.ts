@@ -2,6 +2,7 @@
 
 import { failedCalls } from '../../base/stackOverflow.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { TaskObserver } from '../../recording/taskRecorder.ts';
 import type { Probes } from './probes.ts';
 
 /** The probes that differ at level `watch`. They need not return the value that they take. */
@@ -55,17 +56,42 @@ export function createLevelProbes(recorder: Recorder, full: Probes, watch: Watch
       }
       return value;
     };
+  // Their observer runs after the record of a resumption, and before the record of an end.
+  const resuming = (atFull: Binary, atWatch: Binary) => {
+    const resume = binary(atFull, atWatch);
+    return <T>(task: number, value: T): T => {
+      resume(task, value);
+      if (recorder.taskObserver !== undefined) notify('resumed', task, value);
+      return value;
+    };
+  };
+  const ending = (step: 'throwing' | 'exiting', end: (task: number) => void) => (task: number) => {
+    if (recorder.taskObserver !== undefined) notify(step, task, undefined);
+    end(task);
+  };
+  const loop = ternary(full.f, watch.f);
+  const notify = (step: keyof TaskObserver, task: number, value: unknown): void => {
+    try {
+      recorder.taskObserver![step](task, value);
+    } catch (error) {
+      failedCalls.count++;
+      failedCalls.lastError = error;
+    }
+  };
   return {
     ...full,
     e: (site) => (recorder.hasFullDetail ? full.e(site) : watch.e(site)),
     b: (site) => (recorder.hasFullDetail ? full.b(site) : watch.b(site)),
-    x: unary(full.x, watch.x),
-    c: unary(full.c, watch.c),
+    x: ending('exiting', unary(full.x, watch.x)),
+    c: ending('throwing', unary(full.c, watch.c)),
     s: ternary(full.s, watch.s),
     w: ternary(full.w, watch.w),
-    f: ternary(full.f, watch.f),
-    r: binary(full.r, watch.r),
-    q: binary(full.q, watch.q),
+    f(task, site, value) {
+      if (recorder.taskObserver !== undefined) notify('looping', task, value);
+      return loop(task, site, value);
+    },
+    r: resuming(full.r, watch.r),
+    q: resuming(full.q, watch.q),
     y: binary(full.y, watch.y),
     t: binary(full.t, watch.t),
     L: ternary(full.L, doNothing),

@@ -53,6 +53,8 @@ export interface Probes extends StateProbes, CallbackProbes {
   readonly G?: GeneratorProbes;
   /** A synchronous function starts, in a project with `skipFiles`. */
   readonly H?: (site: number) => void;
+  /** For the code of libraries: see handoffs/libraryProbes.ts. */
+  readonly Q?: object;
   /** Only with `--instances`: see instances/installInstances.ts. */
   readonly n?: object;
   /** Only with `--variables`: see values/valueProbes.ts. */

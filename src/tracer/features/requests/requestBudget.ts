@@ -55,14 +55,21 @@ export class RequestBudget {
   }
 }
 
-/** Counts the requests that have no activity, so that the totals of a trace are true. */
-export class OmittedRequests {
+interface Counts {
+  readonly count: number;
+  readonly failed: number;
+}
+
+/** Counts the requests or jobs that have no activity, so that the totals of a trace are true. */
+export class OmittedActivities {
   readonly #recorder: Recorder;
+  readonly #write: (counts: Counts) => void;
   #count = 0;
   #failed = 0;
 
-  constructor(recorder: Recorder) {
+  constructor(recorder: Recorder, write: (counts: Counts) => void) {
     this.#recorder = recorder;
+    this.#write = write;
   }
 
   add(hasFailed: boolean): void {
@@ -70,10 +77,10 @@ export class OmittedRequests {
     if (this.#count++ === 0) this.#recorder.requestFlush();
   }
 
-  /** Records the requests since the last call, at the clock's last reading. */
+  /** Records those since the last call. */
   record(): void {
     if (this.#count === 0) return;
-    this.#recorder.observe('omittedRequests', 0, { count: this.#count, failed: this.#failed }, true);
+    this.#write({ count: this.#count, failed: this.#failed });
     this.#count = this.#failed = 0;
   }
 }

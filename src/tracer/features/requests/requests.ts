@@ -11,14 +11,15 @@ import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
-import { OmittedRequests, RequestBudget } from './requestBudget.ts';
+import { OmittedActivities } from './requestBudget.ts';
+import { ServedActivities } from './servedActivities.ts';
 import { traceIdOf } from './traceContext.ts';
 import { recordTrials } from './trials.ts';
 
-/** A request over the budget is recorded after all if it takes longer than this, or fails. */
-const slowNs = 100e6;
-/** A request that took longer than this causes a closer look. */
-const verySlowNs = 500e6;
+const notes = {
+  sampled: 'Under load, the lanes of routes show only slow or failed requests, and samples of the others.',
+  missing: 'Some slow or failed requests are missing from the lanes of routes.',
+};
 /** Limits the checks of open requests to about 0.2% of the time. */
 const intervalPerConnectionNs = 50_000;
 
@@ -42,27 +43,24 @@ class Requests {
   readonly #recorder: Recorder;
   readonly #tracer: Tracer;
   readonly #routes = new FrameworkRoutes();
-  readonly #budget = new RequestBudget(() =>
-    this.#recorder.note('Under load, the lanes of routes show only slow or failed requests, and samples of the others.'),
-  );
-  readonly #lateBudget = new RequestBudget(() => this.#recorder.note('Some slow or failed requests are missing from the lanes of routes.'));
+  readonly #served: ServedActivities;
   /** The route is known only at the end. Separate limits keep paths, which any client can invent, from using up the names for routes. */
   readonly #provisionalName = createNameLimit();
   readonly #pathName = createNameLimit();
   readonly #routeName = createNameLimit();
 
-  readonly #omitted: OmittedRequests;
   #nextCheckNs = 0;
 
   constructor(tracer: Tracer) {
     this.#tracer = tracer;
     this.#recorder = tracer.recorder;
-    this.#omitted = new OmittedRequests(tracer.recorder);
+    const omitted = new OmittedActivities(tracer.recorder, (counts) => tracer.recorder.observe('omittedRequests', 0, counts, true));
+    this.#served = new ServedActivities(tracer.recorder, omitted, notes);
   }
 
   /** To be called before the last record of the thread. */
   end(): void {
-    this.#omitted.record();
+    this.#served.omitted.record();
     // On a busy machine, no check may have run since they arrived.
     Connection.forEachOldest((open) => this.#recordIfSlow(open, this.#recorder.clock.time - open.startNs));
   }
@@ -85,7 +83,7 @@ class Requests {
    * @returns whether to call it again even if the program is idle
    */
   checkOpen(): boolean {
-    this.#omitted.record();
+    this.#served.omitted.record();
     if (Connection.listedCount === 0) return false;
     const { clock } = this.#recorder;
     return clock.keepingReading(() => this.#checkAll(clock.read()));
@@ -123,8 +121,7 @@ class Requests {
   }
 
   #recordIfSlow(open: OpenRequest, ageNs: number): void {
-    if (open.activity === undefined && ageNs > slowNs && this.#lateBudget.take(this.#recorder.clock.time))
-      open.activity = this.#startLate(open);
+    if (open.activity === undefined && this.#served.keepsWhileOpen(ageNs)) open.activity = this.#startLate(open);
   }
 
   #startLate(open: OpenRequest, name: string = this.#nameOf(open)): Activity {
@@ -134,7 +131,7 @@ class Requests {
   start(handle: object, exchange: Exchange, startNs: number): void {
     const { request } = exchange;
     const recorder = this.#recorder;
-    const activity = this.#budget.take(startNs, !recorder.hasFullDetail) ? this.#startNow(request) : undefined;
+    const activity = this.#served.keepsAtStart(startNs) ? this.#startNow(request) : undefined;
     const id = activity?.id ?? ++recorder.lastActivity;
     claim(recorder, id, activity !== undefined);
     Connection.append(handle, { id, exchange, url: request.url!, startNs, activity, isExplained: false, next: undefined });
@@ -152,17 +149,14 @@ class Requests {
   #end(open: OpenRequest, isSent: boolean): void {
     const recorder = this.#recorder;
     const hasFailed = open.exchange.response.statusCode >= 500;
-    const endNs = recorder.now();
-    const durationNs = endNs - open.startNs;
-    const isTrigger = recorder.triggers.isSlowRequest(durationNs);
-    if (hasFailed || durationNs > verySlowNs) recorder.lookCloser(hasFailed ? 'error' : 'slow request');
-    const isKept = open.activity !== undefined || isTrigger || ((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs));
-    if (!isKept && isSent) this.#omitted.add(hasFailed);
+    const durationNs = recorder.now() - open.startNs;
+    const isKept = this.#served.keepsAtEnd(durationNs, hasFailed, open.activity !== undefined);
+    if (!isKept && isSent) this.#served.omitted.add(hasFailed);
     if (!isKept) return;
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
     recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
-    if (isTrigger) recorder.triggers.onSlowRequest(durationNs, name);
+    this.#served.reportEnd(durationNs, name);
   }
 
   #nameOf({ exchange: { request, response, server }, url }: OpenRequest): string {

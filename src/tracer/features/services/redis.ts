@@ -1,6 +1,5 @@
 // Decodes the protocol of Redis: commands, their answers, and what the server pushes to subscribers.
 
-import { BullJobs, type JobScript } from './bullJobs.ts';
 import { RedisContent, type RedisDraft } from './content/redisContent.ts';
 import { type Conversation, type Decoder, expect, Queue, type Statement, unnamed } from './decoder.ts';
 import { redisError, redisStatement } from './redisCommands.ts';
@@ -31,7 +30,6 @@ interface Pending {
   readonly statement: Statement;
   /** How many it still needs; 0 unless it changes subscriptions. */
   confirmations: number;
-  readonly script: JobScript | undefined;
   readonly content: RedisDraft | undefined;
 }
 
@@ -44,7 +42,6 @@ export function isRedisCommand(bytes: Buffer, length: number): boolean {
 export class RedisDecoder implements Decoder {
   readonly #conversation: Conversation;
   readonly #content: RedisContent | undefined;
-  readonly #jobs: BullJobs;
   readonly #pending = new Queue<Pending>();
   #statement = unnamed;
   #wantedItems = 0;
@@ -71,7 +68,6 @@ export class RedisDecoder implements Decoder {
   constructor(conversation: Conversation) {
     this.#conversation = conversation;
     this.#content = conversation.contents && new RedisContent(conversation.contents);
-    this.#jobs = new BullJobs(conversation);
   }
 
   get isBetweenAnswers(): boolean {
@@ -110,9 +106,8 @@ export class RedisDecoder implements Decoder {
     const blocks = !this.#isQueuing && (role === 'blocking' || ((name === 'XREAD' || name === 'XREADGROUP') && hasBlockOption(items)));
     const statement: Statement = blocks === (role === 'blocking') ? this.#statement : { name, role: blocks ? 'blocking' : 'other' };
     this.#isQueuing = isInTransactionAfter(statement, this.#isQueuing);
-    const script = name === 'EVAL' || name === 'EVALSHA' ? this.#jobs.scriptOf(items, offset) : undefined;
     const content = this.#content?.endCommand(this.#out.items);
-    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || untilNone : 0, script, content });
+    this.#pending.add({ statement, confirmations: subscriptions.has(name) ? this.#out.items - 1 || untilNone : 0, content });
     this.#conversation.sent(housekeeping.has(phrase) ? null : statement, content?.draft);
     if (items.length === 3 && (name === 'PUBLISH' || name === 'SPUBLISH'))
       this.#conversation.link('publication', 'put', offset, [items[1]!, items[2]!]);
@@ -141,8 +136,8 @@ export class RedisDecoder implements Decoder {
   }
 
   #wantsReplyItem(index: number): boolean {
-    if (index < 0) return this.#isError || this.#pending.first?.script !== undefined;
-    return this.#mayBePush ? index < 4 : this.#isFailedItem || this.#pending.first?.script !== undefined;
+    if (index < 0) return this.#isError;
+    return this.#mayBePush ? index < 4 : this.#isFailedItem;
   }
 
   #onReplyItem(index: number, text: string, length: number): void {
@@ -163,8 +158,7 @@ export class RedisDecoder implements Decoder {
     const pending = this.#pending.take();
     // A transaction queues a subscription, and has its confirmations partly inside the answer to EXEC and partly after it.
     expect(pending !== undefined && (pending.confirmations === 0 || this.#isError));
-    const { statement, script } = pending;
-    if (script !== undefined && !this.#isError) this.#jobs.onAnswer(script, scalar, items, offset);
+    const { statement } = pending;
     if (!this.#isError) this.#followMode(statement);
     const wasInTransaction = this.#isInTransaction;
     if (!this.#isError || statement.role !== 'begin') this.#isInTransaction = isInTransactionAfter(statement, wasInTransaction);

@@ -21,6 +21,17 @@ export class CurrentActivity {
     this.#context?.enter(id);
   }
 
+  /** A library has called a handler, and continues with its own work. `outerId`: the {@link contextId} before that call. */
+  leave(outerId: number): void {
+    this.#ownCallback = 0;
+    this.#context?.enter(outerId);
+  }
+
+  /** As {@link idOfCall}, for the running code. */
+  get ownId(): number {
+    return this.idOfCall(currentAsyncId());
+  }
+
   /** What the async context says. 0 or less if there is none, or it is unknown. */
   get contextId(): number {
     if (this.#lastId === 0) return 0;

@@ -1,0 +1,144 @@
+// One attempt of a job, or the handling of one message or call: an activity from the call of its handler until that has ended.
+
+import type { ActivityOutcome } from '../../../model/vocabulary.ts';
+import { getOwnPropertyDescriptor, isProxy } from '../../base/intrinsics.ts';
+import type { Activity } from '../../recording/activity.ts';
+import { claim } from '../../recording/claim.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { ErrorRecorder } from '../errors/errorRecorder.ts';
+import type { ServedActivities } from '../requests/servedActivities.ts';
+import type { Keys } from './keys.ts';
+import type { CallObserver, Delivery, Library } from './library.ts';
+
+export interface HandlingContext {
+  readonly recorder: Recorder;
+  readonly library: Library;
+  readonly keys: Keys;
+  readonly served: ServedActivities;
+  readonly errors: ErrorRecorder;
+  /** Those that have no record yet, or may still become a trigger. */
+  readonly unchecked: Set<Handling>;
+  forget(key: NonNullable<Delivery['key']>, handling: Handling): void;
+}
+
+/** As an observer, it ends with the call of the handler or with its promise. */
+export class Handling implements CallObserver {
+  /** What the handler or the library has decided before the end. It replaces a success. */
+  outcome: ActivityOutcome = 'succeeded';
+  detail = '';
+  readonly #context: HandlingContext;
+  readonly #delivery: Delivery;
+  readonly #id: number;
+  readonly #startNs: number;
+  readonly #outerId: number;
+  #activity: Activity | undefined;
+  #hasEnded = false;
+  #hasExpired = false;
+
+  /** The running code works for it until {@link returned}. */
+  constructor(context: HandlingContext, delivery: Delivery) {
+    const { recorder, served, unchecked } = context;
+    this.#context = context;
+    this.#delivery = delivery;
+    this.#id = ++recorder.lastActivity;
+    this.#startNs = recorder.now();
+    this.#outerId = recorder.sampler?.activity.contextId ?? 0;
+    if (served.keepsAtStart(this.#startNs)) this.#record(undefined);
+    if (this.#activity === undefined || recorder.triggers.savesSlowRequests) unchecked.add(this);
+    if (this.#activity === undefined) recorder.requestFlush();
+    claim(recorder, this.#id, this.#activity !== undefined);
+  }
+
+  get willRetry(): boolean {
+    return this.#delivery.willRetry?.(undefined) === true;
+  }
+
+  returned(): undefined {
+    const { recorder } = this.#context;
+    if (recorder.sampler !== undefined) recorder.sampler.activity.leave(this.#outerId);
+    else if (!this.#hasEnded) recorder.observe('handlerReturned', 0, { activity: this.#id });
+  }
+
+  fulfilled(): void {
+    this.end(this.outcome);
+  }
+
+  rejected(error: unknown): void {
+    this.end(this.#delivery.willRetry?.(error) ? 'retried' : 'failed', error);
+  }
+
+  lost(): void {
+    this.end(this.outcome === 'succeeded' ? 'unknown' : this.outcome);
+  }
+
+  /** The library or the caller no longer waits for the handler. */
+  expire(detail: string, outcome: ActivityOutcome = this.outcome): void {
+    if (this.#hasEnded || this.#hasExpired) return;
+    this.#hasExpired = true;
+    this.detail = detail;
+    this.outcome = outcome;
+    const { recorder, served } = this.#context;
+    if (this.#activity === undefined && served.keepsAtEnd(recorder.now() - this.#startNs, true, false)) this.#record(this.#startNs);
+    if (this.#activity !== undefined) recorder.observe('handlerExpired', 0, { activity: this.#id });
+  }
+
+  /** Only the first call counts. `error`: undefined if it is unknown. */
+  end(outcome: ActivityOutcome, error?: unknown): void {
+    if (this.#hasEnded) return;
+    this.#hasEnded = true;
+    const { recorder, served, errors, unchecked, forget } = this.#context;
+    unchecked.delete(this);
+    if (this.#delivery.key !== undefined) forget(this.#delivery.key, this);
+
+    const hasFailed = outcome === 'failed' || outcome === 'retried';
+    const durationNs = recorder.now() - this.#startNs;
+    if (!served.keepsAtEnd(durationNs, hasFailed, this.#activity !== undefined)) {
+      served.omitted.add(outcome === 'failed');
+      return;
+    }
+    const activity = this.#activity ?? this.#record(this.#startNs);
+    const hasError = hasFailed && error !== undefined;
+    if (hasError && errors.takeBudget(0)) recorder.observe('handlerFailed', 0, { activity: this.#id, error: errors.identify(error) });
+    recorder.endActivity(activity, { outcome, detail: this.detail });
+    served.reportEnd(durationNs, activity.name);
+  }
+
+  /** Records and reports it if it takes long, because it may never end. */
+  check(nowNs: number): void {
+    const { recorder, served, unchecked } = this.#context;
+    const ageNs = nowNs - this.#startNs;
+    const isOverdue = recorder.triggers.isOverdueRequest(ageNs);
+    if (this.#activity === undefined && (isOverdue || served.keepsWhileOpen(ageNs))) this.#record(this.#startNs);
+    if (isOverdue) recorder.triggers.onOpenRequest(ageNs, this.#activity!.name);
+    if (isOverdue || (this.#activity !== undefined && !recorder.triggers.savesSlowRequests)) unchecked.delete(this);
+  }
+
+  /** `startNs`: if it has started earlier. Its payloads then link nothing, because later sends would count as candidates. */
+  #record(startNs: number | undefined): Activity {
+    const { recorder, library, keys } = this.#context;
+    const { items, name, title = items[0]!.channel, attempt = 0, subscriber, handler } = this.#delivery;
+    const hashesPayloads = startNs === undefined && recorder.hasFullDetail;
+    const rows = items.map((item) => ({
+      handoff: library.kind,
+      library: library.name,
+      channel: keys.nameOf(item.channel),
+      channelKey: keys.ofChannel(item),
+      idKey: keys.of(item, item.id),
+      payloadKey: hashesPayloads ? keys.of(item, item.payload) : 0,
+      hasOwnMessage: library.hasOwnMessages === true,
+      activity: this.#id,
+      attempt,
+      subscriber: keys.ofSubscriber(subscriber),
+      handler: nameOfFunction(handler),
+    }));
+    this.#activity = recorder.startActivity(library.kind, keys.nameOf(name ? `${title}/${name}` : title), startNs, this.#id);
+    for (const row of rows) recorder.observe('handoffReceived', 0, row, true);
+    return this.#activity;
+  }
+}
+
+/** Empty if it has none. */
+export function nameOfFunction(handler: unknown): string {
+  const name: unknown = typeof handler === 'function' && !isProxy(handler) ? getOwnPropertyDescriptor(handler, 'name')?.value : '';
+  return typeof name === 'string' ? name.replace(/^bound ?/, '') : '';
+}

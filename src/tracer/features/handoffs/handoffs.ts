@@ -1,0 +1,126 @@
+// What the description of a library can record: sends, and the handling of what was sent.
+
+import { threadId } from 'node:worker_threads';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { Shares } from '../../resources/stackBudget.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
+import { errorRecorderOf } from '../errors/errorRecorder.ts';
+import { linksOf } from '../messages/links.ts';
+import { OmittedActivities } from '../requests/requestBudget.ts';
+import { ServedActivities } from '../requests/servedActivities.ts';
+import { Handling, type HandlingContext } from './handling.ts';
+import { Keys } from './keys.ts';
+import type { Delivery, Library, Outgoing } from './library.ts';
+import { Sent } from './sent.ts';
+import { type Settlements, settlementsOf } from './settlements.ts';
+import { Takers } from './takers.ts';
+
+const notes = {
+  sampled: 'Under load, the lanes of jobs and handlers show only slow or failed ones, and samples of the others.',
+  missing: 'Some slow or failed jobs and handlers are missing from their lanes.',
+};
+/** Limits the checks of open handlers to about 0.2% of the time. */
+const intervalPerHandlingNs = 50_000;
+
+const takersOf = shared(({ recorder }) => new Takers(recorder));
+
+/** There is one for each library that the thread has loaded. */
+export class Handoffs {
+  readonly takers: Takers;
+  readonly settlements: Settlements;
+  readonly #tracer: Tracer;
+  readonly #context: HandlingContext;
+  readonly #running = new SafeWeakMap<object, Map<unknown, Handling>>();
+  readonly #shares = new Shares('medium');
+  #nextCheckNs = 0;
+
+  constructor(tracer: Tracer, library: Library) {
+    const { recorder } = tracer;
+    const omitted = new OmittedActivities(recorder, (counts) =>
+      recorder.observe('omittedHandlers', 0, { handoff: library.kind, ...counts }, true),
+    );
+    this.#tracer = tracer;
+    this.takers = takersOf(tracer);
+    this.settlements = settlementsOf(tracer);
+    this.#context = {
+      recorder,
+      library,
+      keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`),
+      served: new ServedActivities(recorder, omitted, notes),
+      errors: errorRecorderOf(tracer),
+      unchecked: new Set(),
+      forget: ({ 0: owner, 1: id }, handling) => void (this.find(owner, id) === handling && this.#running.get(owner)!.delete(id)),
+    };
+  }
+
+  /** Whether payloads can link anything. A description asks before it reads one at some cost. */
+  get hashesPayloads(): boolean {
+    return this.#context.recorder.hasFullDetail;
+  }
+
+  /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */
+  send(outgoing: Outgoing): Sent | undefined {
+    const { recorder, library, keys } = this.#context;
+    const { id, payload, name, delayMs, awaitsId } = outgoing;
+    if (!recorder.hasFullDetail && id === undefined && !awaitsId) return undefined;
+    const channel = keys.nameOf(outgoing.channel);
+    const send = ++recorder.lastSend;
+    const site = recorder.hasFullDetail ? this.#tracer.stacks.senderSite(this.#shares.of(channel)) : 0;
+    recorder.observe('handoffSent', site, {
+      handoff: library.kind,
+      library: library.name,
+      channel,
+      channelKey: keys.ofChannel(outgoing),
+      idKey: keys.of(outgoing, id),
+      payloadKey: recorder.hasFullDetail ? keys.of(outgoing, payload) : 0,
+      hasOwnMessage: library.hasOwnMessages === true,
+      send,
+      name: name ? keys.nameOf(name) : '',
+      delayNs: typeof delayMs === 'number' && delayMs > 0 ? Math.min(Math.round(delayMs * 1e6), 2 ** 50) : 0,
+      activity: Math.max(0, recorder.sampler?.activity.ownId ?? 0),
+    });
+    recorder.requestFlush();
+    return new Sent(recorder, keys, outgoing, send);
+  }
+
+  /** The library is about to call a handler. */
+  handle(delivery: Delivery): Handling {
+    this.#context.errors.isServer = true;
+    const handling = new Handling(this.#context, delivery);
+    if (delivery.key === undefined) return handling;
+    const { 0: owner, 1: id } = delivery.key;
+    if (!this.#running.has(owner)) this.#running.set(owner, new Map());
+    this.#running.get(owner)!.set(id, handling);
+    return handling;
+  }
+
+  /** The handling with this key, if it has not ended. */
+  find(owner: object | undefined, id?: unknown): Handling | undefined {
+    return owner === undefined ? undefined : this.#running.get(owner)?.get(id);
+  }
+
+  /** All of an owner that have not ended, by their ids. */
+  findAll(owner: object): ReadonlyMap<unknown, Handling> {
+    return this.#running.get(owner) ?? new Map();
+  }
+
+  /** The running callback writes for all senders, so it does not work for the one that has scheduled it. */
+  writesForAll(): void {
+    const { recorder } = this.#context;
+    if (recorder.hasFullDetail) recorder.observe('handoffWritten', 0, { send: 0 });
+  }
+
+  /** To be called shortly after the program has run. @returns whether to call it again even if the program is idle */
+  checkOpen(isLast: boolean): boolean {
+    const { recorder, served, unchecked } = this.#context;
+    served.omitted.record();
+    if (unchecked.size === 0) return false;
+    recorder.clock.keepingReading(() => {
+      const nowNs = recorder.now();
+      if (nowNs < this.#nextCheckNs && !isLast) return;
+      this.#nextCheckNs = nowNs + unchecked.size * intervalPerHandlingNs;
+      for (const handling of unchecked) handling.check(nowNs);
+    });
+    return unchecked.size > 0;
+  }
+}

@@ -1,0 +1,70 @@
+// Records the jobs, messages and calls that the described libraries take from a send to a handler.
+
+import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
+import type { Feature, Tracer } from '../../sources/feature.ts';
+import { Handoffs } from './handoffs.ts';
+import { libraries } from './libraries/all.ts';
+import type { Library } from './library.ts';
+import { libraryProbesOf, part } from './libraryProbes.ts';
+import { settlementsOf } from './settlements.ts';
+
+/** The ids of the places are in cached edits, so they don't depend on the order in which a program loads its libraries. */
+const idsPerLibrary = 32;
+
+export const handoffs: Feature = {
+  name: part,
+  level: 'watch',
+  start(tracer) {
+    const loaded: Handoffs[] = [];
+    for (const [at, library] of libraries.entries()) describe(tracer, library, at * idsPerLibrary, loaded);
+    return {
+      afterActivity: () => loaded.length > 0 && loaded.map((each) => each.checkOpen(false)).includes(true),
+      beforeEnd() {
+        for (const each of loaded) each.checkOpen(true);
+        settlementsOf(tracer).end();
+      },
+    };
+  },
+};
+
+/** Nothing more is created until the program loads a file of the library. */
+function describe(tracer: Tracer, library: Library, firstId: number, loaded: Handoffs[]): void {
+  const state = { isDisabled: false };
+  let places: readonly FilePlace[] | undefined;
+  for (const [name, versions] of Object.entries(library.packages))
+    tracer.loading?.libraries.describe(name, {
+      versions,
+      places() {
+        places ??= definePoints(tracer, library, firstId, loaded, state);
+        return places;
+      },
+      disable() {
+        state.isDisabled = true;
+      },
+    });
+}
+
+function definePoints(tracer: Tracer, library: Library, firstId: number, loaded: Handoffs[], state: { isDisabled: boolean }): FilePlace[] {
+  const { recorder } = tracer;
+  const ofLibrary = new Handoffs(tracer, library);
+  loaded.push(ofLibrary);
+  if (library.hasTakers) ofLibrary.takers.enable();
+  const read = (values: () => readonly unknown[]): readonly unknown[] | undefined => {
+    try {
+      return values();
+    } catch (error) {
+      if (!(error instanceof ReferenceError)) throw error;
+      state.isDisabled = true;
+      recorder.note(describeMisfit(library.name));
+      return undefined;
+    }
+  };
+  return library.points.map(({ file, inside, call, isAwaited, yields, isOptional = false, values = '', start }, at) => {
+    libraryProbesOf(tracer).define(firstId + at, (getValues, args) => {
+      const own = state.isDisabled || recorder.hasEnded ? undefined : read(getValues);
+      return own && (start(ofLibrary, own as never, args as never) ?? undefined);
+    });
+    const place = { id: firstId + at, inside: inside?.source, call: call?.source, isAwaited, yields: yields?.source, values };
+    return { file, isOptional, place };
+  });
+}

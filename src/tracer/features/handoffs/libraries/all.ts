@@ -1,0 +1,7 @@
+// Lists the described libraries.
+
+import type { Library } from '../library.ts';
+import { bullmq } from './bullmq.ts';
+import { nats } from './nats.ts';
+
+export const libraries: readonly Library[] = [bullmq, nats];

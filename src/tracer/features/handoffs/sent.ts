@@ -1,0 +1,59 @@
+// A send that has its record, and whose id or result is still to come.
+
+import { nameError } from '../../base/describeError.ts';
+import { dataProperty } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import type { Keys } from './keys.ts';
+import type { CallObserver, Id, Item } from './library.ts';
+
+export class Sent {
+  readonly #recorder: Recorder;
+  readonly #keys: Keys;
+  readonly #channel: Item;
+  readonly #send: number;
+  #isSettled = false;
+
+  constructor(recorder: Recorder, keys: Keys, { channel, scope }: Item, send: number) {
+    this.#recorder = recorder;
+    this.#keys = keys;
+    this.#channel = { channel, scope };
+    this.#send = send;
+  }
+
+  /** It has got an id, or a further one, but has no result yet. */
+  identify(id: Id): void {
+    this.#record(id, '', true);
+  }
+
+  /** Only the first call of this method or of {@link fail} counts. */
+  settle(id?: Id, failure = ''): void {
+    if (!this.#isSettled) this.#record(id, failure, false);
+    this.#isSettled = true;
+  }
+
+  fail(error: unknown): void {
+    const code = dataProperty(error, 'code');
+    this.settle(undefined, typeof code === 'string' && /^[A-Z\d_]{1,40}$/.test(code) ? code : nameError(error) || 'Error');
+  }
+
+  /** The running callback works for this send, whichever code has scheduled it. */
+  resume(): void {
+    if (this.#recorder.hasFullDetail) this.#recorder.observe('handoffWritten', 0, { send: this.#send });
+  }
+
+  #record(id: Id | undefined, failure: string, isPending: boolean): void {
+    const idKey = this.#keys.of(this.#channel, id);
+    this.#recorder.observe('handoffSettled', 0, { send: this.#send, idKey, failure, queueLength: 0, isPending });
+  }
+}
+
+/** Settles the sends of one call with its result. */
+export function settleWith<Result>(
+  sends: readonly (Sent | undefined)[],
+  idOf: (result: Result, at: number) => Id | undefined,
+): CallObserver {
+  return {
+    fulfilled: (result: Result) => sends.forEach((sent, at) => void sent?.settle(idOf(result, at))),
+    rejected: (error) => sends.forEach((sent) => void sent?.fail(error)),
+  };
+}

@@ -1,0 +1,85 @@
+// Follows the promises that a library does not await at its call, such as the promise of an async listener.
+//
+// A reaction would hide an unhandled rejection, and would cut the async frames off a stack. So a promise hook looks out for them.
+
+import { promiseHooks } from 'node:v8';
+import { guarded } from '../../base/guard.ts';
+import { apply, getPrototypeOf, SafeWeakMap } from '../../base/intrinsics.ts';
+import { util } from '../../base/nodeUtil.ts';
+import { stateOf } from '../../base/promiseState.ts';
+import { definerOf, isObject } from '../../base/properties.ts';
+import type { Recorder } from '../../recording/recorder.ts';
+import { shared, type Tracer } from '../../sources/feature.ts';
+import type { CallObserver } from './library.ts';
+
+const part = 'queues and brokers';
+// Captured at startup, because the program may replace them.
+const { onInit, onSettled } = promiseHooks;
+const promisePrototype = Promise.prototype;
+const { then } = promisePrototype;
+const { isPromise } = util.types;
+
+export const settlementsOf: (tracer: Tracer) => Settlements = shared(({ recorder }) => new Settlements(recorder));
+
+export class Settlements {
+  readonly #recorder: Recorder;
+  /** Several handlers can return the same promise. */
+  readonly #followed = new SafeWeakMap<object, CallObserver[]>();
+  #removeHook: (() => void) | undefined;
+
+  constructor(recorder: Recorder) {
+    this.#recorder = recorder;
+  }
+
+  /** Passes `value` to the observer, or its result if it is a promise. */
+  follow(value: unknown, observer: CallObserver): void {
+    if (observer.fulfilled === undefined && observer.rejected === undefined) return;
+    if (!isObject(value) || definerOf(value, 'then') === undefined) observer.fulfilled?.(value as never);
+    else if (!isPromise(value) || getPrototypeOf(value) !== promisePrototype) observer.lost?.();
+    else if (!report(value, [observer])) this.#add(value, observer);
+  }
+
+  /** The function returns the first promise that was created since this call. An async function creates its own before it runs. */
+  captureNext(): () => object | undefined {
+    let first: object | undefined;
+    const stop = onInit((promise) => {
+      first ??= this.#recorder.isSuppressed ? undefined : promise;
+    });
+    return () => {
+      stop();
+      return first;
+    };
+  }
+
+  /** V8 throws if a hook runs while Node.js cleans up the thread. */
+  end(): void {
+    this.#removeHook?.();
+    this.#removeHook = () => {};
+  }
+
+  #add(promise: object, observer: CallObserver): void {
+    this.#followed.set(promise, [...(this.#followed.get(promise) ?? []), observer]);
+    this.#removeHook ??= onSettled((settled) => {
+      if (this.#followed.has(settled)) guarded(part, () => this.#checkSoon(settled));
+    }) as () => void;
+  }
+
+  /** The hook runs before the promise has its state, and also when it only starts to follow another promise. */
+  #checkSoon(promise: object): void {
+    const check = (): void => {
+      const observers = this.#followed.get(promise);
+      if (observers !== undefined && report(promise, observers)) this.#followed.delete(promise);
+    };
+    this.#recorder.withoutRecording(() => apply(then, Promise.resolve(), [() => guarded(part, check)]));
+  }
+}
+
+/** @returns whether the promise has settled */
+function report(promise: object, observers: readonly CallObserver[]): boolean {
+  const { kind, result } = stateOf(promise);
+  for (const observer of observers) {
+    if (kind === 'fulfilled') observer.fulfilled?.(result as never);
+    if (kind === 'rejected') observer.rejected?.(result);
+  }
+  return kind !== 'pending';
+}
