@@ -7,12 +7,12 @@ import { claim } from '../../recording/claim.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { ErrorRecorder } from '../errors/errorRecorder.ts';
 import type { ServedActivities } from '../requests/servedActivities.ts';
+import type { CallObserver, Delivery, LibraryTraits } from './items.ts';
 import type { Keys } from './keys.ts';
-import type { CallObserver, Delivery, Library } from './library.ts';
 
 export interface HandlingContext {
   readonly recorder: Recorder;
-  readonly library: Library;
+  readonly library: LibraryTraits;
   readonly keys: Keys;
   readonly served: ServedActivities;
   readonly errors: ErrorRecorder;
@@ -49,10 +49,6 @@ export class Handling implements CallObserver {
     claim(recorder, this.#id, this.#activity !== undefined);
   }
 
-  get willRetry(): boolean {
-    return this.#delivery.willRetry?.(undefined) === true;
-  }
-
   returned(): undefined {
     const { recorder } = this.#context;
     if (recorder.sampler !== undefined) recorder.sampler.activity.leave(this.#outerId);
@@ -64,18 +60,19 @@ export class Handling implements CallObserver {
   }
 
   rejected(error: unknown): void {
-    this.end(this.#delivery.willRetry?.(error) ? 'retried' : 'failed', error);
+    const isDecided = this.outcome !== 'succeeded';
+    if (isDecided) this.end(this.outcome, error);
+    else this.end(this.#delivery.willRetry?.(error) ? 'retried' : 'failed', error);
   }
 
   lost(): void {
     this.end(this.outcome === 'succeeded' ? 'unknown' : this.outcome);
   }
 
-  /** The library or the caller no longer waits for the handler. */
-  expire(detail: string, outcome: ActivityOutcome = this.outcome): void {
+  /** The library or the caller no longer waits for the handler. `outcome`: if the library has already decided it. */
+  expire(outcome: ActivityOutcome = this.outcome): void {
     if (this.#hasEnded || this.#hasExpired) return;
     this.#hasExpired = true;
-    this.detail = detail;
     this.outcome = outcome;
     const { recorder, served } = this.#context;
     if (this.#activity === undefined && served.keepsAtEnd(recorder.now() - this.#startNs, true, false)) this.#record(this.#startNs);
@@ -116,7 +113,7 @@ export class Handling implements CallObserver {
   /** `startNs`: if it has started earlier. Its payloads then link nothing, because later sends would count as candidates. */
   #record(startNs: number | undefined): Activity {
     const { recorder, library, keys } = this.#context;
-    const { items, name, title = items[0]!.channel, attempt = 0, subscriber, handler } = this.#delivery;
+    const { items, name, title = items[0]!.channel, subscriber, handler } = this.#delivery;
     const hashesPayloads = startNs === undefined && recorder.hasFullDetail;
     const rows = items.map((item) => ({
       handoff: library.kind,
@@ -127,7 +124,7 @@ export class Handling implements CallObserver {
       payloadKey: hashesPayloads ? keys.of(item, item.payload) : 0,
       hasOwnMessage: library.hasOwnMessages === true,
       activity: this.#id,
-      attempt,
+      attempt: item.attempt,
       subscriber: keys.ofSubscriber(subscriber),
       handler: nameOfFunction(handler),
     }));

@@ -9,8 +9,8 @@ import { linksOf } from '../messages/links.ts';
 import { OmittedActivities } from '../requests/requestBudget.ts';
 import { ServedActivities } from '../requests/servedActivities.ts';
 import { Handling, type HandlingContext } from './handling.ts';
+import type { Delivery, LibraryTraits, Outgoing } from './items.ts';
 import { Keys } from './keys.ts';
-import type { Delivery, Library, Outgoing } from './library.ts';
 import { Sent } from './sent.ts';
 import { type Settlements, settlementsOf } from './settlements.ts';
 import { Takers } from './takers.ts';
@@ -34,7 +34,7 @@ export class Handoffs {
   readonly #shares = new Shares('medium');
   #nextCheckNs = 0;
 
-  constructor(tracer: Tracer, library: Library) {
+  constructor(tracer: Tracer, library: LibraryTraits) {
     const { recorder } = tracer;
     const omitted = new OmittedActivities(recorder, (counts) =>
       recorder.observe('omittedHandlers', 0, { handoff: library.kind, ...counts }, true),

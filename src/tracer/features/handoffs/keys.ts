@@ -5,7 +5,7 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { makeRoom } from '../../base/refusals.ts';
 import type { Links } from '../messages/links.ts';
 import { createNameLimit } from '../requests/frameworkRoutes.ts';
-import type { Id, Item } from './library.ts';
+import type { Id, Item } from './items.ts';
 
 /** Hashing more would block the program for milliseconds. */
 const maxHashedLength = 1 << 20;

@@ -1,14 +1,9 @@
 // The shape in which each file of `libraries/` describes a library.
 
-import type { HandoffKind } from '../../../model/kinds/handoffKinds.ts';
 import type { Handoffs } from './handoffs.ts';
+import type { CallObserver, LibraryTraits } from './items.ts';
 
-export interface Library {
-  /** As users call it. */
-  readonly name: string;
-  readonly kind: HandoffKind;
-  /** Whether other records show its messages, as for a port or a stream of HTTP/2. */
-  readonly hasOwnMessages?: boolean;
+export interface Library extends LibraryTraits {
   /** Whether the user's functions take its messages with `await` or `for await`. */
   readonly hasTakers?: boolean;
   /** By name: the first version that fits, and the first later one that does not. */
@@ -33,56 +28,4 @@ export interface Point {
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: most points don't observe the rest of their call
   start(handoffs: Handoffs, values: never, args: never): CallObserver | void;
-}
-
-/** Gets the further steps of a call. Of the last three, at most one is called. */
-export interface CallObserver {
-  /** The call has returned, or has thrown. @returns what to wait for instead of its value; null to wait for nothing */
-  returned?(value: unknown): unknown;
-  /** With the value of the call, or of its promise. If the library does not await that, a primitive is undefined. */
-  fulfilled?(value: never): void;
-  rejected?(error: unknown): void;
-  /** The result is unknown: a loop over a generator was left, or the promise is not native. */
-  lost?(): void;
-}
-
-/** The parts of an id, which is unique on its channel. */
-export type Id = readonly (string | number | Uint8Array)[];
-
-/** What both ends know of a job, message or call. */
-export interface Item {
-  /** A queue, subject, topic, event or method. */
-  readonly channel: string;
-  /** What else must be equal at both ends, such as the prefix of a queue's keys. It is not shown. */
-  readonly scope?: string | undefined;
-  readonly id?: Id | undefined;
-  /** Its content, for a presumed link. Only a hash is recorded. */
-  readonly payload?: Id | undefined;
-}
-
-export interface Outgoing extends Item {
-  /** Of the job, if the channel does not say it. */
-  readonly name?: string | undefined;
-  readonly delayMs?: unknown;
-  /** Whether it gets an id later. */
-  readonly awaitsId?: boolean;
-}
-
-export interface Delivery {
-  /** Several for a batch. */
-  readonly items: readonly Item[];
-  /** Of the job, if the channel does not say it. */
-  readonly name?: string | undefined;
-  /** The name of the activity, if it is not the channel. */
-  readonly title?: string | undefined;
-  /** From 1. */
-  readonly attempt?: number | undefined;
-  /** A name that competing consumers share, or the object of one that gets its own copy. */
-  readonly subscriber?: string | object | undefined;
-  /** The user's function. */
-  readonly handler?: unknown;
-  /** Under which `Handoffs.find` has it while it runs. */
-  readonly key?: readonly [owner: object, id?: unknown];
-  /** Whether the library tries again after this error. */
-  willRetry?(error: unknown): boolean;
 }

@@ -4,7 +4,7 @@ import { fail, isStackOverflow } from '../../base/guard.ts';
 import { isObject } from '../../base/properties.ts';
 import { thrownInWrappers } from '../../loading/fatalExcerpt.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
-import type { CallObserver } from './library.ts';
+import type { CallObserver } from './items.ts';
 import { type Settlements, settlementsOf } from './settlements.ts';
 
 /** Gets the values and the arguments of a place. */

@@ -4,7 +4,7 @@ import { apply, getOwnPropertyDescriptor, getPrototypeOf, isProxy } from '../../
 import { util } from '../../base/nodeUtil.ts';
 import { definerOf } from '../../base/properties.ts';
 import { parentInRawHeaders } from '../requests/traceContext.ts';
-import type { Id } from './library.ts';
+import type { Id } from './items.ts';
 
 const maxValues = 2000;
 const maxDepth = 32;

@@ -3,8 +3,8 @@
 import { nameError } from '../../base/describeError.ts';
 import { dataProperty } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
+import type { CallObserver, Id, Item } from './items.ts';
 import type { Keys } from './keys.ts';
-import type { CallObserver, Id, Item } from './library.ts';
 
 export class Sent {
   readonly #recorder: Recorder;
@@ -21,8 +21,8 @@ export class Sent {
   }
 
   /** It has got an id, or a further one, but has no result yet. */
-  identify(id: Id): void {
-    this.#record(id, '', true);
+  identify(id: Id | undefined): void {
+    if (id !== undefined) this.#record(id, '', true);
   }
 
   /** Only the first call of this method or of {@link fail} counts. */

@@ -10,7 +10,7 @@ import { stateOf } from '../../base/promiseState.ts';
 import { definerOf, isObject } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
-import type { CallObserver } from './library.ts';
+import type { CallObserver } from './items.ts';
 
 const part = 'queues and brokers';
 // Captured at startup, because the program may replace them.

@@ -6,7 +6,7 @@ import { isObject } from '../../base/properties.ts';
 import type { Recorder } from '../../recording/recorder.ts';
 import type { TaskObserver } from '../../recording/taskRecorder.ts';
 import type { Handling } from './handling.ts';
-import type { CallObserver } from './library.ts';
+import type { CallObserver } from './items.ts';
 import { part } from './libraryProbes.ts';
 
 /** Tasks are the ids that the probes of async functions pass. */

@@ -1,7 +1,30 @@
 // Lists the described libraries.
 
 import type { Library } from '../library.ts';
+import { amqplib } from './amqplib.ts';
+import { bull } from './bull.ts';
 import { bullmq } from './bullmq.ts';
+import { graphileWorker } from './graphileWorker.ts';
+import { grpc } from './grpc.ts';
+import { kafkajs } from './kafkajs.ts';
+import { mcp } from './mcp.ts';
 import { nats } from './nats.ts';
+import { pgBoss } from './pgBoss.ts';
+import { piscina } from './piscina.ts';
+import { socketIo } from './socketIo.ts';
+import { sqs } from './sqs.ts';
 
-export const libraries: readonly Library[] = [bullmq, nats];
+export const libraries: readonly Library[] = [
+  amqplib,
+  bull,
+  bullmq,
+  graphileWorker,
+  grpc,
+  kafkajs,
+  mcp,
+  nats,
+  pgBoss,
+  piscina,
+  socketIo,
+  sqs,
+];

@@ -3,7 +3,8 @@
 import { nameError } from '../../../base/describeError.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { CallObserver, Id, Library } from '../library.ts';
+import type { CallObserver, Id } from '../items.ts';
+import type { Library } from '../library.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
 interface Queue {
@@ -67,7 +68,7 @@ export const bullmq: Library = {
     },
     {
       file: /\/classes\/job\.js$/,
-      call: /backoffs_1\.Backoffs\.calculate|Backoffs\.calculate/,
+      call: /(?:\w+\.)?Backoffs\.calculate/,
       values: 'this.queue, this.id',
       start(handoffs, [worker, id]: [object, string]) {
         const failure = undecided.get(handoffs.find(worker, id) ?? worker);
@@ -80,7 +81,7 @@ export const bullmq: Library = {
       call: /this\.worker\.emit/,
       values: 'this.worker',
       start(handoffs, [worker]: [object], [event, ids]: [string, string[]]) {
-        if (event === 'lockRenewalFailed') for (const id of ids) handoffs.find(worker, id)?.expire('lost its lock');
+        if (event === 'lockRenewalFailed') for (const id of ids) handoffs.find(worker, id)?.expire();
       },
     },
   ],
@@ -95,9 +96,8 @@ function send(handoffs: Handoffs, queue: Queue, name: unknown, options: unknown)
 
 function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
   const handling = handoffs.handle({
-    items: [{ channel: worker.name, id: idOf(job) }],
+    items: [{ channel: worker.name, id: idOf(job), attempt: job.attemptsStarted }],
     name: textOf(job.name),
-    attempt: job.attemptsStarted,
     handler: worker.processFn,
     key: [worker, job.id],
   });
@@ -105,10 +105,8 @@ function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
     const name = `${dataProperty(error, 'name') ?? nameError(error)}`;
     const hasStartsLeft = job.attemptsStarted < (worker.opts.maxStartedAttempts || Infinity);
     const mayRetry = job.attemptsMade + 1 < (job.opts.attempts ?? 0) && hasStartsLeft && !job.discarded && name !== 'UnrecoverableError';
-    if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') {
-      handling.detail = 'postponed';
-      handling.end('succeeded');
-    } else if (mayRetry && !builtInBackoffs.includes(job.opts.backoff?.type)) undecided.set(handling, { error });
+    if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') handling.end('succeeded');
+    else if (mayRetry && !builtInBackoffs.includes(job.opts.backoff?.type)) undecided.set(handling, { error });
     else handling.end(mayRetry ? 'retried' : 'failed', error);
   };
   return { returned: () => handling.returned(), fulfilled: () => handling.fulfilled(), rejected };

@@ -4,7 +4,8 @@ import { attempt } from '../../../../model/attempt.ts';
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handling } from '../handling.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { Id, Item, Library } from '../library.ts';
+import type { Id, Item } from '../items.ts';
+import type { Library } from '../library.ts';
 import { bytesOf, traceparentOf } from '../payloads.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
@@ -30,8 +31,8 @@ interface StreamMessage {
   readonly msg: Message;
 }
 
-const client = /\/(?:nats-core\/lib|nats-base-client)\/nats\.js$/;
-const consumers = /\/jetstream(?:\/lib)?\/(?:push)?consumer\.js$/;
+const client = /\/nats\.js$/;
+const consumers = /\/(?:push)?consumer\.js$/;
 /** Subjects of the server's own services, and the inboxes of responses. */
 const internal = /^(?:\$JS|\$SYS|_INBOX)\./;
 const acknowledgment = /^\$JS\.ACK\./;
@@ -61,7 +62,7 @@ export const nats: Library = {
       },
     },
     {
-      file: /\/jetstream(?:\/lib)?\/jsclient\.js$/,
+      file: /\/jsclient\.js$/,
       inside: /_?publish/,
       call: /this\.nc\.request/,
       isAwaited: true,
@@ -72,7 +73,7 @@ export const nats: Library = {
       },
     },
     {
-      file: /\/(?:nats-core\/lib|nats-base-client)\/protocol\.js$/,
+      file: /\/protocol\.js$/,
       inside: /processMsg/,
       call: /sub\.callback/,
       values: 'sub',
@@ -116,8 +117,7 @@ export const nats: Library = {
 function handle(handoffs: Handoffs, subscription: Subscription, message: Message): Handling {
   const { subject, reply } = message._msg;
   return handoffs.handle({
-    items: [itemOf(textOf(subject), dataOf(message), textOf(reply), parentOf(message))],
-    attempt: 1,
+    items: [{ ...itemOf(textOf(subject), dataOf(message), textOf(reply), parentOf(message)), attempt: 1 }],
     subscriber: subscription.queue || subscription,
     handler: subscription.noIterator ? subscription.callback : undefined,
   });
@@ -130,8 +130,14 @@ function handleStored(handoffs: Handoffs, stored: StreamMessage, handler?: unkno
   const [stream, consumer, deliveries, sequence] = tokens.slice(tokens.length === 9 ? 2 : 4);
   const data = dataOf(message);
   return handoffs.handle({
-    items: [{ channel: textOf(message._msg.subject), id: [`${stream}`, `${sequence}`, data], payload: [parentOf(message) ?? '', data] }],
-    attempt: Number(deliveries) || 0,
+    items: [
+      {
+        channel: textOf(message._msg.subject),
+        id: [`${stream}`, `${sequence}`, data],
+        payload: [parentOf(message) ?? '', data],
+        attempt: Number(deliveries) || 0,
+      },
+    ],
     subscriber: `${stream} ${consumer}`,
     handler,
     key: [stored],

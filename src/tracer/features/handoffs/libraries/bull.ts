@@ -1,0 +1,78 @@
+// Bull. As with BullMQ, the time at which a job was created is a part of its id.
+
+import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import type { Id } from '../items.ts';
+import type { Library } from '../library.ts';
+import type { Sent } from '../sent.ts';
+
+interface Job {
+  readonly queue: { readonly name: string; readonly keyPrefix: string };
+  readonly id: string | number;
+  readonly name: string;
+  readonly timestamp: number;
+  readonly delay: number;
+  readonly attemptsMade: number;
+  readonly _discarded?: boolean;
+  readonly opts: { readonly attempts: number };
+}
+
+const jobFile = /\/lib\/job\.js$/;
+const queueFile = /\/lib\/queue\.js$/;
+const sends = new SafeWeakMap<Job, Sent | undefined>();
+
+export const bull: Library = {
+  name: 'Bull',
+  kind: 'job',
+  packages: { bull: ['4.0', '5'] },
+  points: [
+    {
+      file: jobFile,
+      inside: /create|createBulk/,
+      call: /Job/,
+      start: (handoffs) => ({
+        fulfilled: (job: Job) =>
+          sends.set(job, handoffs.send({ channel: job.queue.name, name: nameOf(job), delayMs: job.delay, awaitsId: true })),
+      }),
+    },
+    // Bull logs each job when it has got its id.
+    { file: jobFile, inside: /create/, call: /debuglog/, values: 'job', start: (_, [job]: [Job]) => sends.get(job)?.settle(idOf(job)) },
+    {
+      file: jobFile,
+      inside: /createBulk/,
+      call: /debuglog/,
+      values: 'jobs[index]',
+      start: (_, [job]: [Job]) => sends.get(job)?.settle(idOf(job)),
+    },
+    {
+      file: queueFile,
+      inside: /processJob/,
+      call: /handler/,
+      start: (handoffs, _, [job]: [Job]) =>
+        handoffs.handle({
+          items: [{ channel: job.queue.name, id: idOf(job), attempt: job.attemptsMade + 1 }],
+          name: nameOf(job),
+          key: [job],
+          willRetry: () => willRetry(job),
+        }),
+    },
+    {
+      // A handler that has failed has ended by now.
+      file: queueFile,
+      inside: /handleFailed/,
+      values: 'job',
+      start: (handoffs, [job]: [Job]) => handoffs.find(job)?.expire(willRetry(job) ? 'retried' : 'failed'),
+    },
+  ],
+};
+
+function willRetry(job: Job): boolean {
+  return job.attemptsMade + 1 < job.opts.attempts && !job._discarded;
+}
+
+function idOf({ queue, id, timestamp }: Job): Id {
+  return [queue.keyPrefix, `${id}`, timestamp];
+}
+
+function nameOf({ name }: Job): string {
+  return name === '__default__' ? '' : name;
+}

@@ -1,0 +1,67 @@
+// Graphile Worker. A job that replaces another one by its key keeps the id, and gets the next revision.
+
+import { dataProperty } from '../../../base/properties.ts';
+import type { Handoffs } from '../handoffs.ts';
+import type { Id } from '../items.ts';
+import type { Library } from '../library.ts';
+import { type Sent, settleWith } from '../sent.ts';
+
+interface Job {
+  readonly id: string;
+  readonly task_identifier: string;
+  readonly created_at: unknown;
+  readonly revision: number;
+  readonly attempts: number;
+  readonly max_attempts: number;
+}
+
+const helpers = /\/dist\/helpers\.js$/;
+
+export const graphileWorker: Library = {
+  name: 'Graphile Worker',
+  kind: 'job',
+  packages: { 'graphile-worker': ['0.16', '0.19'] },
+  points: [
+    {
+      file: helpers,
+      inside: /makeAddJob/,
+      call: /withPgClient/,
+      values: 'identifier, spec',
+      start(handoffs, [task, spec]: [unknown, unknown]) {
+        const keepsOlderJob = dataProperty(spec, 'jobKeyMode') === 'unsafe_dedupe';
+        return settleWith([send(handoffs, task)], (job: Job) => (keepsOlderJob && job.revision > 0 ? undefined : idOf(job)));
+      },
+    },
+    {
+      file: helpers,
+      inside: /makeAddJobs/,
+      call: /withPgClient/,
+      isOptional: true,
+      values: 'jobSpecs',
+      start(handoffs, [specs]: [unknown]) {
+        const sends = Array.isArray(specs) ? specs.map((spec) => send(handoffs, dataProperty(spec, 'identifier'))) : [];
+        return settleWith(sends, (jobs: readonly Job[], at) => jobs[at] && idOf(jobs[at]));
+      },
+    },
+    {
+      file: /\/dist\/worker\.js$/,
+      call: /task/,
+      values: 'job, task',
+      start: (handoffs, [job, handler]: [Job, unknown]) =>
+        handoffs.handle({
+          items: [{ channel: job.task_identifier, id: idOf(job), attempt: job.attempts }],
+          handler,
+          willRetry: () => job.attempts < job.max_attempts,
+        }),
+    },
+  ],
+};
+
+function send(handoffs: Handoffs, task: unknown): Sent | undefined {
+  return typeof task === 'string' ? handoffs.send({ channel: task, awaitsId: true }) : undefined;
+}
+
+/** The ids of two databases can be equal. */
+function idOf({ id, created_at: created, revision }: Job): Id {
+  return [`${id}`, created instanceof Date ? created.getTime() : '', revision];
+}

@@ -1,0 +1,120 @@
+// The calls of tools of the Model Context Protocol. The number of a request is an id only within its session or its child process.
+
+import { SafeWeakMap } from '../../../base/intrinsics.ts';
+import { dataProperty, isObject } from '../../../base/properties.ts';
+import type { Handoffs } from '../handoffs.ts';
+import type { CallObserver, Item } from '../items.ts';
+import type { Library } from '../library.ts';
+import { jsonPayloadOf } from '../payloads.ts';
+import type { Sent } from '../sent.ts';
+
+interface Protocol {
+  readonly _transport?: unknown;
+}
+
+interface Request {
+  readonly id: string | number;
+  readonly method: string;
+  readonly params?: unknown;
+}
+
+const protocol = /\/(?:sdk\/dist\/\w+\/shared\/protocol\.js|(?:server|client)\/dist\/src-[\w-]+\.[cm]js)$/;
+/** By client and by the number of a request. */
+const sends = new SafeWeakMap<object, Map<unknown, Sent | undefined>>();
+/** By the context that a handler gets: the error of its tool, which the server turns into a result. */
+const errors = new SafeWeakMap<object, unknown>();
+
+export const mcp: Library = {
+  name: 'MCP',
+  kind: 'rpc',
+  hasOwnMessages: true,
+  packages: {
+    '@modelcontextprotocol/sdk': ['1.10', '2'],
+    '@modelcontextprotocol/server': ['2.0', '3'],
+    '@modelcontextprotocol/client': ['2.0', '3'],
+  },
+  points: [
+    {
+      file: protocol,
+      call: /this\._responseHandlers\.set/,
+      values: 'this, jsonrpcRequest',
+      start(handoffs, [client, request]: [Protocol, Request]) {
+        if (request.method !== 'tools/call') return;
+        const transport = client._transport;
+        const peer = sessionOf(transport) ?? dataProperty(dataProperty(transport, '_process'), 'pid');
+        sends.set(client, (sends.get(client) ?? new Map()).set(request.id, handoffs.send(itemOf(handoffs, request, peer))));
+      },
+    },
+    {
+      file: protocol,
+      inside: /_onresponse/,
+      values: 'this, response',
+      start(_, [client, { id, result }]: [Protocol, { id: unknown; result?: { isError?: boolean } }]) {
+        sends
+          .get(client)
+          ?.get(Number(id))
+          ?.settle(undefined, result === undefined || result.isError ? 'Error' : '');
+      },
+    },
+    {
+      file: protocol,
+      call: /this\._responseHandlers\.delete/,
+      values: 'this',
+      start(_, [client]: [Protocol], [id]: [number]) {
+        sends.get(client)?.get(id)?.settle(undefined, 'CANCELLED');
+        sends.get(client)?.delete(id);
+      },
+    },
+    {
+      file: protocol,
+      inside: /_onrequest/,
+      call: /handler/,
+      values: 'this',
+      start: (handoffs, [server]: [Protocol], [request, context]: [Request, object]) =>
+        request.method === 'tools/call' ? handle(handoffs, server, request, context) : undefined,
+    },
+    {
+      file: /\/(?:sdk\/dist\/\w+\/server\/mcp\.js|server\/dist\/mcp-[\w-]+\.[cm]js)$/,
+      call: /this\.executeToolHandler/,
+      isOptional: true,
+      start: (_handoffs, _, [, , context]: [unknown, unknown, unknown]) => ({
+        rejected: (error) => isObject(context) && errors.set(context, error),
+      }),
+    },
+    {
+      file: protocol,
+      inside: /_oncancel/,
+      isOptional: true,
+      values: 'this, notification.params?.requestId',
+      start: (handoffs, [server, id]: [Protocol, unknown]) => handoffs.find(server, id)?.expire(),
+    },
+  ],
+};
+
+function handle(handoffs: Handoffs, server: Protocol, request: Request, context: object): CallObserver {
+  const transport = server._transport;
+  const peer = sessionOf(transport) ?? (dataProperty(transport, '_stdin') === undefined ? undefined : process.pid);
+  const handling = handoffs.handle({ items: [{ ...itemOf(handoffs, request, peer), attempt: 1 }], key: [server, request.id] });
+  return {
+    returned: () => handling.returned(),
+    fulfilled: (result: unknown) => handling.end(dataProperty(result, 'isError') === true ? 'failed' : 'succeeded', errors.get(context)),
+    rejected: (error) => handling.rejected(error),
+    lost: () => handling.lost(),
+  };
+}
+
+/** The payload links a call if the server runs below a launcher such as `npx`, or has no sessions. */
+function itemOf(handoffs: Handoffs, { id, params }: Request, peer: unknown): Item {
+  const name = dataProperty(params, 'name');
+  return {
+    channel: typeof name === 'string' ? name : '',
+    id: peer === undefined ? undefined : [`${peer}`, id],
+    payload: handoffs.hashesPayloads ? jsonPayloadOf([id, dataProperty(params, 'arguments')]) : undefined,
+  };
+}
+
+/** The transport of a server wraps another one. */
+function sessionOf(transport: unknown): unknown {
+  const inner = dataProperty(transport, '_webStandardTransport') ?? transport;
+  return dataProperty(inner, '_sessionId') ?? dataProperty(inner, 'sessionId');
+}

@@ -1,0 +1,115 @@
+// The client of Amazon SQS, and sqs-consumer. The client calls no handler, so the function that awaits a batch is its handler.
+
+import { dataProperty } from '../../../base/properties.ts';
+import type { Handoffs } from '../handoffs.ts';
+import type { Delivered } from '../items.ts';
+import type { Library } from '../library.ts';
+import { type Sent, settleWith } from '../sent.ts';
+
+interface Message {
+  readonly MessageId: string;
+  readonly Attributes?: { readonly ApproximateReceiveCount?: string };
+}
+
+interface Response {
+  readonly output: { MessageId?: string; Messages?: Message[]; Successful?: { Id: string; MessageId: string }[] };
+}
+
+interface Consumer {
+  readonly queueUrl: string;
+  readonly handleMessage?: unknown;
+  readonly handleMessageBatch?: unknown;
+}
+
+const middleware = /\/middleware-sdk-sqs\/dist-cjs\/index\.js$/;
+const consumer = /\/sqs-consumer\/dist\/(?:cjs\/|esm\/)?consumer\.js$/;
+/** The queues whose messages sqs-consumer passes to a handler. */
+const consumed = new Set<unknown>();
+
+export const sqs: Library = {
+  name: 'SQS',
+  kind: 'message',
+  hasTakers: true,
+  packages: { '@aws-sdk/middleware-sdk-sqs': ['3.500', '4'], 'sqs-consumer': ['10.0', '16'] },
+  points: [
+    {
+      file: middleware,
+      inside: /sendMessageMiddleware/,
+      call: /next/,
+      values: 'args.input',
+      start: (handoffs, [input]: [unknown]) =>
+        settleWith([send(handoffs, input, input)], ({ output }: Response) => [`${output.MessageId}`]),
+    },
+    {
+      file: middleware,
+      inside: /sendMessageBatchMiddleware/,
+      call: /next/,
+      values: 'args.input',
+      start(handoffs, [input]: [unknown]) {
+        const listed = dataProperty(input, 'Entries');
+        const entries: readonly unknown[] = Array.isArray(listed) ? listed : [];
+        const sends = entries.map((entry) => send(handoffs, input, entry));
+        return settleWith(sends, ({ output }: Response, at) => {
+          const result = output.Successful?.find(({ Id }) => Id === dataProperty(entries[at], 'Id'));
+          return result && [result.MessageId];
+        });
+      },
+    },
+    {
+      file: middleware,
+      inside: /receiveMessageMiddleware/,
+      call: /next/,
+      values: 'args.input',
+      start(handoffs, [input]: [unknown]) {
+        const url = dataProperty(input, 'QueueUrl');
+        if (consumed.has(url)) return undefined;
+        handoffs.takers.asksForMore();
+        const offer = ({ output }: Response): unknown =>
+          output.Messages?.length && handoffs.takers.offer(output, () => handoffs.handle({ items: itemsOf(url, output.Messages!) }));
+        return { fulfilled: offer };
+      },
+    },
+    { file: consumer, inside: /poll/, values: 'this.queueUrl', start: (_, [url]: [string]) => void consumed.add(url) },
+    {
+      file: consumer,
+      call: /this\.handleMessage(?:Batch)?/,
+      values: 'this',
+      // SQS delivers the message again, or moves it to another queue.
+      start: (handoffs, [self]: [Consumer], [taken]: [Message | Message[]]) =>
+        handoffs.handle({
+          items: itemsOf(self.queueUrl, [taken].flat()),
+          handler: self.handleMessageBatch ?? self.handleMessage,
+          key: [taken],
+          willRetry: () => true,
+        }),
+    },
+    {
+      file: consumer,
+      inside: /executeHandler/,
+      call: /Promise\.race/,
+      values: 'message',
+      start: (handoffs, [message]: [Message]) => ({ rejected: () => handoffs.find(message)?.expire('retried') }),
+    },
+  ],
+};
+
+/** A FIFO queue drops a duplicate, and responds with the id of the earlier message. Both sends are then candidates. */
+function send(handoffs: Handoffs, input: unknown, entry: unknown): Sent | undefined {
+  const seconds = dataProperty(entry, 'DelaySeconds');
+  const delayMs = typeof seconds === 'number' ? seconds * 1000 : 0;
+  return handoffs.send({ channel: nameOf(dataProperty(input, 'QueueUrl')), delayMs, awaitsId: true });
+}
+
+function itemsOf(url: unknown, messages: readonly Message[]): readonly Delivered[] {
+  const channel = nameOf(url);
+  return messages.map(({ MessageId, Attributes }) => ({
+    channel,
+    id: [`${MessageId}`],
+    attempt: Number(Attributes?.ApproximateReceiveCount) || 0,
+  }));
+}
+
+/** The rest of the URL has the number of the account. */
+function nameOf(url: unknown): string {
+  return typeof url === 'string' ? url.slice(url.lastIndexOf('/') + 1) : '';
+}
