@@ -33,7 +33,7 @@ const builtInBackoffs = [undefined, 'fixed', 'exponential'];
 export const bullmq: Library = {
   name: 'BullMQ',
   kind: 'job',
-  packages: { bullmq: ['5.0', '7'] },
+  packages: { bullmq: ['5.1', '7'] },
   points: [
     {
       file: /\/classes\/queue\.js$/,

@@ -33,7 +33,7 @@ const failures = new Map<string, { readonly offset: unknown; readonly count: num
 export const kafkajs: Library = {
   name: 'KafkaJS',
   kind: 'message',
-  packages: { kafkajs: ['2.0', '3'] },
+  packages: { kafkajs: ['2.2', '3'] },
   points: [
     {
       file: /\/src\/producer\/messageProducer\.js$/,

@@ -74,12 +74,11 @@ export const nats: Library = {
     },
     {
       file: /\/protocol\.js$/,
-      inside: /processMsg/,
       call: /sub\.callback/,
       values: 'sub',
       start(handoffs, [subscription]: [Subscription], [, message]: [null, Message]) {
-        if (subscription.noIterator && isForUser(subscription, message)) return handle(handoffs, subscription, message);
-        return undefined;
+        const isHandled = subscription.noIterator && isMessage(message) && isForUser(subscription, message);
+        return isHandled ? handle(handoffs, subscription, message) : undefined;
       },
     },
     {

@@ -20,7 +20,7 @@ export const piscina: Library = {
   name: 'Piscina',
   kind: 'poolTask',
   hasOwnMessages: true,
-  packages: { piscina: ['4.5', '6'] },
+  packages: { piscina: ['4.9', '6'] },
   points: [
     {
       file: /\/dist\/index\.js$/,
