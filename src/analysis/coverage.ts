@@ -65,6 +65,6 @@ export function isWatched(trace: Trace, span: SpanIndex): boolean {
 
 /** Whether most of the work of a server is missing, because of its load. */
 export function hasOnlySamples(trace: Trace): boolean {
-  if (!traceHas(trace, 'level full') && observationsOf(trace, 'omittedRequests').length > 0) return true;
+  if (!traceHas(trace, 'level full') && observationsOf(trace, 'omittedRequests', 'omittedHandlers').length > 0) return true;
   return watchSpansOf(trace).some((own) => own.some((span) => trace.strings[trace.spans.name[span]] === throttledName));
 }

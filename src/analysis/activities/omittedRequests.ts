@@ -1,14 +1,33 @@
-// Counts the answered requests that have no span, because their server was under load.
+// Counts the answered requests, jobs and handlers that have no span, because their server was under load.
 
 import type { Trace } from '../../model/trace/trace.ts';
+import type { SpanKind } from '../../model/vocabulary.ts';
 import { observationsOf } from '../observations.ts';
 import { oncePerTrace } from '../oncePerTrace.ts';
 
+interface Omitted {
+  readonly count: number;
+  readonly failed: number;
+}
+
 /** O(observations) once per trace. */
-export const omittedRequests: (trace: Trace) => { readonly count: number; readonly failed: number } = oncePerTrace((trace) => {
-  const rows = observationsOf(trace, 'omittedRequests');
+export function omittedActivities(trace: Trace, kind: SpanKind): Omitted {
+  return omittedByKind(trace).get(kind) ?? { count: 0, failed: 0 };
+}
+
+export function omittedRequests(trace: Trace): Omitted {
+  return omittedActivities(trace, 'request');
+}
+
+const omittedByKind = oncePerTrace((trace): ReadonlyMap<SpanKind, Omitted> => {
+  const rows = observationsOf(trace, 'omittedRequests', 'omittedHandlers');
+  const byKind = Map.groupBy(rows, (row) => (row.kind === 'omittedHandlers' ? row.handoff : 'request'));
+  return new Map(Array.from(byKind, ([kind, own]) => [kind, sumOf(own)]));
+});
+
+function sumOf(rows: readonly Omitted[]): Omitted {
   return {
     count: rows.reduce((sum, { count }) => sum + count, 0),
     failed: rows.reduce((sum, { count, failed }) => sum + Math.min(failed, count), 0),
   };
-});
+}

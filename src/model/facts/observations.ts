@@ -605,7 +605,8 @@ const rows = {
    * The site passes work to a library, which takes it to a handler. `send` counts the sends of the thread. The keys are keyed hashes of
    * the channel, of the channel with the id, and of the channel with the payload; 0 if there is no such value. `hasOwnMessage`: other
    * records show its message, as for a port or a stream of HTTP/2. `name`: of the job or method, if the channel does not say it.
-   * `delayNs`: how long the sender wants it to wait. `activity`: at level `watch`, the id of its owner.
+   * `delayNs`: how long the sender wants it to wait. `activity`: at level `watch`, the id of its owner. `mayBeData`: it is a send only
+   * if something is taken from its channel, as with a list of Redis.
    */
   handoffSent: {
     handoff: handoffKinds as typeof handoffKinds,
@@ -619,6 +620,7 @@ const rows = {
     name: 'text',
     delayNs: 'number',
     activity: 'number',
+    mayBeData: 'flag',
   },
   /**
    * The library has completed a send, or has the result of a remote call. `idKey`: if the id is known only now. `failure`: the code or

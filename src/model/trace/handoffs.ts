@@ -111,7 +111,9 @@ function listEnds(threads: readonly HandoffThread[]): { readonly sends: readonly
     }
   }
   const byTime = (a: End<HandoffFact>, b: End<HandoffFact>): number => a.fact.timeNs - b.fact.timeNs;
-  return { sends: sends.sort(byTime), received: received.sort(byTime) };
+  const consumed = new Set(received.map(({ fact }) => fact.channelKey));
+  const queued = sends.filter(({ fact }) => !fact.mayBeData || consumed.has(fact.channelKey));
+  return { sends: queued.sort(byTime), received: received.sort(byTime) };
 }
 
 function resultOf(sent: Send['fact'], results: readonly Observation<'handoffSettled'>[]): Pick<Send, 'settled' | 'idKeys'> {

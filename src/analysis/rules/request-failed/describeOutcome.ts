@@ -4,7 +4,8 @@ import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { omittedRequests } from '../../activities/omittedRequests.ts';
+import { spanKinds } from '../../../model/vocabulary.ts';
+import { omittedActivities } from '../../activities/omittedRequests.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { lastAttemptOf } from '../../attribution/handoffs.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
@@ -82,7 +83,7 @@ function describeSubject(trace: Trace, alike: readonly Failure[]): TextValue {
   if (names > 1) return translatableText('{0} handlers, such as the one for {1},', count, name);
 
   const plural = pluralOf(kind, name);
-  const omitted = omittedRequests(trace);
+  const omitted = omittedActivities(trace, spanKinds[kind]);
   if (omitted.failed > 0) return translatableText('At least {0} {1}', count, plural);
   // The activities without a record have no name.
   if (omitted.count > 0) return translatableText('{0} {1}', count, plural);

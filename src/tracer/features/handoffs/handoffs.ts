@@ -6,6 +6,7 @@ import { Shares } from '../../resources/stackBudget.ts';
 import { shared, type Tracer } from '../../sources/feature.ts';
 import { errorRecorderOf } from '../errors/errorRecorder.ts';
 import { linksOf } from '../messages/links.ts';
+import { namesOf } from '../messages/names/naming.ts';
 import { OmittedActivities } from '../requests/requestBudget.ts';
 import { ServedActivities } from '../requests/servedActivities.ts';
 import { Handling, type HandlingContext } from './handling.ts';
@@ -58,6 +59,11 @@ export class Handoffs {
     return this.#context.recorder.hasFullDetail;
   }
 
+  /** The parts of a key that are in the program's source; empty if there are none. */
+  spelledName(key: string): string {
+    return namesOf(this.#tracer)?.ofTopic('', key) ?? '';
+  }
+
   /** The running code sends something. At level `watch`, only an id can link it, so a send without one gets no record. */
   send(outgoing: Outgoing): Sent | undefined {
     const { recorder, library, keys } = this.#context;
@@ -78,6 +84,7 @@ export class Handoffs {
       name: name ? keys.nameOf(name) : '',
       delayNs: typeof delayMs === 'number' && delayMs > 0 ? Math.min(Math.round(delayMs * 1e6), 2 ** 50) : 0,
       activity: Math.max(0, recorder.sampler?.activity.ownId ?? 0),
+      mayBeData: outgoing.mayBeData === true,
     });
     recorder.requestFlush();
     return new Sent(recorder, keys, outgoing, send);
@@ -114,6 +121,7 @@ export class Handoffs {
   checkOpen(isLast: boolean): boolean {
     const { recorder, served, unchecked } = this.#context;
     served.omitted.record();
+    this.takers.forgetTexts();
     if (unchecked.size === 0) return false;
     recorder.clock.keepingReading(() => {
       const nowNs = recorder.now();

@@ -4,8 +4,9 @@ import { describeMisfit, type FilePlace } from '../../loading/libraryFiles.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
 import { Handoffs } from './handoffs.ts';
 import { libraries } from './libraries/all.ts';
-import type { Library } from './library.ts';
+import type { DescribedCode, Library } from './library.ts';
 import { libraryProbesOf, part } from './libraryProbes.ts';
+import { OtelSpans, openTelemetry } from './openTelemetry.ts';
 import { settlementsOf } from './settlements.ts';
 
 /** The ids of the places are in cached edits, so they don't depend on the order in which a program loads its libraries. */
@@ -16,7 +17,14 @@ export const handoffs: Feature = {
   level: 'watch',
   start(tracer) {
     const loaded: Handoffs[] = [];
-    for (const [at, library] of libraries.entries()) describe(tracer, library, at * idsPerLibrary, loaded);
+    const load = (library: Library): Handoffs => {
+      const ofLibrary = new Handoffs(tracer, library);
+      loaded.push(ofLibrary);
+      if (library.hasTakers) ofLibrary.takers.enable();
+      return ofLibrary;
+    };
+    describe(tracer, openTelemetry, 0, () => new OtelSpans(tracer));
+    for (const [at, library] of libraries.entries()) describe(tracer, library, (at + 1) * idsPerLibrary, () => load(library));
     return {
       afterActivity: () => loaded.length > 0 && loaded.map((each) => each.checkOpen(false)).includes(true),
       beforeEnd() {
@@ -28,14 +36,14 @@ export const handoffs: Feature = {
 };
 
 /** Nothing more is created until the program loads a file of the library. */
-function describe(tracer: Tracer, library: Library, firstId: number, loaded: Handoffs[]): void {
+function describe<Context>(tracer: Tracer, library: DescribedCode<Context>, firstId: number, load: () => Context): void {
   const state = { isDisabled: false };
   let places: readonly FilePlace[] | undefined;
   for (const [name, versions] of Object.entries(library.packages))
     tracer.loading?.libraries.describe(name, {
       versions,
       places() {
-        places ??= definePoints(tracer, library, firstId, loaded, state);
+        places ??= definePoints(tracer, library, firstId, load(), state);
         return places;
       },
       disable() {
@@ -44,11 +52,14 @@ function describe(tracer: Tracer, library: Library, firstId: number, loaded: Han
     });
 }
 
-function definePoints(tracer: Tracer, library: Library, firstId: number, loaded: Handoffs[], state: { isDisabled: boolean }): FilePlace[] {
+function definePoints<Context>(
+  tracer: Tracer,
+  library: DescribedCode<Context>,
+  firstId: number,
+  context: Context,
+  state: { isDisabled: boolean },
+): FilePlace[] {
   const { recorder } = tracer;
-  const ofLibrary = new Handoffs(tracer, library);
-  loaded.push(ofLibrary);
-  if (library.hasTakers) ofLibrary.takers.enable();
   const read = (values: () => readonly unknown[]): readonly unknown[] | undefined => {
     try {
       return values();
@@ -62,7 +73,7 @@ function definePoints(tracer: Tracer, library: Library, firstId: number, loaded:
   return library.points.map(({ file, inside, call, isAwaited, yields, isOptional = false, values = '', start }, at) => {
     libraryProbesOf(tracer).define(firstId + at, (getValues, args) => {
       const own = state.isDisabled || recorder.hasEnded ? undefined : read(getValues);
-      return own && (start(ofLibrary, own as never, args as never) ?? undefined);
+      return own && (start(context, own as never, args as never) ?? undefined);
     });
     const place = { id: firstId + at, inside: inside?.source, call: call?.source, isAwaited, yields: yields?.source, values };
     return { file, isOptional, place };

@@ -3,21 +3,25 @@
 import type { HandoffKind } from '../../../model/kinds/handoffKinds.ts';
 import type { Handoffs } from './handoffs.ts';
 
-export interface Library {
+/** Packages whose code gets probes, which record through a `Context`. */
+export interface DescribedCode<Context> {
   /** As users call it. */
   readonly name: string;
+  /** By name: the first version that fits, and the first later one that does not. */
+  readonly packages: Readonly<Record<string, readonly [from: string, below: string]>>;
+  readonly points: readonly Point<Context>[];
+}
+
+export interface Library extends DescribedCode<Handoffs> {
   readonly kind: HandoffKind;
   /** Whether other records show its messages, as for a port or a stream of HTTP/2. */
   readonly hasOwnMessages?: boolean;
   /** Whether the user's functions take its messages with `await` or `for await`. */
   readonly hasTakers?: boolean;
-  /** By name: the first version that fits, and the first later one that does not. */
-  readonly packages: Readonly<Record<string, readonly [from: string, below: string]>>;
-  readonly points: readonly Point[];
 }
 
 /** A place in the code of a library, as `LibraryPlace` defines it, and what it means. Its patterns must match a whole text. */
-export interface Point {
+export interface Point<Context = Handoffs> {
   /** Matches the end of a path, with slashes. */
   readonly file: RegExp;
   readonly inside?: RegExp;
@@ -32,7 +36,7 @@ export interface Point {
    * the library may be read directly, and those of the program only with `dataProperty`.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: most points don't observe the rest of their call
-  start(handoffs: Handoffs, values: never, args: never): CallObserver | void;
+  start(context: Context, values: never, args: never): CallObserver | void;
 }
 
 /** Gets the further steps of a call. Of the last three, at most one is called. */
@@ -66,6 +70,8 @@ export interface Outgoing extends Item {
   readonly delayMs?: unknown;
   /** Whether it gets an id later. */
   readonly awaitsId?: boolean;
+  /** Whether programs also use such a channel only to store data. */
+  readonly mayBeData?: boolean;
 }
 
 export interface Delivery {

@@ -31,6 +31,11 @@ export class Sent {
     this.#isSettled = true;
   }
 
+  /** Its queue had this many items with it. */
+  settleAt(queueLength: number): void {
+    this.#record(undefined, '', false, queueLength);
+  }
+
   fail(error: unknown): void {
     const code = dataProperty(error, 'code');
     this.settle(undefined, typeof code === 'string' && /^[A-Z\d_]{1,40}$/.test(code) ? code : nameError(error) || 'Error');
@@ -41,9 +46,9 @@ export class Sent {
     if (this.#recorder.hasFullDetail) this.#recorder.observe('handoffWritten', 0, { send: this.#send });
   }
 
-  #record(id: Id | undefined, failure: string, isPending: boolean): void {
+  #record(id: Id | undefined, failure: string, isPending: boolean, queueLength = 0): void {
     const idKey = this.#keys.of(this.#channel, id);
-    this.#recorder.observe('handoffSettled', 0, { send: this.#send, idKey, failure, queueLength: 0, isPending });
+    this.#recorder.observe('handoffSettled', 0, { send: this.#send, idKey, failure, queueLength, isPending });
   }
 }
 

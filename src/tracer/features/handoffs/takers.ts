@@ -17,6 +17,8 @@ export class Takers implements TaskObserver {
   /** By task: starts the next round of its loop. */
   readonly #rounds = new Map<number, () => void>();
   readonly #offers = new SafeWeakMap<object, () => Handling>();
+  /** A string has no identity, so its offer lasts only until the program is idle. */
+  readonly #offeredTexts = new Map<unknown, () => Handling>();
   /** By task: what it has taken with `await`. */
   readonly #taken = new Map<number, Handling>();
   #lastResumed = 0;
@@ -47,8 +49,21 @@ export class Takers implements TaskObserver {
   }
 
   /** The first function that gets `value` from an `await` handles it, until it ends or asks for more. */
-  offer(value: object, start: () => Handling): undefined {
-    this.#offers.set(value, start);
+  offer(value: unknown, start: () => Handling): undefined {
+    this.#offersOf(value).set(value as object, start);
+  }
+
+  isOffered(value: unknown): boolean {
+    return this.#offersOf(value).has(value as object);
+  }
+
+  /** The library has converted an offered value. */
+  replaceOffer(value: unknown, converted: unknown): void {
+    this.offer(converted, this.#withdraw(value));
+  }
+
+  forgetTexts(): void {
+    this.#offeredTexts.clear();
   }
 
   /** The function that has resumed last asks for more. */
@@ -68,7 +83,7 @@ export class Takers implements TaskObserver {
       this.#rounds.delete(task);
       guarded(part, round);
     }
-    if (isObject(value) && this.#offers.has(value)) guarded(part, () => this.#take(task, value));
+    if (this.isOffered(value)) guarded(part, () => this.#take(task, value));
   }
 
   throwing(task: number): void {
@@ -83,10 +98,22 @@ export class Takers implements TaskObserver {
     guarded(part, () => handling.fulfilled());
   }
 
-  #take(task: number, value: object): void {
-    const start = this.#offers.get(value)!;
-    this.#offers.delete(value);
+  #take(task: number, value: unknown): void {
+    const start = this.#withdraw(value);
     this.exiting(task);
     this.#taken.set(task, start());
+  }
+
+  #withdraw(value: unknown): () => Handling {
+    const offers = this.#offersOf(value);
+    const start = offers.get(value as object)!;
+    offers.delete(value as object);
+    return start;
+  }
+
+  #offersOf(
+    value: unknown,
+  ): Pick<Map<object, () => Handling>, 'has' | 'get' | 'delete'> & { set(value: object, start: () => Handling): unknown } {
+    return isObject(value) ? this.#offers : this.#offeredTexts;
   }
 }

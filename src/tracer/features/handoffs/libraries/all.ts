@@ -3,5 +3,6 @@
 import type { Library } from '../library.ts';
 import { bullmq } from './bullmq.ts';
 import { nats } from './nats.ts';
+import { redis } from './redis.ts';
 
-export const libraries: readonly Library[] = [bullmq, nats];
+export const libraries: readonly Library[] = [bullmq, nats, redis];

@@ -1,0 +1,115 @@
+// What the commands for Redis' publications, lists and streams send and take, for the descriptions of its clients.
+
+import { SafeWeakMap } from '../../base/intrinsics.ts';
+import { isObject } from '../../base/properties.ts';
+import type { Handling } from './handling.ts';
+import type { Handoffs } from './handoffs.ts';
+import type { Item } from './library.ts';
+import { bytesOf } from './payloads.ts';
+import type { Sent } from './sent.ts';
+
+type Operands = readonly unknown[];
+type Structure = 'channel' | 'list' | 'stream';
+
+interface Command {
+  /** Records its sends. The result gets the reply. */
+  send?(handoffs: Handoffs, operands: Operands): ((reply: unknown) => void) | undefined;
+  /** What its reply has taken. */
+  take?(operands: Operands, reply: unknown): readonly Item[];
+}
+
+const publish: Command = {
+  send: (handoffs, [channel, payload]) => void send(handoffs, itemWithPayload('channel', channel, payload)),
+};
+const push: Command = {
+  send(handoffs, operands) {
+    const sends = operands.slice(1).map((payload) => send(handoffs, itemWithPayload('list', operands[0], payload)));
+    return (length) => sends.at(-1)?.settleAt(Number(length) || 0);
+  },
+};
+const addEntry: Command = {
+  send(handoffs, [key]) {
+    const sent = send(handoffs, itemOf('stream', key));
+    // In a transaction, the reply is `QUEUED`.
+    return (id) => sent?.settle(/^\d+-\d+$/.test(textOf(id)) ? [textOf(id)] : undefined);
+  },
+};
+const pop: Command = { take: ([key], reply) => [reply].flat().map((payload) => itemWithPayload('list', key, payload)) };
+const popAny: Command = { take: (_, reply) => (Array.isArray(reply) ? [itemWithPayload('list', reply[0], reply[1])] : []) };
+const readEntries: Command = {
+  take: (_, reply) =>
+    streamsIn(reply).flatMap(([key, entries]) => entries.map(([id]): Item => ({ ...itemOf('stream', key), id: [textOf(id)] }))),
+};
+
+const commands: ReadonlyMap<string, Command> = new Map(
+  Object.entries({
+    ...{ PUBLISH: publish, SPUBLISH: publish, LPUSH: push, RPUSH: push, XADD: addEntry },
+    ...{ LPOP: pop, RPOP: pop, LMOVE: pop, BLMOVE: pop, RPOPLPUSH: pop, BRPOPLPUSH: pop, BLPOP: popAny, BRPOP: popAny },
+    ...{ XREAD: readEntries, XREADGROUP: readEntries },
+  }),
+);
+
+/** By the object of a command: gets its reply. */
+const pending = new SafeWeakMap<object, (reply: unknown) => void>();
+
+/** The program calls a command. A client that sends it again passes the same `call`. */
+export function onCommand(handoffs: Handoffs, call: object, name: unknown, readOperands: () => Operands): void {
+  const command = commands.get(textOf(name).toUpperCase());
+  if (command === undefined || pending.has(call)) return;
+  const operands = readOperands();
+  const { take } = command;
+  if (take === undefined) return void pending.set(call, command.send!(handoffs, operands) ?? (() => {}));
+
+  handoffs.takers.asksForMore();
+  const subscriber = groupOf(command, operands) ?? call;
+  pending.set(call, (reply) => {
+    const items = reply === null || reply === undefined ? [] : take(operands, reply);
+    if (items.length > 0) handoffs.takers.offer(reply, () => handoffs.handle({ items, name: nameOf(handoffs, items[0]!), subscriber }));
+  });
+}
+
+/** `reply`: in the shape of the protocol. */
+export function onReply(call: object, reply: unknown): void {
+  pending.get(call)?.(reply);
+}
+
+/** The client is about to call a subscriber's listener. */
+export function onPublication(handoffs: Handoffs, subscriber: object, channel: unknown, payload: unknown, handler: unknown): Handling {
+  const item = itemWithPayload('channel', channel, payload);
+  return handoffs.handle({ items: [item], name: nameOf(handoffs, item), attempt: 1, subscriber, handler });
+}
+
+/** Consumers of a list compete, and so do those of a stream in one group. */
+function groupOf(command: Command, [option, group]: Operands): string | undefined {
+  if (command !== readEntries) return '';
+  return textOf(option).toUpperCase() === 'GROUP' ? textOf(group) : undefined;
+}
+
+function send(handoffs: Handoffs, item: Item): Sent | undefined {
+  const traits = { awaitsId: item.channel === 'stream', mayBeData: item.channel !== 'channel' };
+  return handoffs.send({ ...item, ...traits, name: nameOf(handoffs, item) });
+}
+
+/** A key is content, so only the parts of it that are in the program's source become a name. */
+function nameOf(handoffs: Handoffs, { scope = '' }: Item): string {
+  return handoffs.spelledName(scope);
+}
+
+function itemOf(channel: Structure, key: unknown): Item {
+  return { channel, scope: textOf(key) };
+}
+
+function itemWithPayload(channel: Structure, key: unknown, payload: unknown): Item {
+  return { ...itemOf(channel, key), payload: [bytesOf(payload)] };
+}
+
+/** RESP 2 has a list of pairs, and RESP 3 a map. */
+function streamsIn(reply: unknown): readonly (readonly [key: unknown, entries: readonly Operands[]])[] {
+  if (Array.isArray(reply)) return reply;
+  if (reply instanceof Map) return [...reply];
+  return isObject(reply) ? Object.entries(reply) : [];
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : Buffer.from(bytesOf(value)).toString();
+}
