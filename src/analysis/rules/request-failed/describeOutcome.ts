@@ -1,5 +1,6 @@
 // Words how many requests, jobs or handlers have failed, and how.
 
+import { errorText } from '../../errors/recordedErrors.ts';
 import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
@@ -32,7 +33,7 @@ export function describeOutcome(trace: Trace, alike: readonly Failure[]): Transl
   const error = describeError(alike);
   if (trace.spans.kind[span] === spanCode.request) return describeResponse(trace, span, subject, error);
 
-  const failure = describeFailure(subject, resultOf(trace, span), error);
+  const failure = describeFailure(subject, codeOf(trace, alike[0]), error);
   if (fate === 'recovered') return translatableText('{0}. A later attempt succeeded.', failure);
   return fate === 'open' ? translatableText('{0}. The trace ends before the result of the next attempt.', failure) : failure;
 }
@@ -41,6 +42,12 @@ export function describeRest(trace: Trace, rest: readonly Failure[]): Translatab
   const [{ span, error }] = rest;
   const example = error === null ? resultOf(trace, span) : errorTextWithTable(error.facts);
   return translatableText('{0} failed in other ways, such as with {1}', describeSubject(trace, rest), example);
+}
+
+/** The result of a handler is the class of its error, unless its protocol has a code. */
+function codeOf(trace: Trace, { span, error }: Failure): string {
+  const result = resultOf(trace, span);
+  return error !== null && errorText(error.facts).startsWith(result) ? '' : result;
 }
 
 function describeError(alike: readonly Failure[]): TextValue | null {
