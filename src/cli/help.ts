@@ -24,6 +24,7 @@ Record a program
 Find out what happened
   check      Report problems, and where the time went
   info       Show what a trace contains
+  flows      Follow a request through its jobs, messages and remote calls
   steps      Show in which order the calls ran, and from which queues
   why        Say where a value came from, after "run --variables"
   history    Show what happened to the timers, streams or files of a line

@@ -19,6 +19,7 @@ const subcommands = new Map<string, () => Promise<Subcommand>>([
   ['attach', async () => (await import('./subcommands/attach.ts')).attachSubcommand],
   ['info', async () => (await import('./subcommands/info.ts')).infoSubcommand],
   ['check', async () => (await import('./subcommands/check.ts')).checkSubcommand],
+  ['flows', async () => (await import('./subcommands/flows.ts')).flowsSubcommand],
   ['why', async () => (await import('./subcommands/why.ts')).whySubcommand],
   ['steps', async () => (await import('./subcommands/steps.ts')).stepsSubcommand],
   ['history', async () => (await import('./subcommands/history.ts')).historySubcommand],
@@ -64,7 +65,7 @@ export async function main([first, ...rest]: readonly string[], folder: string, 
 }
 
 /** Other commands leave stdout alone: opening the stream would change the mode of a pipe that they share with a program. */
-const reporters = new Set(['check', 'diff', 'explain', 'explore', 'find', 'history', 'info', 'steps', 'templates', 'why']);
+const reporters = new Set(['check', 'diff', 'explain', 'explore', 'find', 'flows', 'history', 'info', 'steps', 'templates', 'why']);
 
 function onOutputError(error: NodeJS.ErrnoException): void {
   // A reader such as `head` has seen enough. The exit code stays that of the command.

@@ -2,7 +2,7 @@
 
 import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
-import { hasOutcome } from '../model/trace/hasOutcome.ts';
+import { hasOutcome, isFailure } from '../model/trace/hasOutcome.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../model/vocabulary.ts';
@@ -74,7 +74,7 @@ function takeRow(rowEnds: number[], startNs: number, endNs: number): number {
 }
 
 export function isFailedActivity({ spans }: Trace, span: SpanIndex): boolean {
-  return activityOutcomes[spans.outcome[span]] === 'failed';
+  return isFailure(spans.kind[span], activityOutcomes[spans.outcome[span]]);
 }
 
 /** The outcome of a lane's only activity, or else their number. Samples say nothing about the share that has failed. */

@@ -53,6 +53,8 @@ export interface Row {
   readonly callKeys?: readonly number[];
   /** On the lane of a request or test: its status, such as `500`. A refusal, such as `404`, is no failure of the server. */
   readonly result?: { readonly text: string; readonly isFailure: boolean; readonly isRefusal: boolean };
+  /** In a flow: the thread, service or library. */
+  readonly where?: string;
   readonly caption?: RowCaption;
   /** From when its caller gave up until its work ended. */
   readonly gaveUp?: TimeWindow;
@@ -66,6 +68,9 @@ export interface RowCaption {
   readonly part?: TimeWindow;
   /** Set if it may have arrived from this time on, while its thread could not read it. */
   readonly unreadFromNs?: Nanoseconds;
+  /** Thin lines beside the bar: the time in a queue, the back-off before a retry, or the rest of the flow. */
+  readonly lines?: readonly (TimeWindow & { readonly isDashed?: boolean })[];
+  readonly isError?: boolean;
 }
 
 export type RowItem = { readonly kind: 'task'; readonly index: TaskIndex } | { readonly kind: 'span'; readonly index: SpanIndex };

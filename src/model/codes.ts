@@ -2,7 +2,7 @@
 
 import { type SiteKind, siteKinds } from './facts/sites.ts';
 import { type ValueShape, valueShapes } from './facts/spots.ts';
-import { handoffKinds } from './kinds/handoffKinds.ts';
+import { type HandoffKind, handoffKinds } from './kinds/handoffKinds.ts';
 import * as names from './vocabulary.ts';
 
 type Codes<Name extends string> = Readonly<Record<Name, number>>;
@@ -34,7 +34,10 @@ export const callbackCodes: ReadonlySet<number> = names.taskCodesOf('callback');
 export const timerCodes: ReadonlySet<number> = new Set([taskCode.timer, taskCode.interval]);
 
 /** The kinds of activities in which a program serves somebody: requests, attempts of jobs, and handlers of messages and calls. */
-export const servedKinds: readonly names.SpanKind[] = ['request', ...handoffKinds];
+export const servedKinds: readonly ServedKind[] = ['request', ...handoffKinds];
+export type ServedKind = 'request' | HandoffKind;
 export const servedCodes: ReadonlySet<number> = new Set(servedKinds.map((kind) => spanCode[kind]));
+/** Those of them that a send starts. */
+export const handlerCodes: ReadonlySet<number> = new Set(handoffKinds.map((kind) => spanCode[kind]));
 /** The kinds of spans for which tasks work. */
 export const ownerCodes: ReadonlySet<number> = new Set([...servedCodes, spanCode.test]);

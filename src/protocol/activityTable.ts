@@ -1,12 +1,14 @@
-// The table of requests, tests, outgoing calls and commands: what a view asks for, and the pages that it gets.
+// The table of requests, jobs, handlers, tests, outgoing calls and commands: what a view asks for, and the pages that it gets.
 
 import { type Check, isBoolean, nullOr, oneOf, shape, text } from '../model/checks.ts';
+import type { ServedKind } from '../model/codes.ts';
+import { servedKinds } from '../model/codes.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { Nanoseconds } from '../model/units.ts';
 import type { Phrase } from './selection.ts';
 
-export const tableKinds = ['request', 'test', 'outgoing', 'command'] as const;
-export type TableKind = (typeof tableKinds)[number];
+export type TableKind = ServedKind | 'test' | 'otelSpan' | 'outgoing' | 'command';
+export const tableKinds: readonly TableKind[] = [...servedKinds, 'test', 'otelSpan', 'outgoing', 'command'];
 
 const tableColumns = ['name', 'kind', 'status', 'duration', 'line', 'call', 'connection', 'transaction', 'thread', 'start'] as const;
 export type TableColumn = (typeof tableColumns)[number];

@@ -20,6 +20,7 @@ export interface ToolInputs {
     readonly deep?: boolean;
   };
   readonly findings: { readonly trace?: string; readonly offset?: number };
+  readonly flows: { readonly trace?: string; readonly match?: string };
   readonly explain_wait: { readonly trace?: string; readonly target: string };
   readonly history: { readonly trace?: string; readonly line: string };
   readonly why: {
@@ -98,6 +99,14 @@ export const agentTools: { readonly [Name in ToolName]: AgentTool<ToolInputs[Nam
     description:
       'Lists the problems in a recorded Node.js run, the most important first, with rule, source lines, suggestion and ids for follow-up questions. Also shows where the time went.',
     properties: { trace, offset: { type: 'integer', minimum: 0, description: 'The number of findings to skip.' } },
+    required: [],
+    isReadOnly: true,
+  },
+  flows: {
+    title: 'Follow a Request Through Queues',
+    description:
+      'Shows all that a request, job or test caused in a recorded Node.js run, across processes: jobs with their time in the queue and their attempts, handlers of messages and remote calls, and SQL. Lists the failed and the slowest flows first.',
+    properties: { trace, match: { type: 'string', description: 'A part of a name, or of a line that the flow printed.' } },
     required: [],
     isReadOnly: true,
   },

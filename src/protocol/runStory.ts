@@ -3,6 +3,7 @@
 import type { Finding } from '../analysis/findings/finding.ts';
 import type { LongWait } from '../analysis/hangs/longWait.ts';
 import type { RowSubject } from '../layout/rows/rowLayout.ts';
+import type { ServedKind } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
 import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { OffCpu, Timed } from '../model/trace/offCpu.ts';
@@ -21,12 +22,19 @@ export interface RangeStory {
 
 export type FindingList = Pick<RangeStory, 'findings' | 'findingCount'>;
 
-/** The tests that have passed or failed, and the answered requests, including those that were only counted. */
+/** The requests, jobs or handlers of one kind that have ended, including those that were only counted. A job counts once, however often it was tried. */
+export interface ServedCount {
+  readonly kind: ServedKind;
+  readonly count: number;
+  readonly failed: number;
+}
+
+/** What has ended so far. */
 export interface Tally {
   readonly tests: number;
-  readonly requests: number;
-  readonly failedRequests: number;
-  /** Of the last failed request that has a record: `GET /cart · HTTP 500`. */
+  /** Only the kinds that the run has. */
+  readonly served: readonly ServedCount[];
+  /** Of the last failed request, job or handler that has a record: `GET /cart · HTTP 500`. */
   readonly lastFailure?: string;
   /** False if the trace has gaps, in which others may have ended. */
   readonly isExact: boolean;

@@ -1,23 +1,48 @@
-// Counts the tests and requests of a run.
+// Counts the tests, requests, jobs and handlers of a run.
 
 import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
 import { runHas, threadHas, traceHas } from '../analysis/coverage.ts';
+import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { recordedTime } from '../analysis/time/recordedTime.ts';
-import type { Trace } from '../model/trace/trace.ts';
+import { activityCode, servedKinds, spanCode } from '../model/codes.ts';
+import type { SpanTable, Trace } from '../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../model/vocabulary.ts';
+import type { ServedCount } from '../protocol/runStory.ts';
+import { countOfKind, countOfKinds } from '../text/countOfKind.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
-import { t, translateCount } from '../text/translate.ts';
+import { t } from '../text/translate.ts';
 
-/** Null unless more than `minShare` of the requests failed. */
-export function describeFailedRequests(trace: Trace, minShare = 0): string | null {
-  const failed = countActivities(trace, 'request', ['failed']) + omittedRequests(trace).failed;
-  const total = countAnswered(trace);
-  return failed > total * minShare ? t('{0} of {1} failed', formatCount(failed), translateCount(total, 'request', 'requests')) : null;
+/** Only the kinds that the run has, requests first. O(spans), once for each table of spans. */
+export function countServed(trace: Trace): readonly ServedCount[] {
+  const omitted = omittedRequests(trace);
+  const withOmitted = (own: ServedCount): ServedCount =>
+    own.kind === 'request' ? { ...own, count: own.count + omitted.count, failed: own.failed + omitted.failed } : own;
+  return countRecorded(trace.spans)
+    .map(withOmitted)
+    .filter(({ count }) => count > 0);
 }
 
+const countRecorded = oncePerTrace((spans: SpanTable): readonly ServedCount[] => {
+  const counts = new Map(servedKinds.map((kind) => [spanCode[kind], { kind, count: 0, failed: 0 }]));
+  for (let span = 0; span < spans.count; span++) {
+    const own = counts.get(spans.kind[span]);
+    const hasFailed = spans.outcome[span] === activityCode.failed;
+    if (own === undefined || (!hasFailed && spans.outcome[span] !== activityCode.succeeded)) continue;
+    own.count++;
+    if (hasFailed) own.failed++;
+  }
+  return [...counts.values()];
+});
+
+/** `3 of 12 jobs failed`, for the first kind of which more than `minShare` failed; otherwise null. */
+export function describeFailedRequests(trace: Trace, minShare = 0): string | null {
+  const served = countServed(trace).find(({ count, failed }) => failed > count * minShare);
+  return served === undefined ? null : t('{0} of {1} failed', formatCount(served.failed), countOfKind(served.kind, served.count));
+}
+
+/** `12 requests, 12 jobs`; null if none has ended. */
 export function countRequests(trace: Trace): string | null {
-  const count = countAnswered(trace);
-  return count === 0 ? null : translateCount(count, 'request', 'requests');
+  return countOfKinds(countServed(trace)) || null;
 }
 
 export interface CountedTime {
@@ -27,9 +52,9 @@ export interface CountedTime {
 }
 
 /** The time that the number of activities refers to. Null if that is the whole run. */
-export function describeCountedTime(trace: Trace, kind: SpanKind): CountedTime | null {
+export function describeCountedTime(trace: Trace, kinds: readonly SpanKind[]): CountedTime | null {
   const { spans } = trace;
-  const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => spanKinds[spans.kind[span]] === kind);
+  const activities = Array.from({ length: spans.count }, (_, span) => span).filter((span) => kinds.includes(spanKinds[spans.kind[span]]));
   const own = [...new Set(activities.map((span) => spans.thread[span]))];
   // Dropped records can also be those of whole threads.
   const isPartial =
@@ -37,10 +62,6 @@ export function describeCountedTime(trace: Trace, kind: SpanKind): CountedTime |
       ? !traceHas(trace, 'no gaps')
       : own.some((thread) => !runHas(trace, thread, 'no gaps') || !threadHas(trace, thread, 'no gaps'));
   return isPartial ? { time: formatDuration(recordedTime(trace, own)), isExact: own.length === 1 } : null;
-}
-
-function countAnswered(trace: Trace): number {
-  return countActivities(trace, 'request', ['succeeded', 'failed']) + omittedRequests(trace).count;
 }
 
 export function countActivities({ spans }: Trace, kind: SpanKind, outcomes: readonly ActivityOutcome[]): number {

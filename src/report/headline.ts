@@ -13,6 +13,7 @@ import { isIdleServer } from '../analysis/path/endsArbitrarily.ts';
 import { totalTime } from '../analysis/path/pathParts.ts';
 import { ruleOf } from '../analysis/rules/allRules.ts';
 import { verdictOf } from '../analysis/simulation.ts';
+import { servedKinds } from '../model/codes.ts';
 import { isDetached, isStop, unsettledExitCode } from '../model/contract/launch.ts';
 import { isSimulated } from '../model/stored/machine.ts';
 import { runLengthOf, runOf, threadOfEnding } from '../model/trace/runs.ts';
@@ -92,7 +93,7 @@ function timeUntilEnding(trace: Trace): number {
 }
 
 function describePassed(trace: Trace, tests: string): string {
-  const counted = describeCountedTime(trace, 'test');
+  const counted = describeCountedTime(trace, ['test']);
   if (counted === null) return t('{0} in {1}', tests, formatDuration(trace.header.durationNs));
   return counted.isExact ? t('{0} in the {1} that were recorded', tests, counted.time) : t('At least {0} in {1}', tests, counted.time);
 }
@@ -146,7 +147,7 @@ function describeProgress(trace: Trace): string {
   const failed = describeFailedRequests(trace, minFailedShare);
   if (tests === 0 && failed !== null) return failed;
   if (work === null) return t('The run so far');
-  return describeCountedTime(trace, tests > 0 ? 'test' : 'request') === null ? t('{0} so far', work) : t('At least {0} so far', work);
+  return describeCountedTime(trace, tests > 0 ? ['test'] : servedKinds) === null ? t('{0} so far', work) : t('At least {0} so far', work);
 }
 
 /** The critical path of a server or a hang leads to an arbitrary moment. */
@@ -185,7 +186,7 @@ function describeRequests(trace: Trace): string | null {
 }
 
 function describeHandled(trace: Trace, requests: string): string {
-  const counted = describeCountedTime(trace, 'request');
+  const counted = describeCountedTime(trace, servedKinds);
   if (counted === null) return t('Handled {0} in {1}', requests, formatDuration(trace.header.durationNs));
   return counted.isExact
     ? t('Handled {0} in the {1} that were recorded', requests, counted.time)

@@ -1,7 +1,7 @@
 // Collects what the index says about some records: their routes, trace ids and addresses. Reads them without replaying them.
 
 import { attempt } from '../model/attempt.ts';
-import { spanCode } from '../model/codes.ts';
+import { servedCodes } from '../model/codes.ts';
 import { transportTraits } from '../model/kinds/transports.ts';
 import type { RecordedRun } from '../model/stored/recordedRun.ts';
 import { hostOf, isLoopback, parseSocketKey } from '../model/texts/socketKeys.ts';
@@ -57,7 +57,7 @@ export function scanRun({ manifest: { machine }, threads }: RecordedRun): RunFac
       },
       activityEnd(time, id, kind, name) {
         const ms = (time - (starts.get(id) ?? time)) / 1e6;
-        if (kind === spanCode.request) count(facts.routes, name, ms);
+        if (servedCodes.has(kind)) count(facts.routes, name, ms);
         if (traceId !== '') count(facts.traceIds, traceId, ms);
         starts.delete(id);
         traceId = '';

@@ -54,7 +54,7 @@ export function firstTileOf(index: TraceIndex, origin: TraceOrigin, layout: RowL
   const window = firstWindow(overviewOf(index.trace, origin), viewStartOf(index));
   const { rows, own } = layout;
   // The latest requests are at the end of their list.
-  const top = own?.swimLanes?.activities?.kind === 'request' ? (rows.at(-1)?.y ?? 0) - height : 0;
+  const top = own?.swimLanes?.activities?.kind === 'served' ? (rows.at(-1)?.y ?? 0) - height : 0;
   const firstRow = Math.max(
     0,
     rows.findIndex(({ y }) => y >= top),

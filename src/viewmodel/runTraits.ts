@@ -5,6 +5,7 @@ import { openingOf } from '../analysis/declared.ts';
 import { opensInMessages } from '../analysis/nodes/aboutMessages.ts';
 import { doPeersOutnumberClients } from '../analysis/nodes/peerRequests.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
+import { handoffKinds } from '../model/kinds/handoffKinds.ts';
 import type { Trace } from '../model/trace/trace.ts';
 import type { Overview } from '../protocol/timelineSource.ts';
 import { countActivities } from './table/tableSpans.ts';
@@ -14,7 +15,7 @@ type Traits = Pick<Overview, 'hasActivities' | 'opensInMessages' | 'hasSerialWri
 /** O(spans + messages + commands). A program that has declared its view gets that one. */
 export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
   const servesClients = hasRequestsFromOutside(trace) && !doPeersOutnumberClients(trace);
-  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || servesClients);
+  const hasActivities = !openingOf(trace)?.view && (countActivities(trace.spans).test > 0 || servesClients || isWorker(trace));
   const hasRequests = countActivities(trace.spans).request > 0;
   return {
     ...(hasActivities && { hasActivities }),
@@ -22,6 +23,12 @@ export const traitsOf: (trace: Trace) => Traits = oncePerTrace((trace) => {
     ...(hasRequests && hasSerialWrites(trace) && { hasSerialWrites: true }),
   };
 });
+
+/** Nodes that call each other as peers are better seen in the Messages view, but jobs are not. */
+function isWorker(trace: Trace): boolean {
+  const counts = countActivities(trace.spans);
+  return counts.job > 0 || (handoffKinds.some((kind) => counts[kind] > 0) && !opensInMessages(trace));
+}
 
 /** Whether a client that is not traced has sent one. A trace of another tool does not tell. */
 function hasRequestsFromOutside({ header, spans, messages }: Trace): boolean {

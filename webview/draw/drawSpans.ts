@@ -3,7 +3,7 @@
 import type { Tile } from '../../src/layout/geometry.ts';
 import { grayHue } from '../../src/layout/hue.ts';
 import { type SpanShape, spanTraits } from '../../src/model/kinds/spanKinds.ts';
-import { hasOutcome } from '../../src/model/trace/hasOutcome.ts';
+import { hasOutcome, isFailure } from '../../src/model/trace/hasOutcome.ts';
 import { type ActivityOutcome, activityOutcomes, nameOf, spanKinds } from '../../src/model/vocabulary.ts';
 import { t } from '../../src/text/translate.ts';
 import type { Theme } from '../theme/theme.ts';
@@ -84,7 +84,7 @@ export function spanLabel(kind: number, outcome: ActivityOutcome, name: string):
 }
 
 function drawActivity(ctx: CanvasRenderingContext2D, { left, top, width, height, name, kind, outcome, hue }: SpanBox, theme: Theme): void {
-  const hasFailed = outcome === 'failed';
+  const hasFailed = isFailure(kind, outcome);
   ctx.fillStyle = hasFailed ? theme.alarm : theme.hues[hue].fill;
   // The line at the start separates activities that follow each other.
   ctx.fillRect(Math.round(left), top, 1, height);

@@ -5,7 +5,8 @@
 //     shown           3,000 requests so far   Problems were looked for in only 414 requests
 
 import type { RunStory, Tally } from '../../src/protocol/runStory.ts';
-import { t, translateCount } from '../../src/text/translate.ts';
+import { countOfKind, countOfKinds } from '../../src/text/countOfKind.ts';
+import { t } from '../../src/text/translate.ts';
 import type { Store, ViewState } from './viewState.ts';
 
 /** An equal tally repaints nothing. */
@@ -31,9 +32,9 @@ export function currentStory({ story, isStoryOutdated, tally }: Pick<ViewState, 
 }
 
 function totalOf(tally: Tally | undefined): number {
-  return tally === undefined ? 0 : tally.tests + tally.requests;
+  return tally === undefined ? 0 : tally.served.reduce((sum, { count }) => sum + count, tally.tests);
 }
 
-function countOf({ tests, requests }: Tally): string {
-  return tests > 0 ? translateCount(tests, 'test', 'tests') : translateCount(requests, 'request', 'requests');
+function countOf({ tests, served }: Tally): string {
+  return tests > 0 ? countOfKind('test', tests) : countOfKinds(served);
 }

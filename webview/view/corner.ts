@@ -2,11 +2,11 @@
 
 import { type TableKind, tableKinds } from '../../src/protocol/activityTable.ts';
 import type { Overview } from '../../src/protocol/timelineSource.ts';
+import { countOfKind } from '../../src/text/countOfKind.ts';
 import { t } from '../../src/text/translate.ts';
 import { button, element } from '../dom/element.ts';
 import { icon } from '../dom/icons.ts';
 import { type CommandId, keyLabel, tooltipOf } from '../input/commands.ts';
-import { countOfKind } from '../panels/table/tableTexts.ts';
 import type { ViewContext } from '../panels/viewContext.ts';
 import type { ViewPanels } from './viewPanels.ts';
 

@@ -53,7 +53,7 @@ export function showStory(context: ViewContext, { side, commands, table }: ViewP
       `${story.headline}. ${story.findingCount === 0 ? story.noFindings : translateCount(story.findingCount, 'finding', 'findings')}`,
     );
   });
-  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings, showFailedRequests: table.showFailedRequests });
+  return createFindingLines(context, { ...actions, showAllFindings: side.showFindings, showFailed: table.showFailed });
 }
 
 function hasOtherStory(now: ViewState, before: ViewState): boolean {

@@ -1,7 +1,7 @@
 // The names and times of the commands of services.
 
 import { type Command, isSynchronous } from '../../model/trace/commands.ts';
-import type { ThreadIndex } from '../../model/trace/indexes.ts';
+import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
@@ -11,6 +11,10 @@ import { oncePerTrace } from '../oncePerTrace.ts';
 /** In the order in which they were sent. */
 export const commandsOf: (trace: Trace) => readonly Command[] = oncePerTrace((trace) =>
   (trace.commands ?? []).toSorted((a, b) => sentAt(trace, a) - sentAt(trace, b)),
+);
+
+export const commandOfSpan: (trace: Trace) => ReadonlyMap<SpanIndex, Command> = oncePerTrace(
+  ({ commands = [] }) => new Map(commands.map((command) => [command.span, command])),
 );
 
 /** For each connection, its commands in their order. */

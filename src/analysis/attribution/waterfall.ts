@@ -1,34 +1,49 @@
 // Arranges all that is done for one activity as a tree, across threads and processes, with the messages between its parts.
 //
 //     test ── call ── outgoing call ── request of a traced server ── call ─┬─ command
-//                                                                          └─ message ── listener in a worker
+//                                                                          ├─ message ── listener in a worker
+//                                                                          └─ send ─┬─ attempt 1 of the job
+//                                                                                   └─ attempt 2 ── call ── …
 
-import { spanCode, taskCode } from '../../model/codes.ts';
+import { spanCode, taskCode, transportCode } from '../../model/codes.ts';
 import type { Basis } from '../../model/trace/attribution.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
 import type { EventIndex, MessageIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
-import { activityOfMessage, exchangeOf } from '../activities/httpExchanges.ts';
+import { exchangeOf } from '../activities/httpExchanges.ts';
+import { handlersOfActivity, otelSpansBelow, positionOfSend, requestOfCall } from './caused.ts';
+import { sendsOfActivity } from './handoffs.ts';
 import { sendBehind } from './remoteOwners.ts';
 import { ownerOfStart, remoteOwnerOf, workByOwner } from './remoteWork.ts';
+import { ownerOfSend } from './senders.ts';
 import type { Work } from './workTree.ts';
 
 type Item = Work['item'];
 
+/** A row of the tree. The index of a send is its position in `sendsOf`. */
+export interface Branch extends Omit<Work, 'item' | 'startNs'> {
+  readonly item: Item | { readonly kind: 'send'; readonly index: number };
+  /** For a job or a handler: the send above it. */
+  readonly send?: Send;
+}
+
 export interface Waterfall {
   /** In preorder, and the children of each by their starts. The first is the activity itself. */
-  readonly work: readonly Omit<Work, 'startNs'>[];
+  readonly work: readonly Branch[];
   /** An end is null if no part of the tree is known to be there. */
   readonly messages: readonly { readonly message: MessageIndex; readonly from: Item | null; readonly to: Item | null }[];
 }
 
-interface Node extends Omit<Work, 'depth'> {
+interface Node extends Omit<Branch, 'depth'> {
+  readonly startNs: number;
   readonly children: Node[];
 }
 
 type SpanNode = Node & { readonly item: Extract<Item, { kind: 'span' }> };
+type TaskNode = Node & { readonly item: Extract<Item, { kind: 'task' }> };
 type Line = Waterfall['messages'][number];
 
-/** Of a request, test or outgoing call. O(its work), after O(tasks + messages) once per trace. */
+/** A batch with several causes in the tree is below the first one. O(its work), after O(tasks + messages) once per trace. */
 export function waterfallOf(trace: Trace, activity: SpanIndex): Waterfall {
   const root = spanNode(trace, activity, 'recorded');
   const messages: Line[] = [];
@@ -37,7 +52,11 @@ export function waterfallOf(trace: Trace, activity: SpanIndex): Waterfall {
   for (const [span, node] of activities) {
     const isCall = trace.spans.kind[span] === spanCode.outgoing;
     const next = isCall ? addServer(trace, node, messages) : addWork(trace, node, messages);
-    for (const each of next) if (!activities.has(each.item.index)) activities.set(each.item.index, each);
+    for (const { parent, child } of next) {
+      if (activities.has(child.item.index)) continue;
+      parent.children.push(child);
+      activities.set(child.item.index, child);
+    }
   }
   const exchange = trace.spans.kind[activity] === spanCode.request ? exchangeOf(trace, activity) : null;
   if (exchange !== null) messages.push({ message: exchange.request, from: null, to: root.item });
@@ -45,26 +64,31 @@ export function waterfallOf(trace: Trace, activity: SpanIndex): Waterfall {
   return { work: inPreorder(root), messages };
 }
 
-/** Returns the request, if its server is traced. */
-function addServer(trace: Trace, call: SpanNode, messages: Line[]): readonly SpanNode[] {
-  const exchange = exchangeOf(trace, call.item.index);
-  if (exchange === null) return [];
-  const span = activityOfMessage(trace, exchange.request);
-  const request = trace.spans.kind[span] === spanCode.request ? spanNode(trace, span, 'recorded') : null;
-  messages.push({ message: exchange.request, from: call.item, to: request?.item ?? null });
-  if (exchange.response >= 0) messages.push({ message: exchange.response, from: request?.item ?? null, to: call.item });
-  if (request !== null) call.children.push(request);
-  return request === null ? [] : [request];
+/** An activity that can have work of its own, and its place in the tree. */
+interface Next {
+  readonly parent: Node;
+  readonly child: SpanNode;
 }
 
-/** Returns the outgoing calls of a request or test. */
-function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly SpanNode[] {
+/** Returns the request, if its server is traced. */
+function addServer(trace: Trace, call: SpanNode, messages: Line[]): readonly Next[] {
+  const exchange = exchangeOf(trace, call.item.index);
+  if (exchange === null) return [];
+  const span = requestOfCall(trace, call.item.index);
+  const request = span < 0 ? null : spanNode(trace, span, 'recorded');
+  messages.push({ message: exchange.request, from: call.item, to: request?.item ?? null });
+  if (exchange.response >= 0) messages.push({ message: exchange.response, from: request?.item ?? null, to: call.item });
+  return request === null ? [] : [{ parent: call, child: request }];
+}
+
+/** Returns the outgoing calls of an activity, its spans of OpenTelemetry, and the jobs and handlers that it has caused. */
+function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly Next[] {
   const { tasks, events, spans } = trace;
   const [all, owner] = [workByOwner(trace), activity.item.index];
   const nodes = new Map(Array.from(all.tasks(owner), (task) => [task, taskNode(trace, task)]));
   const nearest = createNearest(trace, nodes, owner);
   /** The first task that each send has started. */
-  const receivers = new Map<EventIndex, Node>();
+  const receivers = new Map<EventIndex, TaskNode>();
   for (const [task, node] of nodes) {
     const caller = nearest(tasks.parent[task]);
     const send = caller === null ? sendBehind(trace, task, node.startNs) : -1;
@@ -74,20 +98,41 @@ function addWork(trace: Trace, activity: SpanNode, messages: Line[]): readonly S
     (caller ?? (sender !== null && sender.startNs < node.startNs ? sender : activity)).children.push(node);
   }
   for (const message of all.messages(owner)) {
+    // The row of its send stands for it.
+    if (trace.messages.transport[message] === transportCode.broker) continue;
     const send = trace.messages.send[message];
     const from = nearest(events.task[send]) ?? (tasks.thread[events.task[send]] === spans.thread[owner] ? activity : null);
     messages.push({ message, from: from?.item ?? null, to: receivers.get(send)?.item ?? null });
   }
-  return (all.spans.get(owner) ?? []).flatMap((start) => {
-    const node = spanNode(trace, start.span, ownerOfStart(trace, start)!.basis);
-    (nearest(start.task) ?? activity).children.push(node);
-    return spans.kind[start.span] === spanCode.outgoing ? [node] : [];
-  });
+  const calls: Next[] = [];
+  for (const start of all.spans.get(owner) ?? []) {
+    const child = spanNode(trace, start.span, ownerOfStart(trace, start)!.basis);
+    const parent = nearest(start.task) ?? activity;
+    if (spans.kind[start.span] === spanCode.outgoing) calls.push({ parent, child });
+    else parent.children.push(child);
+  }
+  const otelSpans = otelSpansBelow(trace, owner).map((span) => ({ parent: activity, child: spanNode(trace, span, 'recorded') }));
+  return [...calls, ...otelSpans, ...addSends(trace, activity, nearest)];
+}
+
+/** Returns the jobs and handlers. */
+function addSends(trace: Trace, activity: SpanNode, nearest: (task: TaskIndex) => Node | null): readonly Next[] {
+  const nodes = new Map<Send | null, Node>();
+  for (const send of sendsOfActivity(trace, activity.item.index)) {
+    const index = positionOfSend(trace, send);
+    const node: Node = { item: { kind: 'send', index }, basis: ownerOfSend(trace, send)!.basis, startNs: send.fact.timeNs, children: [] };
+    nodes.set(send, node);
+    (nearest(send.fact.task) ?? activity).children.push(node);
+  }
+  return handlersOfActivity(trace, activity.item.index).map(({ span, send, basis }) => ({
+    parent: nodes.get(send) ?? activity,
+    child: { ...spanNode(trace, span, basis), ...(send && { send }) },
+  }));
 }
 
 /** The function returns the node of a task, or else of the task that has led to it through timers and libraries. Amortized O(1). */
-function createNearest(trace: Trace, nodes: ReadonlyMap<TaskIndex, Node>, owner: SpanIndex): (task: TaskIndex) => Node | null {
-  const known = new Map<TaskIndex, Node | null>(nodes);
+function createNearest(trace: Trace, nodes: ReadonlyMap<TaskIndex, TaskNode>, owner: SpanIndex): (task: TaskIndex) => TaskNode | null {
+  const known = new Map<TaskIndex, TaskNode | null>(nodes);
   return (task) => {
     const passed: TaskIndex[] = [];
     let at = task;
@@ -103,7 +148,7 @@ function isHandle({ tasks }: Trace, task: TaskIndex): boolean {
   return tasks.kind[task] === taskCode.io && tasks.createEvent[task] < 0;
 }
 
-function taskNode(trace: Trace, index: TaskIndex): Node {
+function taskNode(trace: Trace, index: TaskIndex): TaskNode {
   return {
     item: { kind: 'task', index },
     basis: remoteOwnerOf(trace, index)!.basis,
@@ -116,8 +161,8 @@ function spanNode({ spans }: Trace, index: SpanIndex, basis: Basis): SpanNode {
   return { item: { kind: 'span', index }, basis, startNs: spans.startNs.at(index), children: [] };
 }
 
-function inPreorder(root: Node): Work[] {
-  const work: Work[] = [];
+function inPreorder(root: Node): Branch[] {
+  const work: Branch[] = [];
   const stack: (readonly [Node, number])[] = [[root, 0]];
   for (let top = stack.pop(); top !== undefined; top = stack.pop()) {
     const [{ children, ...own }, depth] = top;

@@ -1,5 +1,5 @@
 // The types of the package's main export. The build ships this file as its declarations, so it imports nothing.
-// Later releases only add to it. The rows have the fields of `export --format ndjson`, `steps --json` and `check --json`.
+// Later releases only add to it. The rows have the fields of `export --format ndjson`, `steps --json`, `flows --json` and `check --json`.
 
 /** Runs a program as `trace-concurrency run` does, at level `full`. It also resolves if the program fails. */
 export declare function record(command: readonly string[], options?: RecordOptions): Promise<Recording>;
@@ -44,6 +44,8 @@ export interface Trace {
   messages(): IterableIterator<Message>;
   /** In the order of their starts. */
   steps(): IterableIterator<Step>;
+  /** The failed and the slowest first. With `match`, only those in which a name or a printed line contains that text. */
+  flows(match?: string): Flow[];
   /** For the ids of two events: whether `a` precedes `b` in its thread, or a chain of recorded messages leads from `a` to `b`. */
   happensBefore(a: string, b: string): boolean;
 }
@@ -124,4 +126,33 @@ export interface Step {
   readonly source: Place | null;
   readonly queue: 'script' | 'nextTick' | 'microtasks' | 'timers' | 'io' | 'immediates' | 'unknown';
   readonly output: readonly string[];
+}
+
+/** A request, test, attempt of a job, handler, outgoing call or command. */
+export interface Activity {
+  readonly name: string;
+  /** `request`, `test`, `job`, `message`, `rpc`, `event`, `poolTask`, `otelSpan`, `outgoing`, `command`, or `send` if no handler is known. */
+  readonly kind: string;
+  /** `succeeded`, `failed`, `skipped`, `unfinished` or `unknown`. */
+  readonly outcome: string;
+  readonly startNs: number;
+  readonly durationNs: number;
+  /** From its send, or from the end of the previous attempt, to its start. Null if it has no queue, or the time is unknown. */
+  readonly queuedNs: number | null;
+  /** Of the link to its parent. */
+  readonly basis: 'recorded' | 'presumed';
+  /** The line that threw its error, or else that of its function or call. */
+  readonly place: Place | null;
+  readonly error: string | null;
+  /** The lines that it printed. */
+  readonly output: readonly string[];
+  readonly children: Activity[];
+}
+
+/** An activity that nothing has caused. */
+export interface Flow extends Activity {
+  /** Until the end of its last request, job or handler. */
+  readonly flowDurationNs: number;
+  /** Where its time went, and why a job or handler has no known cause. Can be empty. */
+  readonly summary: string;
 }

@@ -19,6 +19,7 @@ import { wholeScope } from '../../viewmodel/statistics/scope.ts';
 import { exportedStep } from '../../viewmodel/swimLanes/exportedStep.ts';
 import { laneContentOf } from '../../viewmodel/swimLanes/swimLaneRows.ts';
 import { createCheckReport, reportFindings } from '../check/checkReport.ts';
+import { findFlows, reportFlow } from '../flows/flowReport.ts';
 import type * as api from './api.ts';
 import { LibraryError } from './libraryError.ts';
 
@@ -45,6 +46,7 @@ export function readTrace(path: string, run: RecordedRun = readRecordedRun(path)
     events: () => rowsOf(trace, 'event', eventLines),
     messages: () => rowsOf(trace, 'message', messageLines, nodeLines),
     steps: () => stepsOf(trace),
+    flows: (match) => findFlows(trace, checkMatch(match)).map((span) => reportFlow(trace, span)),
     happensBefore: (a, b) => happensBefore(indexClocks(trace), eventOf(trace, a), eventOf(trace, b)),
   };
 }
@@ -61,6 +63,11 @@ function* rowsOf<Row>(trace: Trace, type: string, ...parts: readonly Lines[]): G
 function* stepsOf(trace: Trace): Generator<api.Step, undefined> {
   const index = new TraceIndex(trace);
   for (const step of laneContentOf(index, wholeScope(trace), Infinity).steps) yield exportedStep(index, step);
+}
+
+function checkMatch(match: unknown): string | undefined {
+  if (match === undefined || typeof match === 'string') return match;
+  throw new LibraryError('INVALID_ARGUMENT', `flows: expected a string, found ${inspect(match, { depth: -1 })}`);
 }
 
 function eventOf(trace: Trace, id: unknown): EventIndex {

@@ -26,6 +26,7 @@ import { leftAfterRun } from '../check/leftText.ts';
 import type { FoundNodes } from '../findNodes.ts';
 import { printable, printableJson } from '../terminal/printable.ts';
 import { indent, indented, moreLines, showPath, styleFor, type TextStyle, wrap } from '../terminal/style.ts';
+import { flowLines } from './flowLines.ts';
 import { commandOn, findNextStep, nextStepLines } from './nextStep.ts';
 import { describeSuggestion, suggestRun } from './suggestedRun.ts';
 
@@ -116,6 +117,7 @@ export function reportRun(
       style,
     ),
     ...(report.valuesNote === undefined ? [] : wrap(report.valuesNote, style.width)),
+    ...flowLines(trace, result.trace, style),
     ...fileLines(result, page, style),
     ...(suggestedNodes ? wrap(printable(describeSuggestion(suggestedNodes)), style.width) : []),
     ...nextStepLines(next ?? { label: 'Details', command: commandOn(result.trace, 'check') }, style),

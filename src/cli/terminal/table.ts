@@ -17,7 +17,7 @@ const gap = '  ';
  */
 export function tableLines(columns: readonly Column[], rows: readonly (readonly string[])[], width: number): readonly string[] {
   const all = [columns.map((column) => column.title), ...rows];
-  const widths = columns.map((_, index) => Math.max(...all.map((row) => widthOf(row[index]!))));
+  const widths = columns.map((_, index) => all.reduce((most, row) => Math.max(most, widthOf(row[index]!)), 0));
   shrink(columns, widths, width - gap.length * (columns.length - 1));
   return all.map((row) =>
     columns

@@ -28,6 +28,7 @@ import { joinBlocks, markdownCode, markdownSection } from '../output/markdownTex
 import { showPath } from '../terminal/style.ts';
 import { explainWait, listOpenWaits } from './explainWait.ts';
 import { findConcurrent } from './findConcurrent.ts';
+import { flowsMarkdown } from './flowsMarkdown.ts';
 import { historyMarkdown } from './historyMarkdown.ts';
 import { commandOf, consentOf, outputBlock, recordProgram, type ToolOptions, variablesOf } from './recordProgram.ts';
 import { parseToolInput } from './toolInput.ts';
@@ -36,6 +37,7 @@ import { whyMarkdown } from './whyMarkdown.ts';
 const answers: { readonly [Name in ToolName]: (input: ToolInputs[Name], options: ToolOptions) => string | Promise<string> } = {
   record,
   findings: ({ trace, offset = 0 }, options) => listFindings(locateTrace(trace ?? latestTrace(options)), offset, options).text,
+  flows: ({ trace, match }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => flowsMarkdown(index.trace, match)),
   explain_wait: ({ trace, target }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => explainWait(index, target)),
   history: ({ trace, line }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => historyMarkdown(index.trace, line)),
   why: ({ trace, ...request }, options) => ask(locateTrace(trace ?? latestTrace(options)), (index) => whyMarkdown(index.trace, request)),

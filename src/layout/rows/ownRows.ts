@@ -14,11 +14,21 @@ import type { FindingMarks, LaneCalls, RowLayout, RowOptions, SwimLanes, ViewHei
 export type ChosenRow =
   | { readonly kind: 'heading'; readonly label: string; readonly facts?: string; readonly note?: string }
   | { readonly kind: 'thread'; readonly thread: ThreadIndex }
+  | ChosenSend
   | ChosenItem;
+
+/** The send of a job or a message. Its caption draws its time in the queue. */
+interface ChosenSend
+  extends Pick<Row, 'label' | 'facts' | 'level' | 'where' | 'location' | 'result' | 'caption' | 'key'>,
+    Partial<Pick<Row, 'collapsible'>> {
+  readonly kind: 'send';
+  /** The call that has sent it, which a click selects. */
+  readonly sender: TaskIndex;
+}
 
 /** A row that is `collapsible` is collapsed unless the user has toggled it. The caller leaves out the rows that it then hides. */
 interface ChosenItem
-  extends Pick<Row, 'label' | 'facts' | 'level' | 'location' | 'startsBlock' | 'result' | 'caption'>,
+  extends Pick<Row, 'label' | 'facts' | 'level' | 'location' | 'startsBlock' | 'where' | 'result' | 'caption'>,
     Partial<Pick<Row, 'key' | 'collapsible'>> {
   readonly kind: 'item';
   readonly item: RowItem;
@@ -61,16 +71,18 @@ export function layoutChosenRows(index: TraceIndex, chosen: ChosenRows, options:
   const maySpread = trace.header.ended !== null && options.subject === undefined;
   const areSwimLanes = chosen.swimLanes !== undefined && chosen.swimLanes.activities === undefined;
   const sizes = areSwimLanes ? swimLaneSizes(chosen.rows, maySpread, options.viewHeight) : undefined;
+  const plainSize = options.viewHeight === 'low' ? compactSize : normalSize;
   for (const row of chosen.rows) {
     if (row.kind === 'thread' && sizes !== undefined) addBandHead(builder, index, row.thread, sizes.strip);
     else if (row.kind === 'thread') addSlimThreadRow(builder, index, row.thread);
     else if (row.kind === 'heading') builder.add({ lane: -1, startsBlock: true, height: 18, barTop: 0, barHeight: 18, ...row }, 'nothing');
+    else if (row.kind === 'send') addSendRow(builder, index, row, plainSize);
     else {
       const drawn = callsOnRow(row);
       for (const { kind, index: item } of row.sharedBy ?? [row.item]) rowsOf[kind].set(item, builder.rows.length);
       for (const task of drawn?.tasks ?? []) rowsOf.task.set(task, builder.rows.length);
       if (drawn !== undefined) calls.set(builder.rows.length, drawn);
-      addItemRow(builder, index, row, sizes?.lane ?? (options.viewHeight === 'low' ? compactSize : normalSize));
+      addItemRow(builder, index, row, sizes?.lane ?? plainSize);
     }
   }
   // The builder has noted the last row of each function and route, which shows only one of its calls.
@@ -108,6 +120,12 @@ function swimLaneSizes(
     strip: { height: stripHeight, barTop: (stripHeight - 6) >> 1, barHeight: 6 },
     lane: { height: laneHeight, barTop: (laneHeight - barHeight) >> 1, barHeight },
   };
+}
+
+function addSendRow(builder: RowBuilder, { trace }: TraceIndex, { sender, ...row }: ChosenSend, size: RowSize): void {
+  const item = { kind: 'task', index: sender } as const;
+  builder.add({ ...row, ...size, item, kind: 'activity', lane: trace.tasks.lane[sender], collapsed: true }, 'nothing');
+  builder.endCollapsed(0);
 }
 
 function addItemRow(builder: RowBuilder, { trace }: TraceIndex, { calls, sharedBy: _, ...row }: ChosenItem, size: RowSize): void {

@@ -18,9 +18,14 @@ export function itemKey({ kind, index }: RowItem): number {
   return firstItemKey + 2 * index + Number(kind === 'span');
 }
 
+/** Of the row of a send, from its position among all sends. */
+export function sendKey(send: number): number {
+  return 9 * firstItemKey + send;
+}
+
 /** Of the row that equal calls share, from the first of them. */
-export function repeatKey(first: RowItem): number {
-  return itemKey(first) + 4 * firstItemKey;
+export function repeatKey(first: RowItem | { readonly kind: 'send'; readonly index: number }): number {
+  return (first.kind === 'send' ? sendKey(first.index) : itemKey(first)) + 4 * firstItemKey;
 }
 
 export function isItemKey(key: number): boolean {

@@ -134,7 +134,8 @@ export interface SwimLanes {
 }
 
 export interface ActivityList {
-  readonly kind: 'request' | 'test';
+  /** `served`: requests, and the jobs and handlers that start a flow. */
+  readonly kind: 'served' | 'test';
   /** From top to bottom. */
   readonly spans: readonly SpanIndex[];
   /** Whether later requests have no lane: the list is held and full, or they were only counted. */

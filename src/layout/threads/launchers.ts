@@ -1,7 +1,7 @@
 // Finds the threads that only start a server, such as those of npm and tsx.
 
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
-import { spanCode } from '../../model/codes.ts';
+import { servedCodes } from '../../model/codes.ts';
 import type { ThreadIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { isUserSource } from '../../model/userCode.ts';
@@ -9,7 +9,7 @@ import { isUserSource } from '../../model/userCode.ts';
 /** The threads that have received a request. O(spans). */
 export const serversOf: (trace: Trace) => ReadonlySet<ThreadIndex> = oncePerTrace(({ spans }) => {
   const servers = new Set<ThreadIndex>();
-  for (let span = 0; span < spans.count; span++) if (spans.kind[span] === spanCode.request) servers.add(spans.thread[span]);
+  for (let span = 0; span < spans.count; span++) if (servedCodes.has(spans.kind[span])) servers.add(spans.thread[span]);
   return servers;
 });
 

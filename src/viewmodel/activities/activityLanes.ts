@@ -1,10 +1,11 @@
-// Lays out a lane for each request or test, which unfolds into its calls.
+// Lays out a lane for each request, job or test, which unfolds into its calls and all that it has caused.
 
 import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
 import { waterfallOf } from '../../analysis/attribution/waterfall.ts';
 import { isWatched } from '../../analysis/coverage.ts';
+import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { observationsOf } from '../../analysis/observations.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { type ChosenRow, layoutChosenRows } from '../../layout/rows/ownRows.ts';
@@ -13,19 +14,23 @@ import type { ActivityList } from '../../layout/rows/rowLayout.ts';
 import type { RowLayout, RowOptions } from '../../layout/rows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { servedKinds } from '../../model/codes.ts';
 import { runDuration } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { describeNoWork } from '../detail/describeWork.ts';
 import type { TraceOrigin } from '../overview.ts';
+import { summaryRows, withFlow } from '../own/flowRows.ts';
+import type { ItemRow } from '../own/rowParts.ts';
 import { workRows } from '../own/workRows.ts';
 import { durationText, statusOf } from '../table/cells.ts';
 import { countActivities } from '../table/tableSpans.ts';
 import { captionOf } from './captionOf.ts';
 import { foldPauses, widthOfFolds } from './foldPauses.ts';
-import { failedAndLatestTests, heldList, isDetailed, latestRequests, maxListed } from './listActivities.ts';
+import { failedAndLatestTests, heldList, isDetailed, latestServed, maxListed, showsFlows } from './listActivities.ts';
 import { nameHidden } from './nameHidden.ts';
 
 /** Below one request or test. */
@@ -39,27 +44,27 @@ export function layoutActivities(index: TraceIndex, origin: TraceOrigin, options
   const { trace } = index;
   const durationNs = runDuration(trace.header);
   const list = listOf(index, options, earlier?.own?.swimLanes?.activities);
-  const isServing = list.kind === 'request' && origin.isGrowing === true;
+  const isServing = list.kind === 'served' && origin.isGrowing === true;
   const pauses = foldPauses(livesOf(index, list.spans), durationNs, list.foldNs, isServing ? 'idle' : 'pause');
   const folds = nameHidden(index, pauses, list.kind);
   const lanes = list.spans.flatMap((span) => rowsOfActivity(index, span, options));
   const note = noteRow(trace, origin, list);
   // The note is at the end of the list that is in view first.
-  const rows = list.kind === 'request' ? [...lanes, ...note] : [...note, ...lanes];
+  const rows = list.kind === 'served' ? [...lanes, ...note] : [...note, ...lanes];
   return layoutChosenRows(index, { rows, messages: [], swimLanes: { durationNs, folds, activities: list } }, options, earlier);
 }
 
 function listOf(index: TraceIndex, { isHeld }: RowOptions, earlier: ActivityList | undefined): ActivityList {
   const { spans, header, spansUntilNs } = index.trace;
-  const kind = countActivities(spans).test > 0 ? 'test' : 'request';
+  const kind = countActivities(spans).test > 0 ? 'test' : 'served';
   const version = `${kind} ${spans.count} ${header.durationNs} ${spansUntilNs} ${header.ended === null}`;
   // Unfolding a lane changes no other one.
   if (earlier?.version === version) return earlier;
-  const current = kind === 'test' ? failedAndLatestTests(index) : latestRequests(index);
+  const current = kind === 'test' ? failedAndLatestTests(index) : latestServed(index);
   const listed = isHeld && earlier?.kind === kind ? heldList(earlier.spans, current) : current;
   const lives = livesOf(index, listed);
   const isFull = current.some((span) => !listed.includes(span));
-  const lacksLatest = kind === 'request' && (isFull || hasOmittedAfter(index.trace, lives));
+  const lacksLatest = kind === 'served' && (isFull || hasOmittedAfter(index.trace, lives));
   return { kind, version, spans: listed, foldNs: widthOfFolds(lives), lacksLatest };
 }
 
@@ -69,12 +74,13 @@ function hasOmittedAfter(trace: Trace, lives: readonly { readonly to: number }[]
   return observationsOf(trace, 'omittedRequests').some(({ timeNs }) => timeNs > lastNs);
 }
 
-/** A life includes the work that went on after a caller gave up. */
+/** A life includes the whole flow, and the work that went on after a caller gave up. */
 function livesOf(index: TraceIndex, spans: readonly SpanIndex[]): readonly { readonly from: number; readonly to: number }[] {
   const marks = giveUpMarksOf(index.trace).span;
+  const hasFlows = showsFlows(index.trace);
   return spans.map((span) => ({
     from: index.trace.spans.startNs.at(span),
-    to: Math.max(endOfSpan(index, span), marks.get(span)?.toNs ?? 0),
+    to: Math.max(endOfSpan(index, span), marks.get(span)?.toNs ?? 0, hasFlows ? extentOfFlow(index.trace, span).endNs : 0),
   }));
 }
 
@@ -86,7 +92,7 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
   const work = isUnfolded || isDetailed(trace) ? waterfallOf(trace, span).work.slice(1) : null;
   const outer = work?.flatMap((each) => (each.depth === 1 && each.item.kind === 'task' ? [each.item.index] : [])) ?? [];
   const tasks = outer.slice(0, maxOuterCalls);
-  const lane: ChosenRow = {
+  const own: ItemRow = {
     kind: 'item',
     item,
     label: work === null ? strings[spans.name[span]] : exactNameOf(trace, span),
@@ -101,27 +107,33 @@ function rowsOfActivity(index: TraceIndex, span: SpanIndex, { toggled }: RowOpti
     calls: { tasks, fromNs: 0 },
     collapsible: isUnfolded || work?.length !== 0,
   };
+  const lane = showsFlows(trace) ? withFlow(index, own, span, work) : own;
   if (!isUnfolded) return [lane];
-  const below = workRows(index, work!, toggled);
-  const note = noteOnWork(trace, span, below.length);
-  return [lane, ...below.slice(0, maxWorkRows), ...(note === null ? [] : [{ kind: 'heading', label: '', note } as const])];
+  const below = workRows(index, work!, toggled, maxWorkRows);
+  const note = noteOnWork(trace, span, below.count);
+  return [lane, ...below.rows, ...summaryRows(trace, span), ...(note === null ? [] : [{ kind: 'heading', label: '', note } as const])];
 }
 
 function noteOnWork(trace: Trace, span: SpanIndex, count: number): string | null {
   if (count > maxWorkRows) return t('Showing {0} of {1} rows.', formatCount(maxWorkRows), formatCount(count));
   if (isWatched(trace, span)) return t('At level watch, short calls and fast commands are missing.');
-  return count === 0 ? t('No async function, command or outgoing call is known to belong to this request or test.') : null;
+  return count === 0 ? describeNoWork(trace, span) : null;
 }
 
 /** Nothing if the lanes are all that there are. */
 function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans, lacksLatest }: ActivityList): readonly ChosenRow[] {
-  const count = countActivities(trace.spans)[kind];
-  const omitted = kind === 'request' ? omittedRequests(trace).count : 0;
+  const counts = countActivities(trace.spans);
+  const count = kind === 'test' ? counts.test : servedKinds.reduce((sum, each) => sum + counts[each], 0);
+  const hasOnlyRequests = count === counts[kind === 'test' ? 'test' : 'request'];
+  const omitted = kind === 'served' ? omittedRequests(trace).count : 0;
   const isCut = spans.length >= maxListed && spans.length < count;
   const note = [
     trace.spansUntilNs !== undefined && t('The latest records have not been read yet.'),
-    lacksLatest && t('The latest requests have no lane.'),
-    isCut && t('The table also lists the requests that have no lane.'),
+    lacksLatest && (hasOnlyRequests ? t('The latest requests have no lane.') : t('The latest flows have no lane.')),
+    isCut &&
+      (hasOnlyRequests
+        ? t('The table also lists the requests that have no lane.')
+        : t('The table also lists the activities that have no lane.')),
     (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
     omitted > 0 && t('Under heavy load, {0} more requests were counted but not recorded.', formatCount(omitted)),
     !isDetailed(trace) && t('Unfold a lane for its details.'),

@@ -1,11 +1,15 @@
-// Chooses the requests or tests that get a lane. Their number has a limit, so that the rows cost the same in a run of any length.
+// Chooses the requests, jobs or tests that get a lane. Their number has a limit, so that the rows cost the same in a run of any length.
 
 import { exchangeOf } from '../../analysis/activities/httpExchanges.ts';
+import { causeOfActivity } from '../../analysis/attribution/caused.ts';
+import { sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { spanCode } from '../../model/codes.ts';
+import { servedCodes, spanCode } from '../../model/codes.ts';
+import { handoffKinds } from '../../model/kinds/handoffKinds.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { countActivities } from '../table/tableSpans.ts';
 
 export const maxListed = 200;
 /** Finding the path and the calls of one request reads all events, at the opening and at each live update. */
@@ -16,13 +20,27 @@ export function isDetailed({ events }: Trace): boolean {
   return events.count <= maxDetailedEvents;
 }
 
-/** The latest requests, oldest first. One that the program has sent to itself is a part of the request that has caused it. */
-export function latestRequests(index: TraceIndex): readonly SpanIndex[] {
+/** Whether jobs and handlers are below their causes. Otherwise each has a lane, because a large live trace can't be linked at each update. */
+export function showsFlows(trace: Trace): boolean {
+  return (isDetailed(trace) || trace.header.ended !== null) && (sendsOf(trace).length > 0 || hasHandlers(trace));
+}
+
+function hasHandlers({ spans }: Trace): boolean {
+  return handoffKinds.some((kind) => countActivities(spans)[kind] > 0);
+}
+
+/**
+ * The latest requests, and jobs and handlers without a known cause, oldest first. A request that the program has sent to itself is a part
+ * of the activity that has caused it.
+ */
+export function latestServed(index: TraceIndex): readonly SpanIndex[] {
   const { trace } = index;
-  const isRequest = (span: SpanIndex): boolean => trace.spans.kind[span] === spanCode.request;
-  if (!isDetailed(trace)) return latest(index, isRequest);
-  const fromOutside = latest(index, (span) => isRequest(span) && !hasTracedClient(trace, span));
-  return fromOutside.length > 0 ? fromOutside : latest(index, isRequest);
+  const { kind } = trace.spans;
+  const hasFlows = showsFlows(trace);
+  const isFirst = (span: SpanIndex): boolean => servedCodes.has(kind[span]) && !(hasFlows && causeOfActivity(trace, span) >= 0);
+  if (!isDetailed(trace)) return latest(index, isFirst);
+  const fromOutside = latest(index, (span) => isFirst(span) && !hasTracedClient(trace, span));
+  return fromOutside.some((span) => kind[span] === spanCode.request) ? fromOutside : latest(index, isFirst);
 }
 
 function hasTracedClient(trace: Trace, request: SpanIndex): boolean {

@@ -3,7 +3,7 @@
 import { errorBehind } from '../../analysis/errors/errorBehind.ts';
 import { causesOfError, type ErrorLine, errorTextWithTable, pathOfError } from '../../analysis/errors/errorPath.ts';
 import { errorsOfActivity, errorsOfTask, errorText, type RecordedError, rejectionOf } from '../../analysis/errors/recordedErrors.ts';
-import { spanCode } from '../../model/codes.ts';
+import { servedCodes } from '../../model/codes.ts';
 import { translatableText } from '../../model/texts/translatableText.ts';
 import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
@@ -17,7 +17,7 @@ const maxListed = 5;
 
 /** `shop.mjs:4 threw TypeError: …`. The line comes first, because a lane cuts the text. Empty if no error is known. */
 export function errorCaption(trace: Trace, span: SpanIndex): string {
-  const error = errorOfRequest(trace, span);
+  const error = errorOfServed(trace, span);
   if (error === null) return '';
   const location = sourceLocation(trace, error.thrownAt);
   return location === null ? errorText(error.facts) : t('{0} threw {1}', shortLocation(location), errorText(error.facts));
@@ -25,8 +25,8 @@ export function errorCaption(trace: Trace, span: SpanIndex): string {
 
 /** The first lines about a request: its error with the lines that this has passed, and then its other errors. */
 export function errorLead(trace: Trace, span: SpanIndex): Phrase[][] {
-  if (trace.spans.kind[span] !== spanCode.request) return [];
-  const error = errorOfRequest(trace, span);
+  if (!servedCodes.has(trace.spans.kind[span])) return [];
+  const error = errorOfServed(trace, span);
   const others = errorsOfActivity(trace, span).filter((each) => each !== error);
   return [
     ...(error === null ? [] : [errorPhrases(trace, error), ...pathPhrases(trace, error)]),
@@ -40,8 +40,8 @@ export function errorFactsOfTask(trace: Trace, task: TaskIndex): Detail['facts']
   return [...(rejection ? [{ name: t('error'), value: errorPhrases(trace, rejection) }] : []), ...otherErrorFacts(trace, others)];
 }
 
-function errorOfRequest(trace: Trace, span: SpanIndex): RecordedError | null {
-  return trace.spans.kind[span] === spanCode.request ? errorBehind(trace, span) : null;
+function errorOfServed(trace: Trace, span: SpanIndex): RecordedError | null {
+  return servedCodes.has(trace.spans.kind[span]) ? errorBehind(trace, span) : null;
 }
 
 function errorPhrases(trace: Trace, { facts, thrownAt }: RecordedError): Phrase[] {

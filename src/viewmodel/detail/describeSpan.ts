@@ -22,6 +22,7 @@ import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
 import { errorLead } from './describeErrors.ts';
+import { flowLead } from './describeFlow.ts';
 import { describePause } from './describePause.ts';
 import { describeWork } from './describeWork.ts';
 import { type Description, fact, noHistory, sourceOrTask } from './description.ts';
@@ -65,6 +66,7 @@ export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
     outcomePhrases(index, span),
     ...errorLead(index.trace, span),
     ...retryLead(index, span),
+    ...flowLead(index.trace, span),
     arrivalPhrases(index, span),
     traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }],
   ];

@@ -7,10 +7,11 @@ import { inputLabels } from '../../layout/calls/callInputs.ts';
 import { spanName } from '../../layout/spanName.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { outcomeCode } from '../../model/codes.ts';
+import { handlerCodes, outcomeCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
+import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { WorkRow, WorkTree } from '../../protocol/workTree.ts';
 import { displayName } from '../../text/displayName.ts';
@@ -34,7 +35,7 @@ export function describeWork(index: TraceIndex, activity: SpanIndex): WorkTree {
     omitted > 0 && t('… {0} more', formatCount(omitted)),
     isWatched(trace, activity)
       ? t('At level watch, short calls and fast commands are missing.')
-      : rows.length === 0 && t('No async function, command or outgoing call is known to belong to this request or test.'),
+      : rows.length === 0 && describeNoWork(trace, activity),
   ];
   return { rows, note: notes.filter(Boolean).join(' ') };
 }
@@ -53,4 +54,10 @@ function rowOf(index: TraceIndex, { item, depth, basis, startNs }: Work, shareOf
       : [spanName(trace, item.index), null, endOfSpan(index, item.index), isFailedActivity(trace, item.index)];
   const remarks = [hasFailed && t('failed'), basis === 'presumed' && t('presumed')].filter(Boolean).join(', ');
   return { select: item, depth, label, source, remarks, time: formatDuration(endNs - startNs), from: shareOf(startNs), to: shareOf(endNs) };
+}
+
+export function describeNoWork({ spans }: Trace, activity: SpanIndex): string {
+  return handlerCodes.has(spans.kind[activity])
+    ? t('No async function, command or outgoing call is known to belong to this job or handler.')
+    : t('No async function, command or outgoing call is known to belong to this request or test.');
 }

@@ -4,6 +4,7 @@ import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { activityOfMessage } from '../../analysis/activities/httpExchanges.ts';
 import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
 import { ownerOfMessage, remoteOwnerOf } from '../../analysis/attribution/remoteWork.ts';
+import { extentOfFlow } from '../../analysis/flows/flows.ts';
 import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
@@ -13,17 +14,20 @@ import type { Selection } from '../../protocol/selection.ts';
 import { taskOf, timeOf } from '../locate.ts';
 import { commandsOfTransaction } from '../table/commandCells.ts';
 import { tableKindOf } from '../table/tableSpans.ts';
+import { firstShown, hasFlow } from './flowRows.ts';
 
 export function activityOfItem(index: TraceIndex, selection: Selection): ActivityLink | null {
   const span = spanOf(index, selection);
   if (span < 0) return null;
   const { trace } = index;
   const commands = commandsOfTransaction(trace, span);
+  const first = firstShown(trace, span);
+  const flowEndNs = hasFlow(trace, first) ? extentOfFlow(trace, first).endNs : 0;
   return {
     span,
     name: exactNameOf(trace, span),
-    fromNs: trace.spans.startNs.at(commands.at(0) ?? span),
-    toNs: endOfSpan(index, commands.at(-1) ?? span),
+    fromNs: trace.spans.startNs.at(commands.at(0) ?? first),
+    toNs: Math.max(endOfSpan(index, commands.at(-1) ?? span), flowEndNs),
   };
 }
 

@@ -5,6 +5,7 @@ import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { spanCode } from '../../model/codes.ts';
+import type { Basis } from '../../model/trace/attribution.ts';
 import type { SpanIndex, ThreadIndex } from '../../model/trace/indexes.ts';
 import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -13,6 +14,7 @@ import { t } from '../../text/translate.ts';
 import { taskTitle } from '../labels.ts';
 
 export type ItemRow = Extract<ChosenRow, { kind: 'item' }>;
+export type SendRow = Extract<ChosenRow, { kind: 'send' }>;
 
 /** Deeper indentation would leave no room for names. */
 const maxLevel = 6;
@@ -48,4 +50,8 @@ export function section(label: string, rows: readonly ChosenRow[], count: number
 
 export function threadRows(threads: Iterable<ThreadIndex>): readonly ChosenRow[] {
   return [...threads].sort((a, b) => a - b).map((thread) => ({ kind: 'thread', thread }));
+}
+
+export function withBasis({ basis }: { readonly basis: Basis }, duration: string): string {
+  return basis === 'presumed' ? `${t('presumed')} · ${duration}` : duration;
 }

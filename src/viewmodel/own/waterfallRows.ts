@@ -1,6 +1,7 @@
-// Chooses the rows of one request, test, outgoing call or command: its work, and below it the threads that have done it.
+// Chooses the rows of one activity or command: its work or its whole flow, and below it the threads that have done it.
 
 import { callsOf } from '../../analysis/attribution/commandCalls.ts';
+import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { ownerOfStart } from '../../analysis/attribution/remoteWork.ts';
 import { startsOf } from '../../analysis/attribution/startedSpans.ts';
 import { type Waterfall, waterfallOf } from '../../analysis/attribution/waterfall.ts';
@@ -8,14 +9,16 @@ import { isWatched } from '../../analysis/coverage.ts';
 import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow, ChosenRows } from '../../layout/rows/ownRows.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { spanCode } from '../../model/codes.ts';
+import { ownerCodes, spanCode } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { describeNoWork } from '../detail/describeWork.ts';
 import { spanKindLabel } from '../kindLabels.ts';
-import { commandOfSpan, commandsOfTransaction } from '../table/commandCells.ts';
+import { commandsOfTransaction } from '../table/commandCells.ts';
+import { firstShown, summaryRows } from './flowRows.ts';
 import { section, threadOfItem, threadRows } from './rowParts.ts';
 import { rowOfWork, workRows } from './workRows.ts';
 
@@ -23,19 +26,26 @@ const maxRows = 2000;
 
 export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: readonly number[]): ChosenRows {
   const { trace } = index;
-  const { work, messages } = trace.spans.kind[span] === spanCode.command ? aboveCommand(trace, span) : waterfallOf(trace, span);
-  const all = workRows(index, work, toggled);
-  const shown = all.slice(0, maxRows);
-  const rows = shown.map((row): ChosenRow => ({ ...row, startsBlock: row.item.kind === 'span' && row.item.index === span }));
+  const first = firstShown(trace, span);
+  const { work, messages } = trace.spans.kind[span] === spanCode.command ? aboveCommand(trace, span) : waterfallOf(trace, first);
+  const { rows: shown, count } = workRows(index, work, toggled, maxRows);
+  const rows = shown.map(
+    (row): ChosenRow => (row.kind === 'item' ? { ...row, startsBlock: row.item.kind === 'span' && row.item.index === span } : row),
+  );
   const ends = messages.flatMap(({ message }) => [trace.messages.send[message], trace.messages.receive[message]]);
   const threads = new Set([
-    ...shown.map(({ item }) => threadOfItem(index, item)),
+    ...shown.flatMap((row) => (row.kind === 'item' ? [threadOfItem(index, row.item)] : [])),
     ...ends.filter((event) => event >= 0).map((event) => threadOfEvent(trace, event)),
   ]);
   return {
     rows: [
-      { kind: 'heading', label: spanKindLabel(trace.spans.kind[span]), ...noteOn(trace, span, all.length, shown.length) },
+      {
+        kind: 'heading',
+        label: first === span ? spanKindLabel(trace.spans.kind[span]) : t('flow'),
+        ...noteOn(trace, span, count, shown.length),
+      },
       ...rows,
+      ...summaryRows(trace, first),
       ...transactionRows(index, span),
       { kind: 'heading', label: t('Threads'), note: t('These thread rows also show work for other requests and calls') },
       ...threadRows(threads),
@@ -47,8 +57,8 @@ export function waterfallRows(index: TraceIndex, span: SpanIndex, toggled: reado
 function noteOn(trace: Trace, span: SpanIndex, count: number, shown: number): { readonly note?: string } {
   if (shown < count) return { note: t('Showing {0} of {1} rows.', formatCount(shown), formatCount(count)) };
   if (isWatched(trace, span)) return { note: t('At level watch, short calls and fast commands are missing.') };
-  const isAlone = count === 1 && (trace.spans.kind[span] === spanCode.request || trace.spans.kind[span] === spanCode.test);
-  return isAlone ? { note: t('No async function, command or outgoing call is known to belong to this request or test.') } : {};
+  const isAlone = count === 1 && ownerCodes.has(trace.spans.kind[span]);
+  return isAlone ? { note: describeNoWork(trace, span) } : {};
 }
 
 /** A command has no work of its own, so it is shown below its request and its call. */

@@ -7,60 +7,106 @@
 //       SELECT items
 //     …
 
-import type { Waterfall } from '../../analysis/attribution/waterfall.ts';
+import { causesOfActivity, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import type { Branch } from '../../analysis/attribution/waterfall.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
+import type { RowItem } from '../../layout/geometry.ts';
+import type { ChosenRow } from '../../layout/rows/ownRows.ts';
 import { repeatKey } from '../../layout/rows/rowKey.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { handlerCodes } from '../../model/codes.ts';
 import type { Column } from '../../model/trace/indexes.ts';
+import { titleOfSend } from '../../report/flowParts.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
-import { t } from '../../text/translate.ts';
+import { showsFlows } from '../activities/listActivities.ts';
 import { timeOf } from '../locate.ts';
 import { durationText } from '../table/cells.ts';
-import { type ItemRow, itemRow, threadOfItem } from './rowParts.ts';
+import { inFlow, levelInFlow, sendRow } from './flowRows.ts';
+import type { SendRow } from './rowParts.ts';
+import { type ItemRow, itemRow, threadOfItem, withBasis } from './rowParts.ts';
 
-type Work = Waterfall['work'][number];
+type Work = Branch & { readonly item: RowItem };
 
-interface Node extends Work {
+interface Node extends Branch {
   readonly children: Node[];
 }
 
 /** Two calls take no more room than their fold would save. */
 const minRepeats = 3;
 
-/** `work` is in preorder. `toggled`: as in the row options, where the key of a fold shows its calls one by one. O(work). */
-export function workRows(index: TraceIndex, work: readonly Work[], toggled: readonly number[]): readonly ItemRow[] {
-  const rows: ItemRow[] = [];
+/**
+ * `work` is in preorder. `toggled`: as in the row options, where the key of a fold shows its calls one by one. `count` includes the rows
+ * beyond `maxRows`. O(work).
+ */
+export function workRows(
+  index: TraceIndex,
+  work: readonly Branch[],
+  toggled: readonly number[],
+  maxRows: number,
+): { readonly rows: readonly ChosenRow[]; readonly count: number } {
+  const rows: ChosenRow[] = [];
+  const isFlow = showsFlows(index.trace);
+  const trees = treesOf(work);
+  let count = 0;
   // A chain of calls can be deeper than the stack of this thread.
-  const pending = runsOf(index, treesOf(work)).reverse();
+  const pending = runsOf(index, trees, trees[0]?.depth ?? 0).reverse();
   for (let equal = pending.pop(); equal !== undefined; equal = pending.pop()) {
-    const row = equal.nodes.length === 1 ? rowOfWork(index, equal.nodes[0]) : sharedRow(index, equal);
-    const isUnfolded = row.key !== undefined && toggled.includes(row.key);
-    rows.push(row);
+    const key = equal.canUnfold ? repeatKey(equal.nodes[0].item) : undefined;
+    const isUnfolded = key !== undefined && toggled.includes(key);
+    if (++count <= maxRows) rows.push({ ...rowOfEqual(index, equal, isFlow), ...(key !== undefined && { key, collapsible: true }) });
     for (const next of below(index, equal, isUnfolded).reverse()) pending.push(next);
   }
-  return rows;
+  return { rows, count };
+}
+
+function rowOfEqual(index: TraceIndex, { nodes, depth }: Equal, isFlow: boolean): ItemRow | SendRow {
+  const [first] = nodes;
+  if (!isWork(first)) return sendRow(index, nodes, depth);
+  const isAlone = nodes.length === 1;
+  const row = isAlone ? rowOfWork(index, { ...first, depth }) : sharedRow(index, nodes.filter(isWork), depth);
+  if (!isFlow) return row;
+  const handler = soleCallOf(index, first);
+  const calls = handler?.item.kind === 'task' ? [handler.item.index] : [];
+  return isAlone ? inFlow(index, row, { ...first, depth }, calls) : { ...row, level: levelInFlow(depth) };
+}
+
+function isWork(node: Node): node is Node & Work {
+  return node.item.kind !== 'send';
+}
+
+/** The function of a job or a handler is drawn on the row of that activity, which has its name. */
+function soleCallOf({ trace }: TraceIndex, { item, children }: Node): Node | undefined {
+  const isHandler = item.kind === 'span' && handlerCodes.has(trace.spans.kind[item.index]);
+  const calls = isHandler ? children.filter((child) => child.item.kind === 'task') : [];
+  return calls.length === 1 && calls[0].basis === 'recorded' ? calls[0] : undefined;
+}
+
+function childrenOf(index: TraceIndex, node: Node): readonly Node[] {
+  const handler = soleCallOf(index, node);
+  return handler === undefined ? node.children : node.children.flatMap((child) => (child === handler ? child.children : [child]));
 }
 
 /** What shares a row. `canUnfold`: they are the calls of one caller. */
 interface Equal {
   readonly nodes: readonly Node[];
   readonly canUnfold: boolean;
+  readonly depth: number;
 }
 
-function below(index: TraceIndex, { nodes }: Equal, isUnfolded: boolean): Equal[] {
-  if (nodes.length === 1) return runsOf(index, nodes[0].children);
-  if (isUnfolded) return nodes.map(alone);
-  const children = nodes.flatMap((node) => node.children);
+function below(index: TraceIndex, { nodes, depth }: Equal, isUnfolded: boolean): Equal[] {
+  if (nodes.length === 1) return runsOf(index, childrenOf(index, nodes[0]), depth + 1);
+  if (isUnfolded) return nodes.map((node) => alone(node, depth));
+  const children = nodes.flatMap((node) => childrenOf(index, node));
   const byKind = Map.groupBy(children, (child) => kindOf(index, child));
-  return Array.from(byKind.values(), (same) => ({ nodes: same, canUnfold: false }));
+  return Array.from(byKind.values(), (same) => ({ nodes: same, canUnfold: false, depth: depth + 1 }));
 }
 
-function alone(node: Node): Equal {
-  return { nodes: [node], canUnfold: false };
+function alone(node: Node, depth: number): Equal {
+  return { nodes: [node], canUnfold: false, depth };
 }
 
-function treesOf(work: readonly Work[]): readonly Node[] {
+function treesOf(work: readonly Branch[]): readonly Node[] {
   const roots: Node[] = [];
   const path: Node[] = [];
   for (const each of work) {
@@ -72,21 +118,25 @@ function treesOf(work: readonly Work[]): readonly Node[] {
   return roots;
 }
 
-function runsOf(index: TraceIndex, siblings: readonly Node[]): Equal[] {
+function runsOf(index: TraceIndex, siblings: readonly Node[], depth: number): Equal[] {
   const runs: Node[][] = [];
   for (const node of siblings) {
     const run = runs.at(-1);
     if (run !== undefined && kindOf(index, run[0]) === kindOf(index, node)) run.push(node);
     else runs.push([node]);
   }
-  return runs.flatMap((nodes) => (nodes.length < minRepeats ? nodes.map(alone) : [{ nodes, canUnfold: true }]));
+  return runs.flatMap((nodes) =>
+    nodes.length < minRepeats ? nodes.map((node) => alone(node, depth)) : [{ nodes, canUnfold: true, depth }],
+  );
 }
 
-/** A call that has failed, or still waits, does not hide among others that have not. */
-function kindOf({ trace }: TraceIndex, { item, basis }: Work): string {
+/** A call that has failed, or still waits, does not hide among others that have not. Each attempt of a job has its own row. */
+function kindOf({ trace }: TraceIndex, { item, basis }: Branch): string {
+  if (item.kind === 'send') return `send ${titleOfSend(sendsOf(trace)[item.index])} ${basis}`;
+  const attempt = item.kind === 'span' ? causesOfActivity(trace, item.index)[0]?.received.attempt : 0;
   const table: Readonly<Record<'lane' | 'outcome', Column<number>>> = item.kind === 'task' ? trace.tasks : trace.spans;
   const at: number = item.index;
-  return `${item.kind} ${table.lane[at]} ${table.outcome[at]} ${basis}`;
+  return `${item.kind} ${table.lane[at]} ${table.outcome[at]} ${basis} ${attempt}`;
 }
 
 export function rowOfWork(index: TraceIndex, work: Work): ItemRow {
@@ -96,7 +146,7 @@ export function rowOfWork(index: TraceIndex, work: Work): ItemRow {
 }
 
 /** Its time is that from the first start to the last end. A click selects the longest. */
-function sharedRow(index: TraceIndex, { nodes, canUnfold }: Equal): ItemRow {
+function sharedRow(index: TraceIndex, nodes: readonly Work[], depth: number): ItemRow {
   const { lanes, tasks, spans } = index.trace;
   const [first] = nodes;
   const longest = nodes.reduce((most, node) => (lengthOf(index, node) > lengthOf(index, most) ? node : most));
@@ -104,17 +154,12 @@ function sharedRow(index: TraceIndex, { nodes, canUnfold }: Equal): ItemRow {
   const ns = unheldTime(index.trace, threadOfItem(index, first.item), timeOf(index, first.item)[0], endNs);
   const name = lanes[first.item.kind === 'task' ? tasks.lane[first.item.index] : spans.lane[first.item.index]].name;
   return {
-    ...itemRow(index, longest.item, first.depth, withBasis(first, formatDuration(ns))),
+    ...itemRow(index, longest.item, depth, withBasis(first, formatDuration(ns))),
     label: `${displayName(name)} ×${formatCount(nodes.length)}`,
     sharedBy: nodes.map(({ item }) => item),
-    ...(canUnfold && { key: repeatKey(first.item), collapsible: true }),
   };
 }
 
 function lengthOf(index: TraceIndex, { item }: Work): number {
   return unheldTime(index.trace, threadOfItem(index, item), ...timeOf(index, item));
-}
-
-function withBasis({ basis }: Work, duration: string): string {
-  return basis === 'presumed' ? `${t('presumed')} · ${duration}` : duration;
 }

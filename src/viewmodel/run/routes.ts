@@ -1,16 +1,17 @@
-// Sums up the requests of a server by route: how many, how long, and what they waited for.
+// Sums up the requests of a server by route, and its jobs and handlers by name: how many, how long, and what they waited for.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
 import { activitiesOf } from '../../analysis/activities/taskActivities.ts';
 import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
-import { activityCode, spanCode } from '../../model/codes.ts';
+import { activityCode, servedCodes } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { ActionTotal, Route, Routes } from '../../protocol/runStory.ts';
+import { hasAttemptFailed } from '../../report/flowParts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { percentiles } from '../statistics/distribution.ts';
@@ -28,7 +29,7 @@ const maxBlocks = 500;
 export function* routesOf(trace: Trace): Pausable<Routes> {
   const { kind, name, outcome } = trace.spans;
   const isAnswered = (span: SpanIndex): boolean =>
-    kind[span] === spanCode.request && (outcome[span] === activityCode.succeeded || outcome[span] === activityCode.failed);
+    servedCodes.has(kind[span]) && (outcome[span] === activityCode.succeeded || hasAttemptFailed(trace, span));
   const totalOf = (own: readonly SpanIndex[]): Nanoseconds => own.reduce((sum, span) => sum + lengthOf(trace, span), 0);
   const all = Array.from(Map.groupBy(activitiesOf(trace).flat().filter(isAnswered), (span) => name[span]).values(), (own) => ({
     own,
@@ -67,7 +68,7 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
   return {
     name: strings[spans.name[slowest]],
     count,
-    failed: requests.filter((span) => spans.outcome[span] === activityCode.failed).length,
+    failed: requests.filter((span) => hasAttemptFailed(trace, span)).length,
     medianNs: isSampled
       ? null
       : percentiles(

@@ -6,6 +6,7 @@ import { remoteOwnerAt } from '../../analysis/attribution/remoteOwners.ts';
 import { inAllThreads, type Sample, samplesIn } from '../../analysis/time/computedFunctions.ts';
 import { hasCpuSamples } from '../../analysis/time/cpuSamples.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { ownerCodes } from '../../model/codes.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { LaneIndex, SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
 import { taskEnd } from '../../model/trace/taskHistory.ts';
@@ -63,7 +64,7 @@ function ofSpan(index: TraceIndex, span: SpanIndex): SubjectSamples {
   const { spans } = trace;
   const kind = spanKinds[spans.kind[span]];
   const range = { fromNs: spans.startNs.at(span), toNs: spans.endNs.at(span) || Infinity };
-  if (kind === 'request' || kind === 'test')
+  if (ownerCodes.has(spans.kind[span]))
     return filterByTask(index, samplesIn(trace, inAllThreads(trace, range)), (task, sample) =>
       ownersOf(trace, task, sample).includes(span),
     );

@@ -3,6 +3,7 @@
 import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { callsOf, sourceOfCommand } from '../../analysis/attribution/commandCalls.ts';
+import { commandOfSpan } from '../../analysis/attribution/commandFacts.ts';
 import { tasksOfActivity } from '../../analysis/attribution/owners.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { threadName } from '../../analysis/threadNames.ts';
@@ -23,7 +24,7 @@ import { formatDuration, formatInstant } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { taskPhrase } from '../labels.ts';
-import { commandOfSpan, connectionCell, transactionCell } from './commandCells.ts';
+import { connectionCell, transactionCell } from './commandCells.ts';
 
 interface ColumnTraits {
   cell(index: TraceIndex, span: SpanIndex): Phrase;

@@ -1,6 +1,6 @@
 // The cells of the table that only commands have: their connection and transaction.
 
-import { commandsOf, sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
+import { commandOfSpan, commandsOf, sentAt, threadOf } from '../../analysis/attribution/commandFacts.ts';
 import { threadHas } from '../../analysis/coverage.ts';
 import { oncePerTrace } from '../../analysis/oncePerTrace.ts';
 import { connectionKey } from '../../analysis/services/openings.ts';
@@ -11,10 +11,6 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Phrase } from '../../protocol/selection.ts';
 import { t } from '../../text/translate.ts';
-
-export const commandOfSpan: (trace: Trace) => ReadonlyMap<SpanIndex, Command> = oncePerTrace(
-  ({ commands = [] }) => new Map(commands.map((command) => [command.span, command])),
-);
 
 /** Transactions are numbered from 1, in the order of their starts. */
 const transactionsByCommand: (trace: Trace) => ReadonlyMap<Command, { readonly transaction: Transaction; readonly number: number }> =

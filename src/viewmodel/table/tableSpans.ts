@@ -14,7 +14,7 @@ export function tableKindOf(spans: SpanTable, span: SpanIndex): TableKind | unde
 }
 
 export const countActivities: (spans: SpanTable) => Readonly<Record<TableKind, number>> = oncePerTrace((spans: SpanTable) => {
-  const counts = { request: 0, test: 0, outgoing: 0, command: 0 };
+  const counts = Object.fromEntries(tableKinds.map((kind) => [kind, 0])) as Record<TableKind, number>;
   for (let span = 0; span < spans.count; span++) {
     const kind = tableKindOf(spans, span);
     if (kind !== undefined) counts[kind]++;

@@ -1,4 +1,4 @@
-// Writes the caption of each request or test into its bar or beside it, and outlines the time in which a request may have been unread.
+// Writes the caption of each activity into its bar or beside it, and draws the times around the bar in which it waited.
 
 import type { RowCaption } from '../../../src/layout/geometry.ts';
 import type { TimeWindow } from '../../../src/layout/timeWindow.ts';
@@ -27,6 +27,7 @@ export function drawRowCaptions(ctx: CanvasRenderingContext2D, scale: Scale, the
     if (caption === undefined) continue;
     if (caption.unreadFromNs !== undefined)
       outline(ctx, row, roomOf({ fromNs: caption.unreadFromNs, toNs: caption.bar.fromNs }, scale), scale, theme);
+    for (const line of caption.lines ?? []) drawLine(ctx, row, roomOf(line, scale), line.isDashed === true, scale, theme);
     write(ctx, row, caption, scale, theme);
   }
 }
@@ -34,11 +35,12 @@ export function drawRowCaptions(ctx: CanvasRenderingContext2D, scale: Scale, the
 function write(
   ctx: CanvasRenderingContext2D,
   row: number,
-  { text, bar, part, unreadFromNs }: RowCaption,
+  { text, bar, part, unreadFromNs, lines = [], isError }: RowCaption,
   scale: Scale,
   theme: Theme,
 ): void {
-  const whole = roomOf({ fromNs: unreadFromNs ?? bar.fromNs, toNs: bar.toNs }, scale);
+  const fromNs = Math.min(unreadFromNs ?? bar.fromNs, ...lines.map((line) => line.fromNs));
+  const whole = roomOf({ fromNs, toNs: Math.max(bar.toNs, ...lines.map((line) => line.toNs)) }, scale);
   if (text === '' || whole.right < whole.left) return;
   const before = { left: 0, right: whole.left };
   const after = { left: whole.right, right: scale.width };
@@ -57,7 +59,21 @@ function write(
   ctx.fillStyle = theme.background;
   if (room === whole) ctx.fillRect(x - padding / 2, y - plateHeight / 2, textWidth(ctx, shown) + padding, plateHeight);
   ctx.fillStyle = isBeside ? theme.dim : theme.foreground;
+  if (isError) ctx.fillStyle = theme.alarm;
   ctx.fillText(shown, x, y + 0.5);
+}
+
+function drawLine(ctx: CanvasRenderingContext2D, row: number, { left, right }: Room, isDashed: boolean, scale: Scale, theme: Theme): void {
+  if (right < left) return;
+  const y = Math.round(middleOf(scale, row));
+  ctx.strokeStyle = theme.warning;
+  ctx.lineWidth = 2;
+  ctx.setLineDash(isDashed ? [4, 3] : []);
+  ctx.beginPath();
+  ctx.moveTo(left, y);
+  ctx.lineTo(Math.max(right, left + 2), y);
+  ctx.stroke();
+  ctx.setLineDash([]);
 }
 
 function outline(ctx: CanvasRenderingContext2D, row: number, { left, right }: Room, scale: Scale, theme: Theme): void {

@@ -47,14 +47,15 @@ export function createItem(row: Row, isPinned: boolean, actions: LabelActions): 
   return item;
 }
 
-export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note, result, caption }: Row): void {
+export function showFacts(item: HTMLElement, { kind, label, subtitle, location, facts, note, where, result, caption }: Row): void {
   // An imported thread has no share of busy time.
   const unit = facts === '' ? '' : t('running');
   const summary = kind === 'thread' ? [subtitle, `${facts} ${unit}`.trim()].filter(Boolean).join(' · ') : facts;
-  const title = [label, location, result?.text, summary, caption?.text, note].filter(Boolean).join(' · ');
+  const title = [label, location, where, result?.text, summary, caption?.text, note].filter(Boolean).join(' · ');
   if (item.title === title) return;
   item.title = title;
   item.querySelector('.facts')!.textContent = facts;
+  item.querySelector('.where')?.replaceChildren(where ?? '');
   item.querySelector('.result')?.replaceChildren(result?.text ?? '');
   if (result !== undefined) item.classList.toggle('failed', result.isFailure);
   if (result !== undefined) item.classList.toggle('refused', result.isRefusal);
@@ -66,8 +67,19 @@ export function showFacts(item: HTMLElement, { kind, label, subtitle, location, 
 function textOf(row: Row, id: string): HTMLElement {
   const legend = row.kind === 'cpu' ? [cpuLegend(), ' '] : [];
   const result = row.result === undefined ? [] : [element('span', { class: 'result' }), ' '];
+  const where = row.where === undefined ? [] : [element('span', { class: 'where' }), ' '];
   const below = row.kind === 'thread' ? [' ', secondLine()] : [];
-  return element('span', { class: 'row-text', id }, nameOf(row), ' ', ...legend, ...result, element('span', { class: 'facts' }), ...below);
+  return element(
+    'span',
+    { class: 'row-text', id },
+    nameOf(row),
+    ' ',
+    ...legend,
+    ...where,
+    ...result,
+    element('span', { class: 'facts' }),
+    ...below,
+  );
 }
 
 /** The unit is drawn at the right, but comes first, so that it is read right after its number. */

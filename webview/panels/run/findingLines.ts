@@ -1,9 +1,11 @@
 // The lines above the lanes of a wide and low view: the verdict, and the first findings.
 
 import { withoutRepeatedSuggestions } from '../../../src/analysis/findings/finding.ts';
+import type { ServedKind } from '../../../src/model/codes.ts';
 import { shortLocation } from '../../../src/model/trace/sourceLocation.ts';
 import { areAboutTime } from '../../../src/protocol/firstView.ts';
 import type { NumberedFinding, RunStory, Tally } from '../../../src/protocol/runStory.ts';
+import { countOfKind } from '../../../src/text/countOfKind.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t, translateCount, translateText } from '../../../src/text/translate.ts';
 import { button, type Child, element } from '../../dom/element.ts';
@@ -16,7 +18,7 @@ const maxLines = 3;
 
 export interface LineActions extends StoryActions {
   showAllFindings(): void;
-  showFailedRequests(): void;
+  showFailed(kind: ServedKind): void;
 }
 
 /** A headline that only says where the time went is no verdict, unless the findings are about that too. */
@@ -50,9 +52,10 @@ export function findingLines(story: RunStory | null, current: NumberedFinding | 
 }
 
 function failedRequestsLink({ tally }: RunStory, actions: LineActions): HTMLElement | null {
-  if (tally === undefined || tally.failedRequests === 0) return null;
-  const text = t('{0} of {1} failed', formatCount(tally.failedRequests), translateCount(tally.requests, 'request', 'requests'));
-  return button({ class: 'link failed-requests', 'data-key': 'failed' }, actions.showFailedRequests, text);
+  const served = tally?.served.find(({ failed }) => failed > 0);
+  if (served === undefined) return null;
+  const text = t('{0} of {1} failed', formatCount(served.failed), countOfKind(served.kind, served.count));
+  return button({ class: 'link failed-requests', 'data-key': 'failed' }, () => actions.showFailed(served.kind), text);
 }
 
 function lastFailureOf(tally: Tally | undefined): string {

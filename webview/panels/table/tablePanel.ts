@@ -2,6 +2,7 @@
 
 import { type ActivityQuery, type TableColumn, type TableKind, tableKinds } from '../../../src/protocol/activityTable.ts';
 import type { Overview } from '../../../src/protocol/timelineSource.ts';
+import { countOfKind } from '../../../src/text/countOfKind.ts';
 import { formatCount } from '../../../src/text/format.ts';
 import { t } from '../../../src/text/translate.ts';
 import { button, element } from '../../dom/element.ts';
@@ -11,7 +12,7 @@ import { createPacedLoader } from '../../state/pacedLoader.ts';
 import { TablePages } from '../../state/tablePages.ts';
 import type { ViewContext } from '../viewContext.ts';
 import { TableGrid } from './tableGrid.ts';
-import { columnTraits, countOfKind } from './tableTexts.ts';
+import { columnTraits } from './tableTexts.ts';
 
 export interface TablePanel {
   readonly element: HTMLElement;
@@ -21,7 +22,7 @@ export interface TablePanel {
   /** @param kind - if the table opens, it lists all rows of this kind */
   toggle(kind?: TableKind): void;
   /** Opens the table, if it is closed. */
-  showFailedRequests(): void;
+  showFailed(kind: TableKind): void;
   onToggle(listener: (isOpen: boolean) => void): void;
   /** See {@link TableGrid.selectAt}. */
   selectAt(event: MouseEvent): Promise<Point>;
@@ -90,9 +91,9 @@ export function createTablePanel(context: ViewContext, leave: () => void): Table
     element: panel,
     grid: grid.element,
     toggle,
-    showFailedRequests() {
+    showFailed(kind) {
       if (panel.hidden) toggle();
-      change({ kind: 'request', onlyFailed: true });
+      change({ kind, onlyFailed: true });
     },
     selectAt: (event) => grid.selectAt(event),
     onToggle(listener) {

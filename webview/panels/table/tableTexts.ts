@@ -1,7 +1,7 @@
-// The names of the columns of the table, and of the kinds of its rows.
+// The names of the columns of the table.
 
-import type { TableColumn, TableKind } from '../../../src/protocol/activityTable.ts';
-import { translatable, translateCount } from '../../../src/text/translate.ts';
+import type { TableColumn } from '../../../src/protocol/activityTable.ts';
+import { translatable } from '../../../src/text/translate.ts';
 
 interface ColumnTraits {
   readonly title: string;
@@ -24,9 +24,3 @@ export const columnTraits: Readonly<Record<TableColumn, ColumnTraits>> = {
   thread: { title: translatable('Thread'), minWidth: 70, growth: 1 },
   start: { title: translatable('Start'), minWidth: 140, growth: 4 },
 };
-
-export function countOfKind(kind: TableKind, count: number): string {
-  if (kind === 'request') return translateCount(count, 'request', 'requests');
-  if (kind === 'test') return translateCount(count, 'test', 'tests');
-  return kind === 'outgoing' ? translateCount(count, 'outgoing call', 'outgoing calls') : translateCount(count, 'command', 'commands');
-}

@@ -11,7 +11,7 @@ export function watchEndOfRequests(): (state: ViewState, maxScrollTop: number) =
   let last: { readonly maxScrollTop: number; readonly toggled: readonly number[] } | null = null;
   return ({ swimLanes, scrollTop, selection, rowOptions: { toggled } }, maxScrollTop) => {
     const before = last;
-    last = swimLanes?.activities?.kind === 'request' ? { maxScrollTop, toggled } : null;
+    last = swimLanes?.activities?.kind === 'served' ? { maxScrollTop, toggled } : null;
     if (last === null || selection !== null) return false;
     if (before === null) return scrollTop === 0;
     return before.toggled === toggled && scrollTop >= Math.min(before.maxScrollTop, maxScrollTop) - slack;

@@ -128,7 +128,7 @@ function hasScrolledBack({ store, viewport }: LiveUpdateDependencies, { end }: S
   const { swimLanes, scrollTop, rowOptions } = store.get();
   if (scrollTop === end?.scrollTop && rowOptions === end.rowOptions) return false;
   const { endRow, rowCount } = viewport(store.get());
-  return swimLanes?.activities?.kind === 'request' && endRow < rowCount;
+  return swimLanes?.activities?.kind === 'served' && endRow < rowCount;
 }
 
 /** Clears the selection if its item has disappeared, such as a send and a receive that turned out to be one message. */

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { currentStory } from '../../../../webview/state/currentStory.ts';
 
-const tallyOf = (requests: number) => ({ tests: 0, requests, failedRequests: 0, isExact: true });
+const tallyOf = (requests: number) => ({ tests: 0, served: [{ kind: 'request', count: requests, failed: 0 }], isExact: true });
 const story = {
   headline: '414 requests so far',
   noFindings: 'No problems found so far',

@@ -6,7 +6,7 @@ import { createStore } from '../../../../webview/state/viewState.ts';
 import { followLiveTrace } from '../../../../webview/view/live/followLiveTrace.ts';
 
 it('a list that has only grown is not held, unlike one in which the user has scrolled up', async () => {
-  const listOf = (count: number) => ({ rows: Array(count).fill({ y: 0, height: 20 }), swimLanes: { activities: { kind: 'request' } } });
+  const listOf = (count: number) => ({ rows: Array(count).fill({ y: 0, height: 20 }), swimLanes: { activities: { kind: 'served' } } });
   const store = createStore({ ...listOf(10), scrollTop: 40, selection: null, range: null, rowOptions: {} });
   const held: boolean[] = [];
   const errors: unknown[] = [];

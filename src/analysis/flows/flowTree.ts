@@ -1,0 +1,79 @@
+// Reduces the waterfall of an activity to its flow: the activities, commands and sends, without the calls between them.
+
+import { spanCode } from '../../model/codes.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { SourceLocation } from '../../model/trace/sourceLocation.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import { isUserCall } from '../../model/userCode.ts';
+import { causeOfActivity } from '../attribution/caused.ts';
+import { sourceOfCommand } from '../attribution/commandCalls.ts';
+import { commandOfSpan } from '../attribution/commandFacts.ts';
+import { causesOfActivity } from '../attribution/handoffs.ts';
+import { tasksOfActivity } from '../attribution/owners.ts';
+import { remoteOwnerAt } from '../attribution/remoteOwners.ts';
+import { ownerOfStart } from '../attribution/remoteWork.ts';
+import { startsOf } from '../attribution/startedSpans.ts';
+import type { Branch } from '../attribution/waterfall.ts';
+import { waterfallOf } from '../attribution/waterfall.ts';
+import { callerOf } from '../calls/outgoingCalls.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { printedOutputOf } from '../steps/printedOutput.ts';
+import { flowsOf } from './flows.ts';
+
+export interface FlowPart extends Branch {
+  readonly item: Exclude<Branch['item'], { kind: 'task' }>;
+  /** Null for the first. */
+  readonly parent: FlowPart | null;
+}
+
+/** In preorder. O(its work). */
+export function partsOfFlow(trace: Trace, span: SpanIndex): readonly FlowPart[] {
+  const parts: FlowPart[] = [];
+  /** By depth in the waterfall: the nearest part on the path to the current branch. */
+  const path: FlowPart[] = [];
+  for (const { item, depth, ...rest } of waterfallOf(trace, span).work) {
+    const parent = path[depth - 1] ?? null;
+    if (item.kind === 'task') {
+      path[depth] = parent;
+      continue;
+    }
+    path[depth] = { ...rest, item, parent, depth: parent === null ? 0 : parent.depth + 1 };
+    parts.push(path[depth]);
+  }
+  return parts;
+}
+
+/** The lines that the code of an activity has printed, in their order. */
+export function outputOfActivity(trace: Trace, span: SpanIndex): readonly string[] {
+  return (outputByOwner(trace).get(span) ?? []).flatMap(({ text }) => text.split('\n'));
+}
+
+const outputByOwner = oncePerTrace((trace) =>
+  Map.groupBy(printedOutputOf(trace), ({ task, atNs }) => remoteOwnerAt(trace, task, atNs)?.span ?? -1),
+);
+
+/** The line that has sent a command or an outgoing call. For other activities: their first function, or else that of their span. */
+export function placeOfActivity(trace: Trace, span: SpanIndex): SourceLocation | null {
+  const { spans, tasks } = trace;
+  if (spans.kind[span] === spanCode.outgoing) return callerOf(trace, span).location;
+  const command = commandOfSpan(trace).get(span);
+  if (command !== undefined) return sourceLocation(trace, sourceOfCommand(trace, command));
+  const handler = causesOfActivity(trace, span)[0]?.received.source ?? 0;
+  const first = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
+  return sourceLocation(trace, handler || (first === undefined ? spans.source[span] : tasks.source[first]));
+}
+
+/** The flows that have an activity which `isWanted` accepts, in the order of `flowsOf`. O(activities + links). */
+export function flowsWith(trace: Trace, isWanted: (span: SpanIndex) => boolean): readonly SpanIndex[] {
+  const { count, lane } = trace.spans;
+  const wanted = Array.from({ length: count }, (_, span) => span).filter((span) => lane[span] >= 0 && isWanted(span));
+  // The loop also visits what it adds.
+  const found = new Set(wanted);
+  for (const span of found) {
+    const start = startsOf(trace).get(span);
+    const owners = start ? [ownerOfStart(trace, start)] : causesOfActivity(trace, span).map(({ owner }) => owner);
+    for (const above of [causeOfActivity(trace, span), ...owners.map((owner) => owner?.span ?? -1)]) if (above >= 0) found.add(above);
+  }
+  return flowsOf(trace).filter((span) => found.has(span));
+}

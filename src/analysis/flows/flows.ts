@@ -1,0 +1,83 @@
+// Lists the flows of a trace. A flow is a request, job or test that nothing has caused, with all that it has caused in any process.
+
+import { activityCode, handlerCodes, spanCode } from '../../model/codes.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import { activitiesOf } from '../activities/taskActivities.ts';
+import { activitiesCausedBy, causeOfActivity, otelSpansBelow } from '../attribution/caused.ts';
+import { oncePerTrace } from '../oncePerTrace.ts';
+import { seenUntil } from '../traceEnd.ts';
+
+export interface FlowExtent {
+  /** The end of its last request, job or handler. */
+  readonly endNs: Nanoseconds;
+  /** Whether one of them failed for good. An attempt whose retry follows does not count. */
+  readonly hasFailed: boolean;
+  /** Whether it has a job or a handler besides its first activity. */
+  readonly hasHandlers: boolean;
+}
+
+/** The first activities of all flows: the failed ones, and then the slowest first. O(activities log activities). */
+export const flowsOf: (trace: Trace) => readonly SpanIndex[] = oncePerTrace((trace) => {
+  const firsts = activitiesOf(trace).flatMap((own) => own.filter((span) => causeOfActivity(trace, span) < 0));
+  const ranked = [...firsts, ...otelSpansBelow(trace, -1)].map((span) => ({
+    span,
+    hasFailed: extentOfFlow(trace, span).hasFailed,
+    ns: durationOfFlow(trace, span),
+  }));
+  return ranked.sort((a, b) => Number(b.hasFailed) - Number(a.hasFailed) || b.ns - a.ns || a.span - b.span).map(({ span }) => span);
+});
+
+/** The first activity of the flow that has this one. A batch belongs to several flows, and gets that of its first item. */
+export function firstOfFlow(trace: Trace, span: SpanIndex): SpanIndex {
+  const known = firstsOf(trace);
+  // A damaged trace could lead back to a span.
+  const passed = new Set<SpanIndex>();
+  let at = span;
+  for (; !known.has(at) && !passed.has(at) && causeOfActivity(trace, at) >= 0; at = causeOfActivity(trace, at)) passed.add(at);
+  const first = known.get(at) ?? at;
+  for (const each of passed) known.set(each, first);
+  return first;
+}
+
+/** An activity that is still open lasts for as long as its thread was seen. */
+export function endOfActivity(trace: Trace, span: SpanIndex): Nanoseconds {
+  const { startNs, endNs, thread } = trace.spans;
+  return Math.max(startNs.at(span), endNs.at(span) || seenUntil(trace, thread[span]));
+}
+
+export function durationOfFlow(trace: Trace, span: SpanIndex): Nanoseconds {
+  return extentOfFlow(trace, span).endNs - trace.spans.startNs.at(span);
+}
+
+/** Of an activity with all that it has caused. Amortized O(1), also for a chain of jobs that is deeper than the stack. */
+export function extentOfFlow(trace: Trace, span: SpanIndex): FlowExtent {
+  const known = extentsOf(trace);
+  const entered = new Map<SpanIndex, readonly SpanIndex[]>();
+  const stack = [span];
+  for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
+    if (known.has(top)) stack.pop();
+    else if (entered.has(top)) known.set(top, joinExtents(trace, top, entered.get(top)!));
+    else {
+      entered.set(top, activitiesCausedBy(trace, top));
+      for (const next of entered.get(top)!) if (!entered.has(next)) stack.push(next);
+    }
+  }
+  return known.get(span)!;
+}
+
+const firstsOf = oncePerTrace(() => new Map<SpanIndex, SpanIndex>());
+const extentsOf = oncePerTrace(() => new Map<SpanIndex, FlowExtent>());
+
+function joinExtents(trace: Trace, span: SpanIndex, caused: readonly SpanIndex[]): FlowExtent {
+  const { kind, outcome } = trace.spans;
+  const below = caused.flatMap((each) => extentsOf(trace).get(each) ?? []);
+  // A test that passes can expect its requests and jobs to fail.
+  const hasFailedBelow = kind[span] !== spanCode.test && below.some(({ hasFailed }) => hasFailed);
+  return {
+    endNs: below.reduce((latest, { endNs }) => Math.max(latest, endNs), endOfActivity(trace, span)),
+    hasFailed: outcome[span] === activityCode.failed || hasFailedBelow,
+    hasHandlers: caused.some((each) => handlerCodes.has(kind[each])) || below.some(({ hasHandlers }) => hasHandlers),
+  };
+}

@@ -1,0 +1,165 @@
+// Prints flows: as a list with a line for each, and as trees.
+
+import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import { durationOfFlow, endOfActivity, extentOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
+import type { FlowPart } from '../../analysis/flows/flowTree.ts';
+import { outputOfActivity, partsOfFlow, placeOfActivity } from '../../analysis/flows/flowTree.ts';
+import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
+import { servedCodes } from '../../model/codes.ts';
+import type { SpanIndex } from '../../model/trace/indexes.ts';
+import { sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import {
+  describeQueueWait,
+  describeResponse,
+  describeSend,
+  failureOfActivity,
+  hasAttemptFailed,
+  resultOf,
+  titleOfActivity,
+  titleOfSend,
+  whereOf,
+} from '../../report/flowParts.ts';
+import { sentencesOnFlow } from '../../report/flowSummary.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../text/format.ts';
+import { cutEnd, printable, widthOf } from '../terminal/printable.ts';
+import type { TextStyle } from '../terminal/style.ts';
+import { formatLocation, moreLines, wrap } from '../terminal/style.ts';
+import type { Column } from '../terminal/table.ts';
+import { tableLines } from '../terminal/table.ts';
+import { createMatcher } from './flowReport.ts';
+
+type Cells = readonly [title: string, where: string, result: string, time: string, remarks: string];
+
+const maxListed = 20;
+/** Deeper parts are not indented further, so that the lines of a long chain of jobs do not grow. */
+const maxIndent = 16;
+const maxQuoted = 60;
+
+const columns: readonly Column[] = [
+  { title: 'Flow', align: 'left', cut: 'end' },
+  { title: 'Where', align: 'left', cut: 'end' },
+  { title: 'Result', align: 'left' },
+  { title: 'Time', align: 'right' },
+];
+
+/** The first flows, with what stands out in each. */
+export function flowList(trace: Trace, flows: readonly SpanIndex[], style: TextStyle): readonly string[] {
+  const rows = flows.slice(0, maxListed).map((span) => listCells(trace, span, style));
+  return [...alignedLines(rows, style), ...moreLines(flows.length - maxListed, style)];
+}
+
+/** `match`: of the lines that an activity printed, one that contains it is quoted. */
+export function flowTree(trace: Trace, span: SpanIndex, style: TextStyle, match = '', maxParts: number = Infinity): readonly string[] {
+  const parts = partsOfFlow(trace, span);
+  const contains = createMatcher(match);
+  const prefixes = prefixesOf(parts);
+  const rows = parts.slice(0, maxParts).map((part, at): Cells => {
+    const [title, ...rest] = part.item.kind === 'send' ? sendCells(trace, part, style) : activityCells(trace, part, style, contains);
+    return [`${prefixes[at]}${title}`, ...rest];
+  });
+  const summary = sentencesOnFlow(trace, parts).join(' ');
+  return [
+    ...alignedLines(rows, style),
+    ...moreLines(parts.length - maxParts, style),
+    ...(summary === '' ? [] : ['', ...wrap(printable(summary), style.width)]),
+  ];
+}
+
+export function describeNoFlows(trace: Trace, match: string | undefined): string {
+  const count = flowsOf(trace).length;
+  if (match === undefined || count === 0) return 'The trace has no request, job, handler or test.';
+  return printable(`No name or printed line contains "${match}" in ${formatQuantity(count, 'flow')}.`);
+}
+
+function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
+  const activities = partsOfFlow(trace, span).flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
+  const further = activities.slice(1).filter((each) => servedCodes.has(trace.spans.kind[each]!));
+  const failed = [span, ...further].findLast((each) => hasAttemptFailed(trace, each));
+  const { hasFailed } = extentOfFlow(trace, span);
+  const remarks = [
+    describeResponse(trace, span),
+    failed === undefined || hasFailed ? '' : 'a failed attempt',
+    failed === undefined ? '' : describeFailure(trace, failed, style),
+    quote(activities.flatMap((each) => outputOfActivity(trace, each))[0]),
+  ];
+  return [
+    `${titleOfActivity(trace, span, false)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
+    whereOf(trace, span),
+    hasFailed && !hasAttemptFailed(trace, span) ? 'failed' : resultOf(trace, span),
+    formatDuration(durationOfFlow(trace, span)),
+    joinRemarks(remarks),
+  ];
+}
+
+function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains: (line: string) => boolean): Cells {
+  const span = part.item.index;
+  const isFirst = part.parent === null;
+  const wait = queueWaitOf(trace, span, part.send);
+  // The send above it has the wait of its first handler.
+  const hasOwnWait = wait !== null && (part.send === undefined || handlersOfSend(trace, part.send)[0] !== span);
+  const output = outputOfActivity(trace, span);
+  const failure = describeFailure(trace, span, style);
+  const remarks = [
+    part.basis === 'presumed' ? 'presumed' : '',
+    isFirst ? describeResponse(trace, span) : '',
+    hasOwnWait ? describeQueueWait(trace, wait) : '',
+    failure,
+    quote(output.find(contains) ?? output[0]),
+    failure === '' ? formatLocation(placeOfActivity(trace, span), style) : '',
+  ];
+  const ns = isFirst ? durationOfFlow(trace, span) : endOfActivity(trace, span) - trace.spans.startNs.at(span);
+  const title = titleOfActivity(trace, span, part.send !== undefined);
+  return [title, whereOf(trace, span), resultOf(trace, span), formatDuration(ns), joinRemarks(remarks)];
+}
+
+function sendCells(trace: Trace, { item, basis }: FlowPart, style: TextStyle): Cells {
+  const send = sendsOf(trace)[item.index]!;
+  const place = formatLocation(sourceLocation(trace, send.fact.source), style);
+  return [
+    titleOfSend(send),
+    send.fact.library,
+    '',
+    '',
+    joinRemarks([basis === 'presumed' ? 'presumed' : '', describeSend(trace, send), place]),
+  ];
+}
+
+function describeFailure(trace: Trace, span: SpanIndex, style: TextStyle): string {
+  const failure = failureOfActivity(trace, span);
+  return failure === null ? '' : `${failure.text}  ${formatLocation(failure.location, style)}`.trimEnd();
+}
+
+function quote(line: string | undefined): string {
+  return line === undefined ? '' : `"${cutEnd(line, maxQuoted)}"`;
+}
+
+function joinRemarks(remarks: readonly string[]): string {
+  return remarks.filter(Boolean).join(' · ');
+}
+
+/** By part: the lines that connect it with its parent. */
+function prefixesOf(parts: readonly FlowPart[]): readonly string[] {
+  const lastChildren = new Map(parts.map((part) => [part.parent, part]));
+  const indents = new Map<FlowPart | null, string>();
+  return parts.map((part) => {
+    const above = indents.get(part.parent);
+    const isLast = lastChildren.get(part.parent) === part;
+    if (above === undefined) {
+      indents.set(part, '');
+      return '';
+    }
+    indents.set(part, part.depth < maxIndent ? `${above}${isLast ? '  ' : '│ '}` : above);
+    return `${above}${isLast ? '└' : '├'} ${part.depth > maxIndent ? `(${part.depth}) ` : ''}`;
+  });
+}
+
+/** The remarks are not cut, because they have errors and lines. */
+function alignedLines(rows: readonly Cells[], { width, colors }: TextStyle): readonly string[] {
+  const cells = rows.map((row) => row.slice(0, columns.length).map(printable));
+  const [titles, ...lines] = tableLines(columns, cells, width);
+  const paint = (line: string, [, , result]: Cells): string => (result === 'failed' ? colors.bad(line) : line);
+  const withRemarks = (line: string, remarks: string): string =>
+    remarks === '' ? line : `${line}${' '.repeat(Math.max(0, widthOf(titles!) - widthOf(line)))}  ${printable(remarks)}`;
+  return [colors.dim(titles!), ...lines.map((line, at) => paint(withRemarks(line, rows[at]![4]), rows[at]!))];
+}

@@ -1,0 +1,125 @@
+// Words the parts of a flow, in the same way for the terminal, the timeline and agents.
+
+import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
+import { causesOfActivity, handlersOfSend } from '../analysis/attribution/handoffs.ts';
+import { errorBehind } from '../analysis/errors/errorBehind.ts';
+import { errorText } from '../analysis/errors/recordedErrors.ts';
+import { extentOfFlow } from '../analysis/flows/flows.ts';
+import type { QueueWait } from '../analysis/flows/queueWaits.ts';
+import { queueWaitOf, workDuring } from '../analysis/flows/queueWaits.ts';
+import { threadName } from '../analysis/threadNames.ts';
+import { activityCode, ownerCodes, spanCode } from '../model/codes.ts';
+import type { Send } from '../model/trace/handoffs.ts';
+import { isFailure } from '../model/trace/hasOutcome.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
+import type { SourceLocation } from '../model/trace/sourceLocation.ts';
+import { sourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import { activityOutcomes } from '../model/vocabulary.ts';
+import { countOfKind } from '../text/countOfKind.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translateCount } from '../text/translate.ts';
+
+/** A job or a handler has the name of its function, because the send above it has the name of its channel. */
+export function titleOfActivity(trace: Trace, span: SpanIndex, isBelowSend: boolean): string {
+  const name = exactNameOf(trace, span);
+  const command = commandOfSpan(trace).get(span);
+  if (command !== undefined) return name.replace(`${command.service} `, '');
+  const causes = causesOfActivity(trace, span);
+  if (causes.length === 0) return name;
+
+  const { handler, attempt } = causes[0].received;
+  const title = isBelowSend && handler !== '' ? handler : name;
+  if (causes.length > 1) return t('{0}, batch of {1}', title, formatCount(causes.length));
+  const isRepeated = attempt > 1 || (attempt === 1 && trace.spans.outcome[span] === activityCode.retried);
+  return isRepeated ? t('{0}, attempt {1}', title, formatCount(attempt)) : title;
+}
+
+/** `job payments/charge` */
+export function titleOfSend({ fact: { handoff, channel, name } }: Send): string {
+  const target = [channel, name].filter(Boolean).join('/');
+  switch (handoff) {
+    case 'job':
+      return t('job {0}', target);
+    case 'message':
+      return t('publish {0}', target);
+    case 'rpc':
+      return t('call {0}', target);
+    case 'event':
+      return t('emit {0}', target);
+    case 'poolTask':
+      return t('pool task {0}', target);
+  }
+}
+
+/** The service of a command, or else the thread. */
+export function whereOf(trace: Trace, span: SpanIndex): string {
+  return commandOfSpan(trace).get(span)?.service ?? threadName(trace, trace.spans.thread[span]);
+}
+
+/** `202`, `done` or `failed`. Empty for a command that succeeded. */
+export function resultOf({ spans }: Trace, span: SpanIndex): string {
+  const outcome = activityOutcomes[spans.outcome[span]];
+  if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
+  if (isFailure(spans.kind[span], outcome)) return t('failed');
+  if (outcome !== 'succeeded') return t(outcome);
+  return spans.kind[span] === spanCode.command ? '' : t('done');
+}
+
+export interface Failure {
+  readonly text: string;
+  readonly location: SourceLocation | null;
+}
+
+/** The error of an activity that failed, also if it was retried. Null if it did not fail, or nothing is known about why. */
+export function failureOfActivity(trace: Trace, span: SpanIndex): Failure | null {
+  const { spans, strings } = trace;
+  const error = ownerCodes.has(spans.kind[span]) ? errorBehind(trace, span) : null;
+  if (error !== null) return { text: errorText(error.facts), location: sourceLocation(trace, error.thrownAt) };
+  const detail = hasAttemptFailed(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
+  return detail === '' ? null : { text: detail, location: sourceLocation(trace, spans.source[span]) };
+}
+
+export function hasAttemptFailed({ spans }: Trace, span: SpanIndex): boolean {
+  return isFailure(spans.kind[span], activityOutcomes[spans.outcome[span]]);
+}
+
+/** The wait of a send for its first handler. */
+export function waitOfSend(trace: Trace, send: Send): QueueWait | null {
+  const [first] = handlersOfSend(trace, send);
+  return first === undefined ? null : queueWaitOf(trace, first, send);
+}
+
+/** `queued 1.03 s, while 4 other jobs ran`. Empty if there is nothing to say. */
+export function describeSend(trace: Trace, send: Send): string {
+  const failure = send.settled?.failure ?? '';
+  if (failure !== '') return t('failed with {0}', failure);
+  if (handlersOfSend(trace, send).length === 0) return t('no known handler');
+  const wait = waitOfSend(trace, send);
+  return wait === null ? '' : describeQueueWait(trace, wait);
+}
+
+export function describeQueueWait(trace: Trace, wait: QueueWait): string {
+  const duration = formatDuration(wait.toNs - wait.fromNs);
+  if (wait.isRetry) return t('after {0} of back-off and queue', duration);
+  if (wait.delayNs > 0) return t('queued {0}, including a delay of {1}', duration, formatDuration(wait.delayNs));
+  const others = describeOthers(trace, wait);
+  return others === null ? t('queued {0}', duration) : t('queued {0}, while its consumers worked on {1}', duration, others);
+}
+
+/** `4 jobs`; null if no other handler of the channel ran during the wait. */
+export function describeOthers(trace: Trace, wait: QueueWait): string | null {
+  const { count } = workDuring(trace, wait);
+  const [{ received }, further] = causesOfActivity(trace, wait.span);
+  if (count === 0) return null;
+  return further === undefined ? countOfKind(received.handoff, count) : translateCount(count, 'batch', 'batches');
+}
+
+/** Of a request whose flow went on; otherwise empty. */
+export function describeResponse(trace: Trace, span: SpanIndex): string {
+  const { kind, status, outcome, startNs, endNs } = trace.spans;
+  const hasResponded = kind[span] === spanCode.request && status[span] > 0 && outcome[span] !== activityCode.unfinished;
+  const wentOn = hasResponded && extentOfFlow(trace, span).endNs > endNs.at(span);
+  return wentOn ? t('responded after {0}', formatDuration(endNs.at(span) - startNs.at(span))) : '';
+}

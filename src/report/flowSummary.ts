@@ -1,0 +1,88 @@
+// Says in a sentence or two where the time of a flow went, and why a job or a handler has no known cause.
+
+import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { causeOfActivity } from '../analysis/attribution/caused.ts';
+import type { Cause } from '../analysis/attribution/handoffs.ts';
+import { causesOfActivity } from '../analysis/attribution/handoffs.ts';
+import { timeOfFlow } from '../analysis/flows/flowTime.ts';
+import type { FlowPart } from '../analysis/flows/flowTree.ts';
+import type { QueueWait } from '../analysis/flows/queueWaits.ts';
+import { workDuring } from '../analysis/flows/queueWaits.ts';
+import { threadName } from '../analysis/threadNames.ts';
+import type { SpanIndex } from '../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../model/trace/sourceLocation.ts';
+import type { Trace } from '../model/trace/trace.ts';
+import type { Nanoseconds } from '../model/units.ts';
+import { formatCount, formatDuration } from '../text/format.ts';
+import { t, translatable } from '../text/translate.ts';
+import { describeOthers } from './flowParts.ts';
+
+/** There are none for a flow that consists of one request or test. */
+export function sentencesOnFlow(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
+  return [...describeFlowTime(trace, parts), describeMissingCause(trace, parts[0].item.index)].filter(Boolean);
+}
+
+export function describeFlowTime(trace: Trace, parts: readonly FlowPart[]): readonly string[] {
+  const { totalNs, waits, longest } = timeOfFlow(trace, parts);
+  const total = formatDuration(totalNs);
+  const queuedNs = waits.reduce((sum, wait) => sum + lengthOf(wait), 0);
+  if (queuedNs > longest.ns) {
+    const spent = waits.some(({ isRetry }) => isRetry)
+      ? t('This flow spent {0} of its {1} in queues and back-off.', formatDuration(queuedNs), total)
+      : t('This flow spent {0} of its {1} in queues.', formatDuration(queuedNs), total);
+    const longestWait = waits.reduce((most, wait) => (lengthOf(wait) > lengthOf(most) ? wait : most));
+    return [spent, describeLongestWait(trace, longestWait)];
+  }
+  const isWhole = longest.span === parts[0].item.index && longest.ns === totalNs;
+  return isWhole
+    ? []
+    : [t('This flow took {0}, of which {1} were in {2}.', total, formatDuration(longest.ns), exactNameOf(trace, longest.span))];
+}
+
+function describeLongestWait(trace: Trace, wait: QueueWait): string {
+  const duration = formatDuration(lengthOf(wait));
+  const { channel } = causesOfActivity(trace, wait.span)[0].received;
+  if (wait.isRetry) return t('The longest wait was {0}, before a retry in {1}.', duration, channel);
+  if (wait.delayNs > 0)
+    return t(
+      'The longest wait was {0} in {1}, including a delay of {2} that the sender set.',
+      duration,
+      channel,
+      formatDuration(wait.delayNs),
+    );
+  const others = describeOthers(trace, wait);
+  if (others === null) return t('The longest wait was {0} in {1}.', duration, channel);
+  const concurrent = formatCount(workDuring(trace, wait).maxConcurrent);
+  return t(
+    'The longest wait was {0} in {1}, whose consumers worked on {2} meanwhile, at most {3} at a time.',
+    duration,
+    channel,
+    others,
+    concurrent,
+  );
+}
+
+const reasons: Readonly<Record<NonNullable<Cause['reason']>, string>> = {
+  notTraced: translatable('It starts a flow of its own, because its sender was not traced.'),
+  noKey: translatable('It starts a flow of its own, because neither an id nor its payload identifies its sender.'),
+  backlog: translatable('It starts a flow of its own, because its queue had items from before the recording.'),
+  missingRecords: translatable('It starts a flow of its own, because the record of its send may be missing.'),
+  ambiguous: translatable('It starts a flow of its own, because several flows sent the same id or payload.'),
+};
+
+/** Empty unless it is a job or a handler that starts a flow. */
+function describeMissingCause(trace: Trace, span: SpanIndex): string {
+  const [cause] = causesOfActivity(trace, span);
+  if (cause === undefined || causeOfActivity(trace, span) >= 0) return '';
+  if (cause.send === null) return t(reasons[cause.reason ?? 'ambiguous']);
+  const { fact, thread } = cause.send;
+  const location = sourceLocation(trace, fact.source);
+  const sender = location === null ? threadName(trace, thread) : shortLocation(location);
+  return cause.basis === 'recorded'
+    ? t('It starts a flow of its own, because {0} sent it outside of any known request, job or test.', sender)
+    : t('It starts a flow of its own, because {0} presumably sent it outside of any known request, job or test.', sender);
+}
+
+function lengthOf({ fromNs, toNs }: QueueWait): Nanoseconds {
+  return toNs - fromNs;
+}

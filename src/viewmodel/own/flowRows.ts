@@ -1,0 +1,139 @@
+// Gives the rows of a waterfall what a flow needs: where each part ran, its result, its waits in queues, and the rows of sends.
+
+import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
+import type { Branch } from '../../analysis/attribution/waterfall.ts';
+import { durationOfFlow, endOfActivity, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
+import { outputOfActivity, partsOfFlow } from '../../analysis/flows/flowTree.ts';
+import type { QueueWait } from '../../analysis/flows/queueWaits.ts';
+import { queueWaitOf } from '../../analysis/flows/queueWaits.ts';
+import { isFailedActivity } from '../../layout/activityRows.ts';
+import type { Row, RowCaption } from '../../layout/geometry.ts';
+import type { ChosenRow } from '../../layout/rows/ownRows.ts';
+import { sendKey } from '../../layout/rows/rowKey.ts';
+import { endOfSpan } from '../../layout/tiles/gatherSpans.ts';
+import type { TraceIndex } from '../../layout/traceIndex.ts';
+import { handlerCodes, ownerCodes, servedCodes, spanCode } from '../../model/codes.ts';
+import type { Send } from '../../model/trace/handoffs.ts';
+import type { SpanIndex, TaskIndex } from '../../model/trace/indexes.ts';
+import { shortLocation, sourceLocation } from '../../model/trace/sourceLocation.ts';
+import type { Trace } from '../../model/trace/trace.ts';
+import type { Nanoseconds } from '../../model/units.ts';
+import {
+  describeQueueWait,
+  describeResponse,
+  describeSend,
+  failureOfActivity,
+  resultOf,
+  titleOfActivity,
+  titleOfSend,
+  waitOfSend,
+  whereOf,
+} from '../../report/flowParts.ts';
+import { sentencesOnFlow } from '../../report/flowSummary.ts';
+import { formatCount, formatDuration } from '../../text/format.ts';
+import { t } from '../../text/translate.ts';
+import { showsFlows } from '../activities/listActivities.ts';
+import { errorCaption } from '../detail/describeErrors.ts';
+import type { ItemRow, SendRow } from './rowParts.ts';
+import { withBasis } from './rowParts.ts';
+
+/** A flow nests deeper than the calls of one request, and its labels are wider. */
+const maxLevel = 12;
+const maxQuoted = 60;
+
+export function levelInFlow(depth: number): number {
+  return Math.min(depth, maxLevel);
+}
+
+/** Whether an activity is a job or a handler, or has caused one. */
+export function hasFlow(trace: Trace, span: SpanIndex): boolean {
+  const kind = trace.spans.kind[span];
+  return ownerCodes.has(kind) && showsFlows(trace) && (handlerCodes.has(kind) || extentOfFlow(trace, span).hasHandlers);
+}
+
+/** The activity whose waterfall shows this one: the first of its flow if that has jobs or handlers, or else itself. */
+export function firstShown(trace: Trace, span: SpanIndex): SpanIndex {
+  if (!ownerCodes.has(trace.spans.kind[span]) || !showsFlows(trace)) return span;
+  const first = firstOfFlow(trace, span);
+  return hasFlow(trace, first) ? first : span;
+}
+
+/** The lane of the first activity of a flow. `work`: the rest of its waterfall, if that is known. */
+export function withFlow(index: TraceIndex, lane: ItemRow, span: SpanIndex, work: readonly Branch[] | null): ItemRow {
+  const { trace } = index;
+  const row = { ...lane, where: whereOf(trace, span) };
+  if (!hasFlow(trace, span)) return row;
+  const { endNs, hasFailed } = extentOfFlow(trace, span);
+  const further = work?.filter(({ item }) => item.kind === 'span' && servedCodes.has(trace.spans.kind[item.index])).length ?? 0;
+  const caption = captionInFlow(index, span, queueWaitOf(trace, span), lane.caption?.text);
+  const rest = endNs > caption.bar.toNs ? [{ fromNs: caption.bar.toNs, toNs: endNs }] : [];
+  const hasFailedLater = hasFailed && !isFailedActivity(trace, span);
+  return {
+    ...row,
+    label: `${titleOfActivity(trace, span, false)}${further === 0 ? '' : ` +${formatCount(further)}`}`,
+    facts: formatDuration(durationOfFlow(trace, span)),
+    result: hasFailedLater ? { text: t('failed'), isFailure: true, isRefusal: false } : resultInFlow(trace, span),
+    caption: { ...caption, lines: [...(caption.lines ?? []), ...rest] },
+  };
+}
+
+/** `calls`: those that are drawn on the row of an activity. */
+export function inFlow(index: TraceIndex, row: ItemRow, { item, depth, send }: Branch, calls: readonly TaskIndex[]): ItemRow {
+  const { trace } = index;
+  const level = levelInFlow(depth);
+  if (item.kind !== 'span') return { ...row, level };
+  const span = item.index;
+  const own = { ...row, level, where: whereOf(trace, span), result: resultInFlow(trace, span) };
+  if (trace.spans.kind[span] === spanCode.outgoing) return own;
+  const label = titleOfActivity(trace, span, send !== undefined);
+  if (!servedCodes.has(trace.spans.kind[span])) return { ...own, label };
+  // The row of the send has the wait of its first handler.
+  const wait = send !== undefined && handlersOfSend(trace, send)[0] === span ? null : queueWaitOf(trace, span, send);
+  return { ...own, label, caption: captionInFlow(index, span, wait), ...(calls.length > 0 && { calls: { tasks: calls, fromNs: 0 } }) };
+}
+
+/** Equal sends share a row, which has the longest of their waits. */
+export function sendRow({ trace }: TraceIndex, branches: readonly Branch[], depth: number): SendRow {
+  const sends = branches.map(({ item }) => sendsOf(trace)[item.index]);
+  const waitedUntil = (send: Send): Nanoseconds => waitOfSend(trace, send)?.toNs ?? send.fact.timeNs;
+  const longest = sends.reduce((most, send) => (waitedUntil(send) - send.fact.timeNs > waitedUntil(most) - most.fact.timeNs ? send : most));
+  const bar = { fromNs: longest.fact.timeNs, toNs: waitedUntil(longest) };
+  const handlers = sends.flatMap((send) => handlersOfSend(trace, send));
+  const endNs = handlers.reduce((latest, span) => Math.max(latest, endOfActivity(trace, span)), sends[0].fact.timeNs);
+  const location = sourceLocation(trace, longest.fact.source);
+  return {
+    kind: 'send',
+    key: sendKey(branches[0].item.index),
+    sender: longest.fact.task,
+    label: `${titleOfSend(longest)}${sends.length === 1 ? '' : ` ×${formatCount(sends.length)}`}`,
+    level: levelInFlow(depth),
+    where: longest.fact.library,
+    result: { text: '', isFailure: false, isRefusal: false },
+    facts: withBasis(branches[0], formatDuration(handlers.length === 0 ? Number.NaN : endNs - sends[0].fact.timeNs)),
+    caption: { text: describeSend(trace, longest), bar, lines: [bar], isError: Boolean(longest.settled?.failure) },
+    ...(location && { location: shortLocation(location) }),
+  };
+}
+
+/** The sentences below a flow, each on a row. */
+export function summaryRows(trace: Trace, span: SpanIndex): readonly ChosenRow[] {
+  const sentences = hasFlow(trace, span) ? sentencesOnFlow(trace, partsOfFlow(trace, span)) : [];
+  return sentences.map((note) => ({ kind: 'heading', label: '', note }));
+}
+
+function resultInFlow(trace: Trace, span: SpanIndex): NonNullable<Row['result']> {
+  return { text: resultOf(trace, span), isFailure: isFailedActivity(trace, span), isRefusal: false };
+}
+
+/** `usual`: the text if there is nothing else to say. */
+function captionInFlow(index: TraceIndex, span: SpanIndex, wait: QueueWait | null, usual = ''): RowCaption {
+  const { trace } = index;
+  const bar = { fromNs: trace.spans.startNs.at(span), toNs: endOfSpan(index, span) };
+  const lines = wait === null ? [] : [{ fromNs: wait.fromNs, toNs: wait.toNs, isDashed: wait.isRetry }];
+  const error = errorCaption(trace, span) || failureOfActivity(trace, span)?.text;
+  if (error !== undefined) return { bar, lines, text: error, isError: true };
+  const [printed] = outputOfActivity(trace, span);
+  const quoted = printed !== undefined && `“${printed.length > maxQuoted ? `${printed.slice(0, maxQuoted)}…` : printed}”`;
+  const texts = [describeResponse(trace, span), wait && describeQueueWait(trace, wait), quoted];
+  return { bar, lines, text: texts.filter(Boolean).join(' · ') || usual };
+}
