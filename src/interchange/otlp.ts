@@ -1,12 +1,20 @@
 // Exports a trace as OpenTelemetry spans: threads, activities, calls of the user's async functions, and both ends of each message.
+// Each flow is one trace. The threads, with the work that belongs to no flow, are one more.
 
 import { findAncestor } from '../analysis/ancestors.ts';
-import { ownerOf } from '../analysis/attribution/owners.ts';
+import { callOfRequest, causeOfActivity } from '../analysis/attribution/caused.ts';
+import { causesOfActivity, sendsOf } from '../analysis/attribution/handoffs.ts';
+import { ownerOfStart, remoteOwnerOf } from '../analysis/attribution/remoteWork.ts';
+import { ownerOfSend } from '../analysis/attribution/senders.ts';
+import { startsOf } from '../analysis/attribution/startedSpans.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
 import { errorText, type RecordedError, rejectionOf } from '../analysis/errors/recordedErrors.ts';
+import { firstOfFlow } from '../analysis/flows/flows.ts';
 import { threadName } from '../analysis/threadNames.ts';
-import { activityCode, coroutineCodes, outcomeCode, spanCode } from '../model/codes.ts';
+import { isFailedActivity } from '../layout/activityRows.ts';
+import { activityCode, coroutineCodes, eventCode, outcomeCode, ownerCodes, spanCode, transportCode } from '../model/codes.ts';
 import type { TimeRange } from '../model/trace/excerpt.ts';
+import type { Send } from '../model/trace/handoffs.ts';
 import type { SourceIndex, SpanIndex, TaskIndex, ThreadIndex } from '../model/trace/indexes.ts';
 import { runOf } from '../model/trace/runs.ts';
 import { sourceLocation } from '../model/trace/sourceLocation.ts';
@@ -15,7 +23,8 @@ import type { Trace } from '../model/trace/trace.ts';
 import { isUserCall } from '../model/userCode.ts';
 import { deliveriesOf } from './deliveries.ts';
 import type { JsonObject } from './import/jsonObjects.ts';
-import { otlpSpanKinds, otlpStatuses } from './otlpCodes.ts';
+import { type Attributes, otlpSpanKinds, otlpStatuses } from './otlpCodes.ts';
+import { describeHandler, describeSent } from './otlpHandoffs.ts';
 import { callAttribute } from './valueLines.ts';
 
 /** Returns at least 32 hexadecimal digits. */
@@ -41,12 +50,12 @@ interface Span {
   readonly error?: string | undefined;
   readonly exception?: RecordedError | null | undefined;
   readonly attributes?: Attributes;
+  readonly links?: readonly Ids[];
 }
-
-type Attributes = Readonly<Record<string, string | number>>;
 
 /** The default of the SDKs. */
 const batchSpans = 512;
+const presumed: Attributes = { 'trace_concurrency.basis': 'presumed' };
 const kindsOfActivities: Readonly<Record<number, number>> = {
   [spanCode.request]: otlpSpanKinds.server,
   [spanCode.outgoing]: otlpSpanKinds.client,
@@ -90,6 +99,7 @@ class Spans {
     for (let task = 0; task < tasks.count; task++)
       if (coroutineCodes.has(tasks.kind[task]) && isUserCall(this.#trace, task)) yield this.#ofTask(task);
     for (let span = 0; span < spans.count; span++) if (spans.lane[span] >= 0) yield this.#ofActivity(span);
+    for (const send of sendsOf(this.#trace)) yield this.#ofSend(send);
     yield* this.#ofMessages(range);
   }
 
@@ -97,14 +107,13 @@ class Spans {
     return { traceId, spanId: this.#hash(`${this.#threadIds[thread].spanId} ${key}`).slice(0, 16) };
   }
 
-  /** The span of the task or of its nearest caller; else that of its request or test, if that is known; else that of the thread. */
-  #around(thread: ThreadIndex, task: TaskIndex): Ids {
+  /** The span of the task or of its nearest caller with the same owner; else the span of that owner; else the span of the thread. */
+  #around(thread: ThreadIndex, task: TaskIndex, owner = remoteOwnerOf(this.#trace, task)): Ids {
     const { tasks } = this.#trace;
     const at = findAncestor(this.#trace, task, (each) => this.#taskIds.has(each) || !coroutineCodes.has(tasks.kind[each]));
     const own = this.#taskIds.get(at);
-    if (own !== undefined) return own;
-    const owner = ownerOf(this.#trace, task);
-    return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(owner.span, this.#threadIds[thread]);
+    if (own !== undefined && remoteOwnerOf(this.#trace, at)?.span === owner?.span) return own;
+    return owner === null ? this.#threadIds[thread] : this.#idsOfActivity(owner.span);
   }
 
   #ofTask(task: TaskIndex): Span {
@@ -131,35 +140,86 @@ class Spans {
     };
   }
 
-  #idsOfActivity(span: SpanIndex, parent: Ids): Ids {
-    const { spans, strings } = this.#trace;
-    return this.#ids(spans.thread[span], `activity ${span} ${spans.startNs.at(span)}`, strings[spans.traceId[span]] || parent.traceId);
+  #idsOfActivity(span: SpanIndex): Ids {
+    const { spans } = this.#trace;
+    return this.#ids(spans.thread[span], `activity ${span} ${spans.startNs.at(span)}`, this.#traceIdOf(span));
+  }
+
+  /** An id that the program's own tracing has given to the activity or its flow comes first. */
+  #traceIdOf(span: SpanIndex): string {
+    const trace = this.#trace;
+    const { spans, strings } = trace;
+    const start = startsOf(trace).get(span);
+    const owner = start === undefined ? span : (ownerOfStart(trace, start)?.span ?? -1);
+    const isInFlow = ownerCodes.has(spans.kind[owner]) || spans.kind[owner] === spanCode.otelSpan;
+    if (!isInFlow) return strings[spans.traceId[span]] || this.#threadIds[spans.thread[span]].traceId;
+    const first = firstOfFlow(trace, owner);
+    const recorded = strings[spans.traceId[span] || spans.traceId[owner] || spans.traceId[first]];
+    return recorded || this.#hash(`${this.#threadIds[spans.thread[first]].spanId} flow ${first} ${spans.startNs.at(first)}`).slice(0, 32);
+  }
+
+  #parentOf(span: SpanIndex): Ids {
+    const trace = this.#trace;
+    const thread = trace.spans.thread[span];
+    const start = startsOf(trace).get(span);
+    if (start !== undefined) return this.#around(thread, start.task, ownerOfStart(trace, start));
+    const cause = causeOfActivity(trace, span);
+    const send = causesOfActivity(trace, span).find(({ owner }) => owner?.span === cause)?.send;
+    if (send) return this.#idsOfSend(send);
+    const above = callOfRequest(trace, span) >= 0 ? callOfRequest(trace, span) : cause;
+    return above < 0 ? this.#threadIds[thread] : this.#idsOfActivity(above);
   }
 
   #ofActivity(span: SpanIndex): Span {
-    const { spans, strings } = this.#trace;
-    const [thread, status] = [spans.thread[span], spans.status[span]];
-    const isCall = kindsOfActivities[spans.kind[span]] === otlpSpanKinds.client;
-    const parent = this.#around(thread, isCall ? spans.task[span] : -1);
-    const ids = this.#idsOfActivity(span, parent);
+    const trace = this.#trace;
+    const { spans, strings } = trace;
+    const name = strings[spans.name[span]];
+    const status = spans.status[span];
+    const parent = this.#parentOf(span);
+    const ids = this.#idsOfActivity(span);
+    const causes = causesOfActivity(trace, span);
+    const handler = causes.length === 0 ? undefined : describeHandler(name, causes);
+    const isPresumed = causes.some(({ owner }) => owner?.basis === 'presumed');
     return {
-      thread,
+      thread: spans.thread[span],
       ids,
       parent: ids.traceId === parent.traceId ? parent : undefined,
-      name: strings[spans.name[span]],
-      kind: kindsOfActivities[spans.kind[span]] ?? otlpSpanKinds.internal,
+      name: handler?.name ?? name,
+      kind: handler?.kind ?? kindsOfActivities[spans.kind[span]] ?? otlpSpanKinds.internal,
       startNs: spans.startNs.at(span),
       endNs: spans.outcome[span] === activityCode.unfinished ? Number.NaN : spans.endNs.at(span),
-      error: spans.outcome[span] === activityCode.failed ? strings[spans.detail[span]] : undefined,
-      exception: errorBehind(this.#trace, span),
-      attributes: status > 0 ? { 'http.response.status_code': status } : {},
+      error: isFailedActivity(trace, span) ? strings[spans.detail[span]] : undefined,
+      exception: errorBehind(trace, span),
+      attributes: { ...handler?.attributes, ...(status > 0 && { 'http.response.status_code': status }), ...(isPresumed && presumed) },
+      links: causes.flatMap(({ send }) => (send === null ? [] : [this.#idsOfSend(send)])),
+    };
+  }
+
+  #idsOfSend(send: Send): Ids {
+    const owner = ownerOfSend(this.#trace, send);
+    const traceId = owner === null ? this.#threadIds[send.thread].traceId : this.#traceIdOf(owner.span);
+    return this.#ids(send.thread, `send ${send.position} ${send.fact.timeNs}`, traceId);
+  }
+
+  #ofSend(send: Send): Span {
+    const { thread, fact, settled } = send;
+    return {
+      ...describeSent(fact),
+      thread,
+      ids: this.#idsOfSend(send),
+      parent: this.#around(thread, fact.task, ownerOfSend(this.#trace, send)),
+      startNs: fact.timeNs,
+      endNs: (settled ?? fact).timeNs,
+      error: settled?.failure || undefined,
     };
   }
 
   *#ofMessages(range: TimeRange): Generator<Span, void> {
     const trace = this.#trace;
     for (const [index, { send, receive, name, isPresumed }] of deliveriesOf(trace, range).entries()) {
-      const attributes = isPresumed ? { 'trace_concurrency.basis': 'presumed' } : {};
+      // Its send and its handler have spans.
+      if (trace.events.kind[send] === eventCode.send && trace.events.detail[send] === transportCode.broker) continue;
+      const attributes = isPresumed ? presumed : {};
       let parent = this.#around(threadOfEvent(trace, send), trace.events.task[send]);
       for (const [event, kind] of [
         [send, otlpSpanKinds.producer],
@@ -177,7 +237,7 @@ class Spans {
 function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
   const originNs = BigInt(Math.max(1, Date.parse(trace.header.startedAt) || 0)) * 1_000_000n;
   const timeOf = (ns: number): string => String(originNs + BigInt(Math.round(Number.isNaN(ns) ? trace.header.durationNs : ns)));
-  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, exception, attributes }: Span): JsonObject => ({
+  const jsonOf = ({ ids, parent, name, kind, startNs, endNs, error, exception, attributes, links }: Span): JsonObject => ({
     ...ids,
     parentSpanId: parent?.spanId,
     name,
@@ -194,6 +254,7 @@ function batchOf(trace: Trace, spans: readonly Span[]): OtlpBatch {
           },
         ]
       : undefined,
+    links: links?.length ? links.map((link) => ({ ...link })) : undefined,
     status: error === undefined ? undefined : { code: otlpStatuses.error, message: error },
   });
   const resourceSpans = [...Map.groupBy(spans, ({ thread }) => thread)].map(([thread, own]) => {

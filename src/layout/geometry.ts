@@ -68,7 +68,7 @@ export interface RowCaption {
   readonly part?: TimeWindow;
   /** Set if it may have arrived from this time on, while its thread could not read it. */
   readonly unreadFromNs?: Nanoseconds;
-  /** Thin lines beside the bar: the time in a queue, the back-off before a retry, or the rest of the flow. */
+  /** Thin lines: the time in a queue, the back-off before a retry, the rest of the flow, or the chunks of a response. */
   readonly lines?: readonly (TimeWindow & { readonly isDashed?: boolean })[];
   readonly isError?: boolean;
 }

@@ -1,6 +1,8 @@
 // Words the parts of a flow, in the same way for the terminal, the timeline and agents.
 
 import { exactNameOf } from '../analysis/activities/exactName.ts';
+import { streamOf } from '../analysis/activities/streamedResponses.ts';
+import { hasFailed } from '../analysis/activities/taskActivities.ts';
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
 import { causesOfActivity, handlersOfSend } from '../analysis/attribution/handoffs.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
@@ -77,12 +79,8 @@ export function failureOfActivity(trace: Trace, span: SpanIndex): Failure | null
   const { spans, strings } = trace;
   const error = ownerCodes.has(spans.kind[span]) ? errorBehind(trace, span) : null;
   if (error !== null) return { text: errorText(error.facts), location: sourceLocation(trace, error.thrownAt) };
-  const detail = hasAttemptFailed(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
+  const detail = hasFailed(trace, span) && spans.status[span] === 0 ? strings[spans.detail[span]] : '';
   return detail === '' ? null : { text: detail, location: sourceLocation(trace, spans.source[span]) };
-}
-
-export function hasAttemptFailed({ spans }: Trace, span: SpanIndex): boolean {
-  return isFailure(spans.kind[span], activityOutcomes[spans.outcome[span]]);
 }
 
 /** The wait of a send for its first handler. */
@@ -122,4 +120,14 @@ export function describeResponse(trace: Trace, span: SpanIndex): string {
   const hasResponded = kind[span] === spanCode.request && status[span] > 0 && outcome[span] !== activityCode.unfinished;
   const wentOn = hasResponded && extentOfFlow(trace, span).endNs > endNs.at(span);
   return wentOn ? t('responded after {0}', formatDuration(endNs.at(span) - startNs.at(span))) : '';
+}
+
+/** Empty unless the response of a request or an outgoing call was streamed. */
+export function describeStream(trace: Trace, span: SpanIndex): string {
+  const stream = streamOf(trace, span);
+  if (stream === undefined) return '';
+  const startNs = trace.spans.startNs.at(span);
+  const first = formatDuration(stream.firstNs - startNs);
+  const pause = formatDuration(stream.pauseEndNs - stream.pauseStartNs);
+  return t('first chunk after {0}, longest pause {1} after {2}', first, pause, formatDuration(stream.pauseStartNs - startNs));
 }

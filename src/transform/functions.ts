@@ -42,7 +42,7 @@ export function visitFunction(node: FunctionNode, parent: Node, scope: Scope, wa
     );
   if (node.generator && !node.async && is(node.body, 'BlockStatement') && visitGenerator(node, node.body, scope.className, walk)) return;
   if (!node.async || walk.isLibrary(node)) return visitSynchronousBody(node, node.body, parent, scope.className, inner, walk);
-  const name = declaredName(node, parent, scope.className, walk.source);
+  const name = declaredName(node, parent, walk.objectKeys.get(node) ?? scope.className, walk.source);
   if (!canBeBlock(node)) {
     walk.edits.skip(name, node, 'it declares the name of an inner function twice');
     return visitBody(node, node.body, inner, walk);

@@ -32,7 +32,8 @@ function memberName(className: string, name: string): string {
   return name.startsWith('[') ? className + name : `${className}.${name}`;
 }
 
-function assignedName(parent: Node, source: string): string {
+/** The variable or property that a node is, or `<anonymous>`. */
+export function assignedName(parent: Node, source: string): string {
   if (is(parent, 'VariableDeclarator')) return targetName(parent.id);
   if (is(parent, 'AssignmentExpression', 'AssignmentPattern')) return targetName(parent.left);
   if (is(parent, 'ObjectProperty', 'ClassProperty', 'ClassPrivateProperty', 'ClassAccessorProperty')) {

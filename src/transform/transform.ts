@@ -25,6 +25,7 @@ import { LineIndex } from './lineIndex.ts';
 import { visitWithLockProbes } from './locks/lockProbes.ts';
 import { planLockProbes } from './locks/planLockProbes.ts';
 import { findNameDeclaration } from './nameDeclarations.ts';
+import { findObjectKeys } from './objectKeys.ts';
 import { type RunOptional, withOptionalAnalyses } from './optionalAnalyses.ts';
 import { findPackageCallbacks } from './packageCallbacks.ts';
 import { parse } from './parse.ts';
@@ -177,6 +178,7 @@ function createWalk(settings: Settings, optional: RunOptional): Walk {
     packageCallbacks: unlessDebugged('the callbacks of packages', () => findPackageCallbacks(tree, source, bindings)) ?? new Map(),
     streamStages: unlessDebugged('the stages of streams', () => findStreamStages(tree, source, bindings)) ?? new Map(),
     bufferUsers: optional('the buffers', () => findBufferUsers(tree)) ?? new Set(),
+    objectKeys: findObjectKeys(tree, source),
     resultFacts:
       optional('the uses of results', () => findResultFacts(tree, source, (offset) => settings.lines.lineAt(offset))) ?? new Map(),
     ignoredCalls: unlessDebugged('the missing awaits', () => findIgnoredCalls(tree, source)) ?? new Map(),

@@ -91,6 +91,8 @@ export interface Walk {
   readonly resultFacts: ReadonlyMap<Node, SiteFacts>;
   /** See buffers.ts. */
   readonly bufferUsers: ReadonlySet<Node>;
+  /** By async method of an object: the key or variable that holds the object. */
+  readonly objectKeys: ReadonlyMap<Node, string>;
   readonly streamStages: ReadonlyMap<Node, string>;
   /** Calls that may lack an `await`: see awaits/ignoredCalls.ts. */
   readonly ignoredCalls: ReadonlyMap<Node, SiteUse>;

@@ -44,6 +44,11 @@ export function requestOfCall(trace: Trace, call: SpanIndex): SpanIndex {
   return trace.spans.kind[span] === spanCode.request ? span : -1;
 }
 
+/** The reverse of {@link requestOfCall}. */
+export function callOfRequest(trace: Trace, request: SpanIndex): SpanIndex {
+  return callsByRequest(trace).get(request) ?? -1;
+}
+
 /** The jobs, handlers and requests that an activity has caused directly. */
 export function activitiesCausedBy(trace: Trace, span: SpanIndex): readonly SpanIndex[] {
   const calls = (workByOwner(trace).spans.get(span) ?? []).map((start) => requestOfCall(trace, start.span));
@@ -53,8 +58,10 @@ export function activitiesCausedBy(trace: Trace, span: SpanIndex): readonly Span
 /** The activity that has caused another one; for a batch, the first one. −1 if it starts a flow. */
 export function causeOfActivity(trace: Trace, span: SpanIndex): SpanIndex {
   if (trace.spans.kind[span] === spanCode.otelSpan) return otelParents(trace).get(span) ?? -1;
-  const causes = trace.spans.kind[span] === spanCode.request ? callersOf(trace) : linksOf(trace).causes;
-  return causes.get(span) ?? -1;
+  if (trace.spans.kind[span] !== spanCode.request) return linksOf(trace).causes.get(span) ?? -1;
+  const start = startsOf(trace).get(callOfRequest(trace, span));
+  const caller = (start && ownerOfStart(trace, start))?.span ?? -1;
+  return caller === span ? -1 : caller;
 }
 
 const sendPositions = oncePerTrace((trace) => new Map(sendsOf(trace).map((send, at) => [send, at])));
@@ -73,14 +80,9 @@ const otelParents = oncePerTrace((trace) => {
 
 const otelChildren = oncePerTrace((trace) => Map.groupBy(otelParents(trace).keys(), (span) => otelParents(trace).get(span)!));
 
-const callersOf = oncePerTrace((trace) => {
-  const callers = new Map<SpanIndex, SpanIndex>();
-  for (const start of startsOf(trace).values()) {
-    const request = requestOfCall(trace, start.span);
-    const owner = request < 0 ? null : ownerOfStart(trace, start);
-    if (owner !== null && owner.span !== request) callers.set(request, owner.span);
-  }
-  return callers;
+const callsByRequest = oncePerTrace((trace) => {
+  const calls = [...startsOf(trace).keys()].filter((span) => requestOfCall(trace, span) >= 0);
+  return new Map(calls.map((call) => [requestOfCall(trace, call), call]));
 });
 
 const linksOf = oncePerTrace((trace) => {

@@ -7,6 +7,7 @@ import { eventAt, threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Thread, Trace } from '../../model/trace/trace.ts';
 import { isUserCall } from '../../model/userCode.ts';
 import { eventKinds, type Transport, transports } from '../../model/vocabulary.ts';
+import { peerName } from '../peerNames.ts';
 import { serviceWaitOf } from '../services/serviceWaits.ts';
 import { isOverdue } from '../waitGraph/overdue.ts';
 import { packageOfWait } from './workBeneath.ts';
@@ -60,7 +61,7 @@ export function describeSilence(trace: Trace, work: Work): readonly Translatable
   if (row === undefined) return [];
 
   const isOverSocket = messages.sendSocket[row] !== noSocket;
-  const name = isOverSocket ? strings[messages.peer[row]] : nameOfChild(trace, threadOfEvent(trace, messages.receive[row]));
+  const name = isOverSocket ? peerName(trace, messages.peer[row]) : nameOfChild(trace, threadOfEvent(trace, messages.receive[row]));
   const join = isToEndedThread(row) ? findJoin(trace, receiverOf(trace, row)!) : undefined;
   if (join === undefined) return [translatableText('a message to {0} got no reply', name)];
   return [translatableText('{0} got a message, and ended with {1} before it replied', name, strings[events.name[join]])];

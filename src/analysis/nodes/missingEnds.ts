@@ -8,6 +8,7 @@ import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { unmatchedReasons } from '../../model/vocabulary.ts';
 import { threadHas } from '../coverage.ts';
+import { peerName } from '../peerNames.ts';
 import type { GraphDraft } from './graphDraft.ts';
 
 /** Further peers that were not traced share one line. */
@@ -51,7 +52,7 @@ export function createPeers(trace: Trace, draft: GraphDraft, nodeOf: Int32Array)
     // A simulation has no untraced peers. The receiver of a datagram is only unknown until one has reached it.
     if (!isUntraced(row) || peer === '' || (isSimulated(trace.header) && messages.transport[row] === transportCode.udp)) return -1;
     if (peers.size < maxPeers) peers.add(peer);
-    return draft.nodeNamed(peers.has(peer) ? peer : '…');
+    return draft.nodeNamed(peers.has(peer) ? peerName(trace, messages.peer[row]) : '…');
   };
 }
 

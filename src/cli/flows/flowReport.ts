@@ -1,6 +1,7 @@
 // The flows of a trace as data, for `flows --json` and the library.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { causesOfActivity, handlersOfSend, sendsOf, sendsOfActivity } from '../../analysis/attribution/handoffs.ts';
 import { durationOfFlow, endOfActivity, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
@@ -10,7 +11,7 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { failureOfActivity, hasAttemptFailed, titleOfSend } from '../../report/flowParts.ts';
+import { failureOfActivity, titleOfSend } from '../../report/flowParts.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import type { Activity, Flow } from '../library/api.ts';
 import { printableJson } from '../terminal/printable.ts';
@@ -57,7 +58,7 @@ function reportActivity(trace: Trace, { item: { index: span }, basis, send }: Fl
   return {
     name: exactNameOf(trace, span),
     kind: spanKinds[spans.kind[span]!]!,
-    outcome: hasAttemptFailed(trace, span) ? 'failed' : activityOutcomes[spans.outcome[span]!]!,
+    outcome: hasFailed(trace, span) ? 'failed' : activityOutcomes[spans.outcome[span]!]!,
     startNs,
     durationNs: endOfActivity(trace, span) - startNs,
     queuedNs: wait && wait.toNs - wait.fromNs,

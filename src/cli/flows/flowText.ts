@@ -1,5 +1,6 @@
 // Prints flows: as a list with a line for each, and as trees.
 
+import { hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import { durationOfFlow, endOfActivity, extentOfFlow, flowsOf } from '../../analysis/flows/flows.ts';
 import type { FlowPart } from '../../analysis/flows/flowTree.ts';
@@ -13,8 +14,8 @@ import {
   describeQueueWait,
   describeResponse,
   describeSend,
+  describeStream,
   failureOfActivity,
-  hasAttemptFailed,
   resultOf,
   titleOfActivity,
   titleOfSend,
@@ -75,18 +76,18 @@ export function describeNoFlows(trace: Trace, match: string | undefined): string
 function listCells(trace: Trace, span: SpanIndex, style: TextStyle): Cells {
   const activities = partsOfFlow(trace, span).flatMap(({ item }) => (item.kind === 'span' ? [item.index] : []));
   const further = activities.slice(1).filter((each) => servedCodes.has(trace.spans.kind[each]!));
-  const failed = [span, ...further].findLast((each) => hasAttemptFailed(trace, each));
-  const { hasFailed } = extentOfFlow(trace, span);
+  const failed = [span, ...further].findLast((each) => hasFailed(trace, each));
+  const hasFlowFailed = extentOfFlow(trace, span).hasFailed;
   const remarks = [
     describeResponse(trace, span),
-    failed === undefined || hasFailed ? '' : 'a failed attempt',
+    failed === undefined || hasFlowFailed ? '' : 'a failed attempt',
     failed === undefined ? '' : describeFailure(trace, failed, style),
     quote(activities.flatMap((each) => outputOfActivity(trace, each))[0]),
   ];
   return [
     `${titleOfActivity(trace, span, false)}${further.length === 0 ? '' : ` +${formatCount(further.length)}`}`,
     whereOf(trace, span),
-    hasFailed && !hasAttemptFailed(trace, span) ? 'failed' : resultOf(trace, span),
+    hasFlowFailed && !hasFailed(trace, span) ? 'failed' : resultOf(trace, span),
     formatDuration(durationOfFlow(trace, span)),
     joinRemarks(remarks),
   ];
@@ -105,6 +106,7 @@ function activityCells(trace: Trace, part: FlowPart, style: TextStyle, contains:
     isFirst ? describeResponse(trace, span) : '',
     hasOwnWait ? describeQueueWait(trace, wait) : '',
     failure,
+    describeStream(trace, span),
     quote(output.find(contains) ?? output[0]),
     failure === '' ? formatLocation(placeOfActivity(trace, span), style) : '',
   ];

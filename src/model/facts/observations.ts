@@ -651,6 +651,8 @@ const rows = {
   handlerExpired: { activity: 'number' },
   /** A span of OpenTelemetry has started. `parent`: the id of the activity of its parent span in this thread; otherwise 0. */
   otelSpanStarted: { activity: 'number', parent: 'number' },
+  /** The body of the response of a request or an outgoing call came in `chunks`, the first at `firstNs`. The other times are of its longest pause. */
+  responseStreamed: { activity: 'number', chunks: 'number', firstNs: 'time', pauseStartNs: 'time', pauseEndNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -119,6 +119,7 @@ function followUndici(): void {
     const { statusCode, headers } = response as { readonly statusCode: number; readonly headers?: readonly unknown[] };
     respond(call, statusCode, headers);
   });
+  on('undici:request:bodyChunkReceived', (call) => topicOf('callChunk').publish(call));
   on('undici:request:trailers', (call) => topicOf('callEnded').publish(call));
   on('undici:request:error', (call, { error }) => topicOf('callEnded').publish(call, error ?? null));
 }

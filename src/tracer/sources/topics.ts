@@ -76,6 +76,8 @@ export interface Events {
   callSent: [call: HttpCall, header: unknown];
   /** The header of a response has been parsed. undici also reports those with a status below 200. */
   callResponded: [call: HttpCall, rawHeaders?: readonly unknown[]];
+  /** A part of the body of a response has been parsed. Only undici reports it, from Node.js 24. */
+  callChunk: [call: HttpCall];
   /** `error` is undefined if the last byte of the response has been parsed. */
   callEnded: [call: HttpCall, error?: unknown];
   /** The next socket that connects is one of undici. */

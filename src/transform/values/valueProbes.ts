@@ -68,7 +68,7 @@ function planFunction(path: IndexedPath<FunctionNode>, outer: Context): void {
   const [{ node }, { walk }, body] = [path, outer, bodyOf(path)];
   if (body === undefined || walk.isLibrary(node)) return;
   const id = `${G}v${path.order}`;
-  const className = classNameOf(path, walk);
+  const className = walk.objectKeys.get(node) ?? classNameOf(path, walk);
   const name =
     node.generator && !node.async
       ? generatorName(path, className, walk.source)

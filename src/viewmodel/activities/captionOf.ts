@@ -2,6 +2,7 @@
 
 import { type GiveUpMark, giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { stallBeforeRequest, stallsOf } from '../../analysis/activities/blockedArrival.ts';
+import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { isFailedActivity } from '../../layout/activityRows.ts';
 import { awaitedCall, textsOfWait } from '../../layout/calls/labelWaits.ts';
 import type { RowCaption } from '../../layout/geometry.ts';
@@ -12,6 +13,7 @@ import { countBefore } from '../../model/columns/binarySearch.ts';
 import type { SpanIndex, TaskIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { waitsOf } from '../../model/trace/taskHistory.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { describeStream } from '../../report/flowParts.ts';
 import { formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
@@ -37,6 +39,8 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   if (error !== '') return { bar, text: error };
   const mark = giveUpMarksOf(trace).span.get(span);
   if (mark !== undefined) return { bar: { ...bar, toNs: Math.max(bar.toNs, mark.toNs) }, text: describeMark(mark), part: mark };
+  const streamed = streamCaption(index, span);
+  if (streamed !== undefined) return streamed;
 
   // Code that blocks also lengthens the wait around it, and explains that wait.
   const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);
@@ -44,6 +48,20 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const isMostlyBlocked = blocked !== undefined && (waited === undefined || 2 * spanOf(blocked) > spanOf(waited));
   const part = isMostlyBlocked ? blocked : waited;
   return part === undefined ? { bar, text: '' } : { bar, text: part.text, part: { fromNs: part.fromNs, toNs: part.toNs } };
+}
+
+/** Undefined unless the response was streamed. The line on the bar is the time of its chunks, and is dashed during their longest pause. */
+export function streamCaption(index: TraceIndex, span: SpanIndex): RowCaption | undefined {
+  const stream = streamOf(index.trace, span);
+  if (stream === undefined) return undefined;
+  const { firstNs, pauseStartNs, pauseEndNs } = stream;
+  const bar = { fromNs: index.trace.spans.startNs.at(span), toNs: endOfSpan(index, span) };
+  const lines = [
+    { fromNs: firstNs, toNs: pauseStartNs },
+    { fromNs: pauseStartNs, toNs: pauseEndNs, isDashed: true },
+    { fromNs: pauseEndNs, toNs: bar.toNs },
+  ];
+  return { bar, lines, text: describeStream(index.trace, span) };
 }
 
 function describeMark(mark: GiveUpMark): string {

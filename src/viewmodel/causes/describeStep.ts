@@ -7,6 +7,7 @@ import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { reasonOfBackOff } from '../../analysis/calls/retries.ts';
 import type { ChainStep, Moment } from '../../analysis/causes/step.ts';
 import { minStepNs } from '../../analysis/causes/stepCollector.ts';
+import { peerName } from '../../analysis/peerNames.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { hueOfThread } from '../../layout/hue.ts';
@@ -128,7 +129,7 @@ function wordArrival(index: TraceIndex, event: EventIndex, { from, to }: ChainSt
   if (own.select.kind !== 'message') return own;
   const receiver = cause < 0 ? threadName(trace, to.thread) : receiverText(index, from.atNs, to);
   if (messageBases[trace.messages.basis[own.select.index]] === 'key') {
-    const peer = trace.strings[trace.messages.peer[own.select.index]];
+    const peer = peerName(trace, trace.messages.peer[own.select.index]);
     return { ...own, text: t('{0} reached {1} through {2}, linked by its key', messageTitle(trace, own.select.index), receiver, peer) };
   }
   if (cause < 0 || trace.messages.name[own.select.index] !== 0)

@@ -2,6 +2,7 @@
 
 import { ownSourceOf } from '../../analysis/causes/ownEnds.ts';
 import { handlerOfRequest } from '../../analysis/nodes/servedRequests.ts';
+import { peerName } from '../../analysis/peerNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import { messageBases } from '../../model/kinds/linkKinds.ts';
 import { type NameOrigin, nameOrigins } from '../../model/kinds/nameOrigins.ts';
@@ -75,7 +76,9 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
   const { sentNs, receivedNs } = index.messages;
   const latency = receivedNs.at(message) - sentNs.at(message);
   const reason = unmatchedText(index.trace, message);
-  const peer = strings[messages.peer[message]];
+  const address = strings[messages.peer[message]];
+  const name = peerName(index.trace, messages.peer[message]);
+  const peer = name.endsWith(address) ? name : `${name} ${address}`;
   const receiver = endpointPhrases(index, messages.receive[message], latency, receivingTask(index, message));
   return [
     { name: t('sent'), value: endpointPhrases(index, messages.send[message], latency) },
@@ -88,6 +91,9 @@ function factsOf(index: TraceIndex, message: MessageIndex): Detail['facts'] {
     ...(peer === '' ? [] : [fact(t('peer'), peer)]),
     ...(messageBases[messages.basis[message]] === 'key'
       ? [fact(t('basis'), t('an equal key before and after the untraced peer that passed it on'))]
+      : []),
+    ...(messageBases[messages.basis[message]] === 'payload'
+      ? [fact(t('basis'), t('presumed, because only this send had an equal payload'))]
       : []),
     ...(reason === '' ? [] : [fact(t('unmatched'), reason)]),
     ...nameFacts(index.trace, message),

@@ -2,6 +2,7 @@
 
 import { stallBeforeRequest } from '../../analysis/activities/blockedArrival.ts';
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
+import { streamOf } from '../../analysis/activities/streamedResponses.ts';
 import { describeParts, partsOfCall } from '../../analysis/calls/callParts.ts';
 import { callerOf } from '../../analysis/calls/outgoingCalls.ts';
 import { retriesOf } from '../../analysis/calls/retries.ts';
@@ -16,8 +17,9 @@ import { hasOutcome } from '../../model/trace/hasOutcome.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { Phrase } from '../../protocol/timelineSource.ts';
+import { describeStream } from '../../report/flowParts.ts';
 import { formatDuration, formatInstant } from '../../text/format.ts';
-import { t, translateText } from '../../text/translate.ts';
+import { t, translateCount, translateText } from '../../text/translate.ts';
 import { spanKindLabel } from '../kindLabels.ts';
 import { sourcePhrases, taskPhrase, threadPhrase } from '../labels.ts';
 import { translatePhrases } from '../translatePhrases.ts';
@@ -67,10 +69,16 @@ export function activityLead(index: TraceIndex, span: SpanIndex): Phrase[][] {
     ...errorLead(index.trace, span),
     ...retryLead(index, span),
     ...flowLead(index.trace, span),
+    streamPhrases(index, span),
     arrivalPhrases(index, span),
     traceId === '' ? [] : [{ text: `${t('trace id')} ${traceId}` }],
   ];
   return lines.filter((line) => line.length > 0);
+}
+
+function streamPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {
+  const stream = streamOf(trace, span);
+  return stream === undefined ? [] : [{ text: `${translateCount(stream.chunks, 'chunk', 'chunks')}: ${describeStream(trace, span)}` }];
 }
 
 function arrivalPhrases({ trace }: TraceIndex, span: SpanIndex): Phrase[] {

@@ -3,6 +3,7 @@
 import { readyLength } from '../../analysis/account/readiness.ts';
 import { waitBefore } from '../../analysis/blocks/blocks.ts';
 import { canPredictQuickly, savingIfHalved, waitsAtLine } from '../../analysis/path/whatIf.ts';
+import { peerName } from '../../analysis/peerNames.ts';
 import { unheldTime } from '../../analysis/time/heldTime.ts';
 import { waitLength } from '../../analysis/time/selfTime.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
@@ -153,7 +154,7 @@ function messageFacts(index: TraceIndex, sliceEvents: SliceEvents): Facts {
   const end = (message: MessageIndex, event: EventIndex, sentence: string): Phrase[] => {
     const text = trace.strings[trace.messages.name[message]] || t('message');
     const link: Phrase = { text, select: { kind: 'message', index: message } };
-    if (event < 0) return translatePhrases(sentence, link, trace.strings[trace.messages.peer[message]] || t('an untraced peer'));
+    if (event < 0) return translatePhrases(sentence, link, peerName(trace, trace.messages.peer[message]) || t('an untraced peer'));
     const task = event === trace.messages.receive[message] ? receivingTask(index, message) : trace.events.task[event];
     return translatePhrases(sentence, link, task >= 0 ? taskPhrase(index, task) : t('another thread'));
   };

@@ -1,5 +1,6 @@
 // Names a message from the sender's or the receiver's point of view: "the response 200", "a message from reader 1".
 
+import { peerName } from '../../analysis/peerNames.ts';
 import { threadName } from '../../analysis/threadNames.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
 import type { EventIndex, MessageIndex } from '../../model/trace/indexes.ts';
@@ -30,7 +31,7 @@ function messageText({ trace }: TraceIndex, message: MessageIndex, end: 'sender'
   if (messages.status[message] > 0) return t('the response {0}', name);
   if (name !== '' && ['http', 'http2'].includes(transports[messages.transport[message]])) return t('the request {0}', name);
   const other = end === 'sender' ? messages.receive : messages.send;
-  const otherEnd = other[message] < 0 ? strings[messages.peer[message]] : threadName(trace, threadOfEvent(trace, other[message]));
+  const otherEnd = other[message] < 0 ? peerName(trace, messages.peer[message]) : threadName(trace, threadOfEvent(trace, other[message]));
   if (name !== '' && other[message] < 0) return t('the message {0}', name);
   if (name !== '') return end === 'sender' ? t('the message {0} to {1}', name, otherEnd) : t('the message {0} from {1}', name, otherEnd);
   if (otherEnd === '') return t('a message over {0}', transportLabel(messages.transport[message]));

@@ -22,6 +22,7 @@ import {
   describeQueueWait,
   describeResponse,
   describeSend,
+  describeStream,
   failureOfActivity,
   resultOf,
   titleOfActivity,
@@ -134,6 +135,6 @@ function captionInFlow(index: TraceIndex, span: SpanIndex, wait: QueueWait | nul
   if (error !== undefined) return { bar, lines, text: error, isError: true };
   const [printed] = outputOfActivity(trace, span);
   const quoted = printed !== undefined && `“${printed.length > maxQuoted ? `${printed.slice(0, maxQuoted)}…` : printed}”`;
-  const texts = [describeResponse(trace, span), wait && describeQueueWait(trace, wait), quoted];
+  const texts = [describeResponse(trace, span), wait && describeQueueWait(trace, wait), describeStream(trace, span), quoted];
   return { bar, lines, text: texts.filter(Boolean).join(' · ') || usual };
 }

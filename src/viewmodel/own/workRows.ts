@@ -19,6 +19,7 @@ import type { Column } from '../../model/trace/indexes.ts';
 import { titleOfSend } from '../../report/flowParts.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
+import { streamCaption } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { timeOf } from '../locate.ts';
 import { durationText } from '../table/cells.ts';
@@ -142,7 +143,8 @@ function kindOf({ trace }: TraceIndex, { item, basis }: Branch): string {
 export function rowOfWork(index: TraceIndex, work: Work): ItemRow {
   const { item, depth } = work;
   const duration = item.kind === 'span' ? durationText(index, item.index) : formatDuration(lengthOf(index, work));
-  return itemRow(index, item, depth, withBasis(work, duration));
+  const caption = item.kind === 'span' && streamCaption(index, item.index);
+  return { ...itemRow(index, item, depth, withBasis(work, duration)), ...(caption && { caption }) };
 }
 
 /** Its time is that from the first start to the last end. A click selects the longest. */

@@ -2,7 +2,7 @@
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
 import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
-import { activitiesOf } from '../../analysis/activities/taskActivities.ts';
+import { activitiesOf, hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
 import { activityCode, servedCodes } from '../../model/codes.ts';
@@ -11,7 +11,6 @@ import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
 import type { ActionTotal, Route, Routes } from '../../protocol/runStory.ts';
-import { hasAttemptFailed } from '../../report/flowParts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { percentiles } from '../statistics/distribution.ts';
@@ -29,7 +28,7 @@ const maxBlocks = 500;
 export function* routesOf(trace: Trace): Pausable<Routes> {
   const { kind, name, outcome } = trace.spans;
   const isAnswered = (span: SpanIndex): boolean =>
-    servedCodes.has(kind[span]) && (outcome[span] === activityCode.succeeded || hasAttemptFailed(trace, span));
+    servedCodes.has(kind[span]) && (outcome[span] === activityCode.succeeded || hasFailed(trace, span));
   const totalOf = (own: readonly SpanIndex[]): Nanoseconds => own.reduce((sum, span) => sum + lengthOf(trace, span), 0);
   const all = Array.from(Map.groupBy(activitiesOf(trace).flat().filter(isAnswered), (span) => name[span]).values(), (own) => ({
     own,
@@ -68,7 +67,7 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
   return {
     name: strings[spans.name[slowest]],
     count,
-    failed: requests.filter((span) => hasAttemptFailed(trace, span)).length,
+    failed: requests.filter((span) => hasFailed(trace, span)).length,
     medianNs: isSampled
       ? null
       : percentiles(

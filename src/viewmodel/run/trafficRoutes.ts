@@ -1,5 +1,6 @@
 // Sorts the messages of a trace by their sender, receiver and name. Uses columns, because each message can have its own peer.
 
+import { peerName } from '../../analysis/peerNames.ts';
 import { countBefore } from '../../model/columns/binarySearch.ts';
 import { freeColumn } from '../../model/columns/freeColumn.ts';
 import { IntegerColumn } from '../../model/columns/integerColumn.ts';
@@ -115,13 +116,14 @@ function countedNames({ messages, strings }: Trace): ReadonlySet<number> {
 }
 
 /** All clients of a port have one name, because their addresses change with each connection. */
-function createPeerNames({ messages, strings }: Trace): (message: MessageIndex) => string {
+function createPeerNames(trace: Trace): (message: MessageIndex) => string {
+  const { messages } = trace;
   const unknown = t('unknown');
   const clients = new Map<number, string>();
   return (message) => {
     const port = messages.serverPort[message];
     if (port > 0) return clients.get(port) ?? clients.set(port, t('clients of :{0}', String(port))).get(port)!;
     const hasAddress = withAddresses.includes(transportTraits[transports[messages.transport[message]]].matching);
-    return (hasAddress && strings[messages.peer[message]]) || unknown;
+    return (hasAddress && peerName(trace, messages.peer[message])) || unknown;
   };
 }

@@ -8,6 +8,7 @@ import type { HttpCall } from '../../resources/httpMessages.ts';
 import type { Feature, Listening, Tracer } from '../../sources/feature.ts';
 import { connectTimeOf } from '../../sources/sockets.ts';
 import { topicOf } from '../../sources/topics.ts';
+import { ChunkTimes } from '../requests/chunkTimes.ts';
 import { createNameLimit, normalizePath, urlPathOf } from '../requests/frameworkRoutes.ts';
 import { RequestBudget } from '../requests/requestBudget.ts';
 import { CallQueues } from './callQueues.ts';
@@ -20,6 +21,7 @@ interface Call {
   readonly activity: Activity | undefined;
   readonly target: Target | undefined;
   status: number;
+  chunks?: ChunkTimes;
 }
 
 /** A call over the budget is recorded after all if it takes longer than this, or fails. */
@@ -74,6 +76,12 @@ function recordCalls({ recorder }: Tracer): Listening {
       if (call.activity !== undefined && recorder.hasFullDetail) recorder.observe('callAnswered', 0, { callNs: call.startNs });
       if (call.target !== undefined && isFailure(http.status)) targets.fail(call.target, call.startNs);
     },
+    callChunk(http) {
+      const call = recorder.hasFullDetail ? calls.get(http) : undefined;
+      if (call?.activity === undefined) return;
+      if (call.chunks === undefined) call.chunks = new ChunkTimes(recorder.now());
+      else call.chunks.add(recorder.now());
+    },
     callEnded(http, error) {
       const call = calls.get(http);
       if (call === undefined) return;
@@ -81,6 +89,7 @@ function recordCalls({ recorder }: Tracer): Listening {
       const result = resultOf(call.status, error === undefined ? '' : nameOfError(error));
       const hasFailed = result.outcome === 'failed';
       if (call.target !== undefined) targets.close(call.target, call.startNs, hasFailed);
+      if (call.activity !== undefined && recorder.hasFullDetail) call.chunks?.record(recorder, call.activity.id);
       const isLate = (): boolean => (hasFailed || recorder.now() - call.startNs > slowNs) && lateBudget.take(recorder.clock.time);
       if (call.activity !== undefined || isLate()) recorder.endActivity(call.activity ?? startActivity(http, call.startNs), result);
     },

@@ -1,6 +1,7 @@
 // Records each request to an HTTP/1 server as an activity, from its headers until its response is sent or its connection closes.
 
 import { statusOf } from '../../../model/wire/responses.ts';
+import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { dataProperty, ownerOf } from '../../base/properties.ts';
 import { refuse } from '../../base/refusals.ts';
 import type { Activity, ActivityResult } from '../../recording/activity.ts';
@@ -9,6 +10,7 @@ import type { Recorder } from '../../recording/recorder.ts';
 import type { Exchange } from '../../resources/httpMessages.ts';
 import { refusedFrames } from '../../resources/userStacks.ts';
 import type { Feature, Tracer } from '../../sources/feature.ts';
+import { ChunkTimes } from './chunkTimes.ts';
 import { Connection, type OpenRequest } from './connection.ts';
 import { createNameLimit, FrameworkRoutes, normalizePath, urlPathOf } from './frameworkRoutes.ts';
 import { OmittedRequests, RequestBudget } from './requestBudget.ts';
@@ -31,6 +33,7 @@ export const serverRequests: Feature = {
     return {
       requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
       responseSent: (exchange) => requests.finish(exchange),
+      responding: (message, method) => method === 'write' && requests.write(message),
       afterActivity: () => requests.checkOpen(),
       handleClosing: (handle) => requests.closing(handle),
       beforeEnd: () => requests.end(),
@@ -52,6 +55,8 @@ class Requests {
   readonly #routeName = createNameLimit();
 
   readonly #omitted: OmittedRequests;
+  /** By response. Only at level `full`. */
+  readonly #chunks = new SafeWeakMap<object, ChunkTimes>();
   #nextCheckNs = 0;
 
   constructor(tracer: Tracer) {
@@ -65,6 +70,20 @@ class Requests {
     this.#omitted.record();
     // On a busy machine, no check may have run since they arrived.
     Connection.forEachOldest((open) => this.#recordIfSlow(open, this.#recorder.clock.time - open.startNs));
+    Connection.forEachOldest((open) => this.#recordChunks(open));
+  }
+
+  write(response: object): void {
+    const nowNs = this.#recorder.now();
+    const chunks = this.#chunks.get(response);
+    if (chunks === undefined) this.#chunks.set(response, new ChunkTimes(nowNs));
+    else chunks.add(nowNs);
+  }
+
+  #recordChunks({ activity, exchange: { response } }: OpenRequest): void {
+    if (activity === undefined || !this.#recorder.hasFullDetail) return;
+    this.#chunks.get(response)?.record(this.#recorder, activity.id);
+    this.#chunks.delete(response);
   }
 
   /** To be called when the handle of a socket or a server is closed. */
@@ -159,6 +178,7 @@ class Requests {
     const isKept = open.activity !== undefined || isTrigger || ((hasFailed || durationNs > slowNs) && this.#lateBudget.take(endNs));
     if (!isKept && isSent) this.#omitted.add(hasFailed);
     if (!isKept) return;
+    this.#recordChunks(open);
     const name = this.#nameOf(open);
     const handler = this.#tracer.registry.of(open.exchange.response)?.handler ?? 0;
     recorder.endActivity(open.activity ?? this.#startLate(open, name), resultOf(open.exchange, name, isSent, handler));
