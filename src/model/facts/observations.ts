@@ -658,6 +658,8 @@ const rows = {
   handoffWritten: { send: 'number' },
   /** As `omittedRequests`, for jobs and other handlers. `failed` does not count the attempts that are retried. */
   omittedHandlers: { handoff: handoffKinds as typeof handoffKinds, count: 'number', failed: 'number' },
+  /** The body of the response of a request or an outgoing call came in `chunks`, the first at `firstNs`. The other times are of its longest pause. */
+  responseStreamed: { activity: 'number', chunks: 'number', firstNs: 'time', pauseStartNs: 'time', pauseEndNs: 'time' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;
