@@ -31,7 +31,7 @@ export function createPeers(trace: Trace, draft: GraphDraft, nodeOf: Int32Array)
   for (const [thread, { node }] of threads.entries())
     for (const address of node?.addresses ?? []) note(owners, addressOf(thread, address), nodeOf[thread]);
   for (let row = 0; row < messages.count; row++) {
-    if (messages.peer[row] === 0 || messages.receive[row] < 0) continue;
+    if (messages.peer[row] === 0 || messages.receive[row] < 0 || messages.transport[row] === transportCode.broker) continue;
     const [receiver, peer] = [threadOfEvent(trace, messages.receive[row]), strings[messages.peer[row]]];
     if (messages.send[row] < 0) {
       if (isUntraced(row)) foreign.add(addressOf(receiver, peer));

@@ -53,7 +53,8 @@ export function createNames(trace: Trace, draft: GraphDraft): (row: MessageIndex
     }
     // The function that has tried to connect is no name of a message, because nothing was sent.
     if (!hasOwnName(trace, row) && isRefusal(trace, row)) return draft.nameOf('connect', false);
-    if (name === 0) return isWithBroker(row) ? draft.asideOf('background') : 0;
+    if (isWithBroker(row) && (name === 0 || !commands.has(row))) return draft.asideOf('background');
+    if (name === 0) return 0;
     // A handshake that does not arrive shows that a node is down.
     if (nameOrigins[messages.origin[row]] === 'handshake' && unmatchedReasons[messages.reason[row]] !== 'closed')
       return draft.asideOf('handshake');

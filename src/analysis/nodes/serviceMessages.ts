@@ -6,11 +6,12 @@ import { messageBases } from '../../model/kinds/linkKinds.ts';
 import type { MessageIndex } from '../../model/trace/indexes.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { findBrokerAddresses } from './brokerAddresses.ts';
 
 export interface ServiceMessages {
   /** The name of the command that a message carries or answers. Several in one write or read are joined: `SET + GET`. */
   readonly commands: ReadonlyMap<MessageIndex, string>;
-  /** Whether its other end is a service through which the nodes publish to each other. */
+  /** Whether its other end is a broker through which the nodes send to each other. */
   readonly isWithBroker: (row: MessageIndex) => boolean;
 }
 
@@ -19,7 +20,8 @@ export function findServiceMessages(trace: Trace): ServiceMessages {
   const { messages, spans, events, strings, commands: all = [] } = trace;
   const { count, send, receive, peer, basis } = messages;
   const services = new Set(all.map((command) => command.peer).filter((address) => address !== 0));
-  const [brokers, commands] = [new Set<number>(), new Map<MessageIndex, Set<string>>()];
+  const brokers = new Set(findBrokerAddresses(trace));
+  const commands = new Map<MessageIndex, Set<string>>();
   /** By thread and service. */
   const [writes, reads] = [new Map<string, MessageIndex[]>(), new Map<string, MessageIndex[]>()];
   const sides = [

@@ -8,12 +8,13 @@
 // nothing. Each step covers the time from its dependency to the start of the step after it, so the steps add up to the whole.
 // If the thread was too busy to read the socket before c2, that part of the wait belongs to the code that it ran.
 
-import { functionCodes } from '../../model/codes.ts';
+import { functionCodes, transportCode } from '../../model/codes.ts';
 import type { EventIndex, SliceIndex, TaskIndex, ThreadIndex, WaitIndex } from '../../model/trace/indexes.ts';
 import { loadedFrom, programThreadOf } from '../../model/trace/runs.ts';
 import { threadOfEvent } from '../../model/trace/threadEvents.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { isUserCall } from '../../model/userCode.ts';
 import { eventKinds, nameOf, transports, waitReasons } from '../../model/vocabulary.ts';
 import { heldFrom, unreadBefore } from '../account/readiness.ts';
 import { commandOfWait } from '../attribution/commandCalls.ts';
@@ -75,6 +76,8 @@ export class PathSearch {
   /** The path is known from this time on. */
   #nowNs: Nanoseconds;
   #chain: WaitChain | null = null;
+  /** Of the job or message whose handler the path has just left. */
+  #sender: Dependency | undefined;
   #isAhead = false;
   #cost = 0;
   /** The earliest steps, which are not in the list yet. */
@@ -138,7 +141,7 @@ export class PathSearch {
     const dependencies = dependenciesOf(trace, block);
     // A message that was sent before the previous callback of its handle ended has waited in a queue. The path stays with its own sender.
     const queued = dependencies[0]?.isPresumed && dependencies[0].what === 'ready' ? dependencies.find(isMessage) : undefined;
-    const latest = queued ?? dependencies.at(0);
+    const latest = this.#orSender(block, dependencies, queued ?? dependencies.at(0));
     if (latest === undefined) {
       if (this.#chain !== null && commandOfWait(trace, this.#chain.wait)?.hasEndedWait) return this.#stepToCall(block, this.#chain.wait);
       // The run starts with its first process.
@@ -165,6 +168,20 @@ export class PathSearch {
       return since;
     }
     return latest ?? null;
+  }
+
+  /**
+   * A library fetches a job through its own callbacks. The path follows those back until it would pass the send, and then goes to the
+   * sender. If it meets the user's code first, the job has waited for an earlier one.
+   */
+  #orSender(block: SliceIndex, dependencies: readonly Dependency[], latest: Dependency | undefined): Dependency | undefined {
+    const { events, slices } = this.#trace;
+    if (isUserCall(this.#trace, slices.task[block])) this.#sender = undefined;
+    this.#sender = dependencies.find(({ event }) => event >= 0 && events.detail[event] === transportCode.broker) ?? this.#sender;
+    const sender = this.#sender;
+    if (sender === undefined || (latest !== undefined && latest.atNs > sender.atNs)) return latest;
+    this.#sender = undefined;
+    return sender;
   }
 
   /** Whether the block reads the rest of a failed statement's answer, behind which the call of this wait was queued. */
