@@ -1,10 +1,12 @@
 // Words how many requests, jobs or handlers have failed, and how.
 
+import { errorText } from '../../errors/recordedErrors.ts';
 import { activityCode, servedCodes, spanCode } from '../../../model/codes.ts';
 import { type TextValue, type TranslatableText, translatableText } from '../../../model/texts/translatableText.ts';
 import type { SpanIndex } from '../../../model/trace/indexes.ts';
 import type { Trace } from '../../../model/trace/trace.ts';
-import { omittedRequests } from '../../activities/omittedRequests.ts';
+import { spanKinds } from '../../../model/vocabulary.ts';
+import { omittedActivities } from '../../activities/omittedRequests.ts';
 import { activitiesOf } from '../../activities/taskActivities.ts';
 import { lastAttemptOf } from '../../attribution/handoffs.ts';
 import { errorTextWithTable } from '../../errors/errorPath.ts';
@@ -31,7 +33,7 @@ export function describeOutcome(trace: Trace, alike: readonly Failure[]): Transl
   const error = describeError(alike);
   if (trace.spans.kind[span] === spanCode.request) return describeResponse(trace, span, subject, error);
 
-  const failure = describeFailure(subject, resultOf(trace, span), error);
+  const failure = describeFailure(subject, codeOf(trace, alike[0]), error);
   if (fate === 'recovered') return translatableText('{0}. A later attempt succeeded.', failure);
   return fate === 'open' ? translatableText('{0}. The trace ends before the result of the next attempt.', failure) : failure;
 }
@@ -40,6 +42,12 @@ export function describeRest(trace: Trace, rest: readonly Failure[]): Translatab
   const [{ span, error }] = rest;
   const example = error === null ? resultOf(trace, span) : errorTextWithTable(error.facts);
   return translatableText('{0} failed in other ways, such as with {1}', describeSubject(trace, rest), example);
+}
+
+/** The result of a handler is the class of its error, unless its protocol has a code. */
+function codeOf(trace: Trace, { span, error }: Failure): string {
+  const result = resultOf(trace, span);
+  return error !== null && errorText(error.facts).startsWith(result) ? '' : result;
 }
 
 function describeError(alike: readonly Failure[]): TextValue | null {
@@ -82,7 +90,7 @@ function describeSubject(trace: Trace, alike: readonly Failure[]): TextValue {
   if (names > 1) return translatableText('{0} handlers, such as the one for {1},', count, name);
 
   const plural = pluralOf(kind, name);
-  const omitted = omittedRequests(trace);
+  const omitted = omittedActivities(trace, spanKinds[kind]);
   if (omitted.failed > 0) return translatableText('At least {0} {1}', count, plural);
   // The activities without a record have no name.
   if (omitted.count > 0) return translatableText('{0} {1}', count, plural);

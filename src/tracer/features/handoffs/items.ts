@@ -41,6 +41,8 @@ export interface Outgoing extends Item {
   readonly delayMs?: unknown;
   /** Whether it gets an id later. */
   readonly awaitsId?: boolean;
+  /** Whether programs also use such a channel only to store data. */
+  readonly mayBeData?: boolean;
 }
 
 export interface Delivered extends Item {

@@ -3,16 +3,22 @@
 import type { Handoffs } from './handoffs.ts';
 import type { CallObserver, LibraryTraits } from './items.ts';
 
-export interface Library extends LibraryTraits {
-  /** Whether the user's functions take its messages with `await` or `for await`. */
-  readonly hasTakers?: boolean;
+/** Packages whose code gets probes, which record through a `Context`. */
+export interface DescribedCode<Context> {
+  /** As users call it. */
+  readonly name: string;
   /** By name: the first version that fits, and the first later one that does not. */
   readonly packages: Readonly<Record<string, readonly [from: string, below: string]>>;
-  readonly points: readonly Point[];
+  readonly points: readonly Point<Context>[];
+}
+
+export interface Library extends DescribedCode<Handoffs>, LibraryTraits {
+  /** Whether the user's functions take its messages with `await` or `for await`. */
+  readonly hasTakers?: boolean;
 }
 
 /** A place in the code of a library, as `LibraryPlace` defines it, and what it means. Its patterns must match a whole text. */
-export interface Point {
+export interface Point<Context = Handoffs> {
   /** Matches the end of a path, with slashes. */
   readonly file: RegExp;
   readonly inside?: RegExp;
@@ -27,5 +33,5 @@ export interface Point {
    * the library may be read directly, and those of the program only with `dataProperty`.
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: most points don't observe the rest of their call
-  start(handoffs: Handoffs, values: never, args: never): CallObserver | void;
+  start(context: Context, values: never, args: never): CallObserver | void;
 }

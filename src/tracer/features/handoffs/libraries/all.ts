@@ -11,6 +11,7 @@ import { mcp } from './mcp.ts';
 import { nats } from './nats.ts';
 import { pgBoss } from './pgBoss.ts';
 import { piscina } from './piscina.ts';
+import { redis } from './redis.ts';
 import { socketIo } from './socketIo.ts';
 import { sqs } from './sqs.ts';
 
@@ -25,6 +26,7 @@ export const libraries: readonly Library[] = [
   nats,
   pgBoss,
   piscina,
+  redis,
   socketIo,
   sqs,
 ];

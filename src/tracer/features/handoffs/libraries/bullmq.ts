@@ -105,7 +105,7 @@ function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {
     const name = `${dataProperty(error, 'name') ?? nameError(error)}`;
     const hasStartsLeft = job.attemptsStarted < (worker.opts.maxStartedAttempts || Infinity);
     const mayRetry = job.attemptsMade + 1 < (job.opts.attempts ?? 0) && hasStartsLeft && !job.discarded && name !== 'UnrecoverableError';
-    if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') handling.end('succeeded');
+    if (postponements.test(name) || dataProperty(error, 'message') === 'bullmq:rateLimitExceeded') handling.end('skipped');
     else if (mayRetry && !builtInBackoffs.includes(job.opts.backoff?.type)) undecided.set(handling, { error });
     else handling.end(mayRetry ? 'retried' : 'failed', error);
   };

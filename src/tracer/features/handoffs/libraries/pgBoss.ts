@@ -1,7 +1,8 @@
 // pg-boss. A handler gets a batch of jobs. `insert` learns no ids unless the user asks for them, so its jobs also have payloads.
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
-import { dataProperty, isObject } from '../../../base/properties.ts';
+import { dataProperty } from '../../../base/properties.ts';
+import { makeRoom } from '../../../base/refusals.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { Id } from '../items.ts';
 import type { Library } from '../library.ts';
@@ -14,10 +15,13 @@ interface Manager {
 
 interface Job {
   readonly id: string;
+  readonly name: string;
   readonly data: unknown;
+  /** Most of these need `includeMetadata`. Version 9 has no capitals. */
   readonly retryCount?: number;
-  /** Only with `includeMetadata`. */
+  readonly retrycount?: number;
   readonly retryLimit?: number;
+  readonly retrylimit?: number;
 }
 
 interface Request {
@@ -33,19 +37,22 @@ const file = /\/(?:dist|src)\/manager\.js$/;
 const handling = /#processJobs|onFetch/;
 /** By the request or the list of jobs that the library passes on. */
 const sends = new SafeWeakMap<object, readonly (Sent | undefined)[]>();
+/** By id: how often a job has failed in this thread, for the versions that don't count its attempts. */
+const failures = new Map<string, number>();
+const maxFailures = 10_000;
 
 export const pgBoss: Library = {
   name: 'pg-boss',
   kind: 'job',
-  packages: { 'pg-boss': ['10.0', '13'] },
+  packages: { 'pg-boss': ['9.0', '13'] },
   points: [
     {
+      // From version 11 on, the statement follows an `await`, after which the stack may lack the user's line.
       file,
       inside: /createJob/,
-      values: 'request',
-      start(handoffs, [request]: [Request]) {
-        if (!isObject(request) || isInternal(request.name)) return;
-        sends.set(request, [handoffs.send({ channel: request.name, awaitsId: true })]);
+      values: 'arguments[0]',
+      start(handoffs, [request]: [Request | string]) {
+        if (typeof request === 'object') sends.set(request, [send(handoffs, request.name)]);
       },
     },
     {
@@ -53,12 +60,14 @@ export const pgBoss: Library = {
       inside: /#?createJob/,
       call: /insert|db\.executeSql/,
       isAwaited: true,
-      values: 'request',
-      start(_, [request]: [Request]) {
-        const sent = isObject(request) ? sends.get(request)?.[0] : undefined;
-        // A debounced job gets a second try.
-        const settle = ({ rows }: Inserted): unknown => (rows[0] || !request.options?.singletonNextSlot) && sent?.settle(idOf(rows[0]));
-        return { fulfilled: settle, rejected: (error) => sent?.fail(error) };
+      values: "typeof request === 'object' ? request : name",
+      start(handoffs, [request]: [Request | string]) {
+        const sent = typeof request === 'string' ? send(handoffs, request) : sends.get(request)?.[0];
+        const hasSecondTry = typeof request === 'object' && request.options?.singletonNextSlot;
+        return {
+          fulfilled: ({ rows }: Inserted) => (rows[0] || !hasSecondTry) && sent?.settle(idOf(rows[0])),
+          rejected: (error) => sent?.fail(error),
+        };
       },
     },
     {
@@ -86,15 +95,16 @@ export const pgBoss: Library = {
       file,
       inside: handling,
       call: /callback/,
-      values: 'this, name, callback',
-      start(handoffs, [manager, name, handler]: [Manager, string, unknown], [jobs]: [readonly Job[]]) {
-        if (isInternal(name)) return undefined;
+      values: 'this, callback',
+      start(handoffs, [manager, handler]: [Manager, unknown], [taken]: [Job | Job[]]) {
+        const jobs = [taken].flat();
+        if (jobs.length === 0 || isInternal(jobs[0]!.name)) return undefined;
         const payloadOf = (job: Job): Id | undefined => (handoffs.hashesPayloads ? jsonPayloadOf(job.data) : undefined);
         return handoffs.handle({
-          items: jobs.map((job) => ({ channel: name, id: idOf(job), payload: payloadOf(job), attempt: (job.retryCount ?? -1) + 1 })),
+          items: jobs.map((job) => ({ channel: job.name, id: idOf(job), payload: payloadOf(job), attempt: attemptOf(job) })),
           handler,
-          key: [jobs],
-          willRetry: () => willRetry(manager, name, jobs),
+          key: [taken],
+          willRetry: () => noteFailure(manager, jobs),
         });
       },
     },
@@ -103,13 +113,17 @@ export const pgBoss: Library = {
       file,
       inside: handling,
       call: /(?:\(0,\w+\.)?resolveWithinSeconds\)?/,
-      values: 'this, name, jobs',
-      start: (handoffs, [manager, name, jobs]: [Manager, string, readonly Job[]]) => ({
-        rejected: () => handoffs.find(jobs)?.expire(willRetry(manager, name, jobs) ? 'retried' : 'failed'),
+      values: "this, typeof job === 'object' ? job : jobs",
+      start: (handoffs, [manager, taken]: [Manager, Job | Job[]]) => ({
+        rejected: () => handoffs.find(taken)?.expire(noteFailure(manager, [taken].flat()) ? 'retried' : 'failed'),
       }),
     },
   ],
 };
+
+function send(handoffs: Handoffs, name: string): Sent | undefined {
+  return isInternal(name) ? undefined : handoffs.send({ channel: name, awaitsId: true });
+}
 
 function insert(handoffs: Handoffs, name: unknown, job: unknown): Sent | undefined {
   if (typeof name !== 'string' || isInternal(name)) return undefined;
@@ -117,9 +131,19 @@ function insert(handoffs: Handoffs, name: unknown, job: unknown): Sent | undefin
   return handoffs.send({ channel: name, payload, awaitsId: true });
 }
 
-/** Without `includeMetadata`, only the limit of the queue is known. */
-function willRetry({ queues }: Manager, name: string, jobs: readonly Job[]): boolean {
-  return jobs.every(({ retryCount = Infinity, retryLimit = queues?.[name]?.retryLimit ?? 0 }) => retryCount < retryLimit);
+/** @returns whether the jobs are known to be retried. Without `includeMetadata`, only the limit of their queue is. */
+function noteFailure({ queues }: Manager, jobs: readonly Job[]): boolean {
+  makeRoom(failures, maxFailures, null);
+  for (const { id } of jobs) failures.set(id, (failures.get(id) ?? 0) + 1);
+  return jobs.every((job) => (retriesOf(job) ?? Infinity) < (job.retryLimit ?? job.retrylimit ?? queues?.[job.name]?.retryLimit ?? 0));
+}
+
+function attemptOf(job: Job): number {
+  return (retriesOf(job) ?? failures.get(job.id) ?? -1) + 1;
+}
+
+function retriesOf(job: Job): number | undefined {
+  return job.retryCount ?? job.retrycount;
 }
 
 function idOf(row: { readonly id: string } | undefined): Id | undefined {
