@@ -2,6 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import { ensureBrokers } from './installing/ensureBrokers.mjs';
 import { ensureChromium } from './installing/ensureChromium.mjs';
 import { ensureNode, ensureOtherNodes } from './installing/ensureNodes.mjs';
 import { ensureVscode } from './installing/ensureVscode.mjs';
@@ -30,6 +31,10 @@ const providers = {
   mappers: () => {
     tools('mappers');
     generatePrismaClient();
+  },
+  brokers: () => {
+    tools('brokers');
+    return { SERVER_FOLDERS: ensureBrokers() };
   },
   runners: () => ['runners/current', 'runners/oldest'].forEach(tools),
   vscode: () => void ensureVscode(),

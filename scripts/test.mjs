@@ -18,7 +18,7 @@ import { selectSuites } from './testing/suites.mjs';
 import { logOf, readResults, reportOf } from './testing/testReports.mjs';
 
 /** Debian installs one package at a time. */
-const fromDebian = ['redis', 'postgres', 'chromium'];
+const fromDebian = ['redis', 'postgres', 'chromium', 'brokers'];
 const progressIntervalMs = 15_000;
 
 /** Resolves with environment variables. */

@@ -13,7 +13,8 @@ export function isExecutable(path) {
   }
 }
 
-function find(names) {
+/** Returns the first of the names or absolute paths that exists, or null. */
+export function find(names) {
   const folders = (process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== '');
   const suffix = process.platform === 'win32' ? '.exe' : '';
   return names.flatMap((name) => folders.map((folder) => resolve(folder, name + suffix))).find(isExecutable) ?? null;

@@ -22,6 +22,11 @@ interface Wrap {
   readonly close: string;
 }
 
+/** Statements at the start and at the end of a block, or of the expression that is the body of an arrow function. */
+interface BodyWrap extends Pick<Wrap, 'open' | 'close'> {
+  readonly body: Node;
+}
+
 type Fields = Node & Partial<Record<'id' | 'key' | 'left' | 'property' | 'callee' | 'argument', Node>> & { readonly name?: string };
 
 const probes = `${runtimeGlobal}.Q`;
@@ -30,7 +35,7 @@ const callTypes = /^(?:Call|OptionalCall|New)Expression$/;
 
 /** O(source × places). @throws SyntaxError if the source does not parse, with or without the probes */
 export function findLibraryEdits(source: string, places: readonly LibraryPlace[]): LibraryEdits {
-  const blocks: Wrap[] = [];
+  const blocks: BodyWrap[] = [];
   const expressions: Wrap[] = [];
   const found = new Set<number>();
   const matchers = places.map((place) => ({ place, isAt: createMatcher(place, source) }));
@@ -51,7 +56,7 @@ export function findLibraryEdits(source: string, places: readonly LibraryPlace[]
   };
   visit(parse(source, 'library.js', 'unambiguous'));
 
-  const edits = toEdits([...blocks, ...expressions]);
+  const edits = toEdits([...Array.from(Map.groupBy(blocks, ({ body }) => body).values(), aroundBody), ...expressions]);
   // A declaration can be invalid in a block although it is valid in the body of a function.
   parse(applyEdits(source, edits, 0), 'library.js', 'unambiguous');
   return { edits, found: [...found] };
@@ -85,20 +90,24 @@ function isAwait(node: Node): boolean {
   return is(node, 'AwaitExpression') || is(node, 'YieldExpression');
 }
 
-function probeStart(node: Node, { id, values }: LibraryPlace): Wrap {
-  return aroundBody((node as Node & FunctionParts).body!, `${probes}.at(${id},()=>[${values}]);`, '');
+function probeStart(node: Node, { id, values }: LibraryPlace): BodyWrap {
+  return { body: (node as Node & FunctionParts).body!, open: `${probes}.at(${id},()=>[${values}]);`, close: '' };
 }
 
 /** The innermost block sees every error of the call, because each `try` has a block of its own. */
-function guardBlock(path: readonly Node[], variable: string): Wrap {
+function guardBlock(path: readonly Node[], variable: string): BodyWrap {
   const holder = path.findLast((node) => is(node, 'BlockStatement') || is(node, 'ArrowFunctionExpression'));
   if (holder === undefined) throw new SyntaxError('The call is outside of any function.');
   const error = `${runtimeGlobal}e`;
   const close = `}catch(${error}){throw ${probes}.threw(${variable},${error})}finally{${probes}.left(${variable})}`;
-  return aroundBody(is(holder, 'BlockStatement') ? holder : (holder as Node & FunctionParts).body!, `let ${variable};try{`, close);
+  return { body: is(holder, 'BlockStatement') ? holder : (holder as Node & FunctionParts).body!, open: `let ${variable};try{`, close };
 }
 
-function aroundBody(body: Node, open: string, close: string): Wrap {
+/** `wraps`: all of one body, the outer ones first. */
+function aroundBody(wraps: readonly BodyWrap[]): Wrap {
+  const { body } = wraps[0]!;
+  const open = wraps.reduce((text, each) => text + each.open, '');
+  const close = wraps.reduce((text, each) => each.close + text, '');
   if (!is(body, 'BlockStatement')) return { start: body.start, end: body.end, open: `{${open}return `, close: `${close}}` };
   const directive = (body as { readonly directives?: readonly Node[] }).directives?.at(-1);
   return { start: directive?.end ?? body.start + 1, end: body.end - 1, open: `;${open}`, close };

@@ -17,10 +17,11 @@ export interface ServiceServer {
 export const host = '127.0.0.1';
 const debianFolder = '/usr/lib/postgresql';
 
-/** Debian keeps the programs of Postgres and the servers outside of a user's PATH. */
+/** Debian keeps the programs of Postgres and the servers outside of a user's PATH. `SERVER_FOLDERS` has those in build/brokers. */
 export function findProgram(name: string): string | undefined {
   const versions = existsSync(debianFolder) ? readdirSync(debianFolder).map((version) => join(debianFolder, version, 'bin')) : [];
-  return [...versions, ...(process.env.PATH ?? '').split(delimiter), '/usr/sbin'].map((folder) => join(folder, name)).find(existsSync);
+  const listed = [process.env.SERVER_FOLDERS, process.env.PATH].flatMap((folders) => (folders ? folders.split(delimiter) : []));
+  return [...versions, ...listed, '/usr/sbin'].map((folder) => join(folder, name)).find(existsSync);
 }
 
 /** Postgres and MariaDB refuse to run as root. */

@@ -2,7 +2,7 @@
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { util } from '../../../base/nodeUtil.ts';
-import { dataProperty } from '../../../base/properties.ts';
+import { dataProperty, definerOf, isObject } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
 import type { CallObserver, Item } from '../items.ts';
 import type { Library } from '../library.ts';
@@ -114,7 +114,9 @@ function acknowledge(handoffs: Handoffs, channel: object, { deliveryTag, multipl
 /** Users choose the other ids of a message, and may use them again, so these only tell payloads apart. */
 function itemOf({ fields: { exchange, routingKey }, properties, content }: Message): Item {
   const textOf = (name: string): string => `${dataProperty(properties, name) ?? ''}`;
-  const parent = traceparentOf(dataProperty(dataProperty(properties, 'headers'), 'traceparent'));
+  // The headers of a send inherit from those of the user.
+  const headers = dataProperty(properties, 'headers');
+  const parent = isObject(headers) ? traceparentOf(dataProperty(definerOf(headers, 'traceparent'), 'traceparent')) : undefined;
   const parts = [parent ?? '', textOf('messageId'), textOf('correlationId'), bytesOf(content)];
   const channel = [exchange, routingKey].filter(Boolean).join('/');
   return parent === undefined ? { channel, payload: parts } : { channel, id: parts };

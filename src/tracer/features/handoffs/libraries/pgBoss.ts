@@ -73,7 +73,8 @@ export const pgBoss: Library = {
     {
       file,
       inside: /insert/,
-      values: 'jobs, arguments[0]',
+      // A function within `createJob` has the same name.
+      values: "typeof jobs === 'object' && jobs, arguments[0]",
       start(handoffs, [jobs, name]: [unknown, unknown]) {
         if (Array.isArray(jobs))
           sends.set(
