@@ -46,7 +46,7 @@ export class Handoffs {
     this.#context = {
       recorder,
       library,
-      keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`),
+      keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`, tracer.contract.recordsNames === true),
       served: new ServedActivities(recorder, omitted, notes),
       errors: errorRecorderOf(tracer),
       unchecked: new Set(),
@@ -81,7 +81,7 @@ export class Handoffs {
       payloadKey: recorder.hasFullDetail ? keys.of(outgoing, payload) : 0,
       hasOwnMessage: library.hasOwnMessages === true,
       send,
-      name: name ? keys.nameOf(name) : '',
+      name: name && this.#tracer.contract.recordsNames ? keys.nameOf(name) : '',
       delayNs: typeof delayMs === 'number' && delayMs > 0 ? Math.min(Math.round(delayMs * 1e6), 2 ** 50) : 0,
       activity: Math.max(0, recorder.sampler?.activity.ownId ?? 0),
       mayBeData: outgoing.mayBeData === true,

@@ -23,10 +23,12 @@ export class Keys {
   readonly #ofObjects = new SafeWeakMap<object, number>();
   readonly #names = new Map<string, string>();
   readonly #limit = createNameLimit();
+  readonly #recordsNames: boolean;
   #objects = 0;
 
   /** @param thread - differs between all threads of a run */
-  constructor(links: Links, library: string, thread: string) {
+  constructor(links: Links, library: string, thread: string, recordsNames = true) {
+    this.#recordsNames = recordsNames;
     this.#links = links;
     this.#library = library;
     this.#thread = thread;
@@ -57,8 +59,9 @@ export class Keys {
     return this.#ofObjects.get(subscriber)!;
   }
 
-  /** `orders.:id.paid` for `orders.17.paid`, and `(other)` once there are too many names. */
+  /** `orders.:id.paid` for `orders.17.paid`, and `(other)` once there are too many names. With `--no-names`, the name of the library. */
   nameOf(text: string): string {
+    if (!this.#recordsNames) return this.#library;
     const known = this.#names.get(text);
     if (known !== undefined) return known;
     const segments = maskSecrets(text, 'name').slice(0, maxNameLength).replace(uuid, '00');
