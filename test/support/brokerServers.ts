@@ -48,7 +48,7 @@ function removing(folder: string, ...stops: readonly (() => Promise<void>)[]): (
 export async function startNats(): Promise<Broker> {
   const folder = mkdtempSync(join(tmpdir(), 'nats-'));
   const command = [findProgram('nats-server')!, '-a', host, '-p', '-1', '-js', '-sd', folder];
-  const { match, stop } = await startGroup(command, /client connections on [\d.]+:(\d+)\n[^]*Server is ready/);
+  const { match, stop } = await startGroup(command, /client connections on [\d.]+:(\d+)\n.*Server is ready/s);
   return { port: Number(match[1]), stop: removing(folder, stop) };
 }
 
@@ -94,7 +94,9 @@ export async function startSqsMock(): Promise<Broker> {
   };
   const operations = {
     SendMessage: ({ QueueUrl, MessageBody }) => store(QueueUrl, MessageBody),
-    SendMessageBatch: ({ QueueUrl, Entries }) => ({ Successful: Entries.map(({ Id, MessageBody }) => ({ Id, ...store(QueueUrl, MessageBody) })) }),
+    SendMessageBatch: ({ QueueUrl, Entries }) => ({
+      Successful: Entries.map(({ Id, MessageBody }) => ({ Id, ...store(QueueUrl, MessageBody) })),
+    }),
     async ReceiveMessage({ QueueUrl, MaxNumberOfMessages = 1 }) {
       if (!queues.get(QueueUrl)?.length) await sleep(100);
       return { Messages: queues.get(QueueUrl)?.splice(0, MaxNumberOfMessages) ?? [] };

@@ -37,8 +37,15 @@ export function scoreFlows(trace: Trace): readonly Handled[] {
     const ofBatch = bySpan.get(owner?.span)!.map((each) => each.order);
     const isWrong = causes.some((each) => !ofBatch.includes(orders.get(each.owner!.span)!));
     const cause = causes.find((each) => orders.get(each.owner!.span) === order);
-    const link = isWrong ? 'wrong' : (cause?.owner!.basis ?? 'unknown');
-    return { order, activity: trace.strings[trace.spans.name[span]], outcome: activityOutcomes[trace.spans.outcome[span]], owner, link, cause };
+    const link = isWrong ? 'wrong' : (cause?.owner?.basis ?? 'unknown');
+    return {
+      order,
+      activity: trace.strings[trace.spans.name[span]],
+      outcome: activityOutcomes[trace.spans.outcome[span]],
+      owner,
+      link,
+      cause,
+    };
   });
 }
 

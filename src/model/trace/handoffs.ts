@@ -89,9 +89,10 @@ export function joinHandoffs(threads: readonly HandoffThread[]): Handoffs {
     const doubt = doubtOfChannel(end) ?? (oversupplied.has(payloadKey) ? 'notTraced' : undefined);
     return doubt === undefined ? withCandidates(end, byPayload.get(payloadKey) ?? [], 'presumed') : unlinked(end, doubt);
   };
-  // A sender may not learn the id, as when it publishes to a stream without waiting. It then has a payload, which a send with an id lacks.
+  // A sender may not learn the id, as when it publishes to a stream without waiting. But a send with another id forbids a link.
+  const withIds = new Set(sends.filter(({ idKeys }) => idKeys.length > 0).map(({ fact }) => fact.payloadKey));
   const isOnlyPayloadKnown = ({ fact: { idKey, payloadKey } }: Received): boolean =>
-    idKey === 0 || (payloadKey !== 0 && !byId.has(idKey) && byPayload.has(payloadKey));
+    idKey === 0 || (payloadKey !== 0 && !byId.has(idKey) && byPayload.has(payloadKey) && !withIds.has(payloadKey));
   return { sends, receives: received.map((end) => (isOnlyPayloadKnown(end) ? joinByPayload(end) : joinById(end))) };
 }
 

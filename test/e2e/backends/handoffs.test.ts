@@ -66,7 +66,9 @@ it('gives a handler its own code, but not the later work of the library, and rec
   expect(handlersOf(trace)).toEqual(['orders.:id.paid succeeded']);
   expect(owner?.basis).toBe('recorded');
   expect(printed(trace, 'later')[0].owner).toBeNull();
-  expect(causesOfActivity(trace, owner!.span).map(({ send, basis }) => [trace.sources.line[send!.fact.source], basis])).toEqual([[4, 'presumed']]);
+  expect(causesOfActivity(trace, owner!.span).map(({ send, basis }) => [trace.sources.line[send!.fact.source], basis])).toEqual([
+    [4, 'presumed'],
+  ]);
   expect(recordedBytesOf(file)).not.toContain('hush');
 });
 

@@ -27,7 +27,14 @@ interface Case {
   check?(trace: Trace, handled: readonly Handled[]): void;
 }
 
-const starters = { redis: startRedis, postgres: startPostgres, nats: startNats, rabbitMq: startRabbitMq, kafka: startKafkaMock, sqs: startSqsMock };
+const starters = {
+  redis: startRedis,
+  postgres: startPostgres,
+  nats: startNats,
+  rabbitMq: startRabbitMq,
+  kafka: startKafkaMock,
+  sqs: startSqsMock,
+};
 const servers = new Map<string, Promise<{ readonly port: number; stop(): Promise<void> }>>();
 const folder = join(root, 'test/packages/brokers/programs');
 
@@ -59,7 +66,10 @@ const cases: Record<string, Case> = {
     expiries: 1,
     check(trace, handled) {
       const failures = handled.filter(({ cause }) => cause!.send!.settled!.failure !== '');
-      expect(failures.map(({ order, cause }) => `${order} ${cause!.send!.settled!.failure}`).sort()).toEqual(['7 DATA_LOSS', '8 CANCELLED']);
+      expect(failures.map(({ order, cause }) => `${order} ${cause!.send!.settled!.failure}`).sort()).toEqual([
+        '7 DATA_LOSS',
+        '8 CANCELLED',
+      ]);
       const writers = new Set(ownersOfWrites(trace, transportCode.http2));
       expect(printed(trace, 'order').filter(({ owner }) => !writers.has(owner!.span))).toEqual([]);
     },

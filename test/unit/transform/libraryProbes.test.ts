@@ -30,7 +30,8 @@ it('passes the values at the start of a function, and keeps its directive', asyn
 });
 
 it('passes the arguments and the awaited result of a call, only inside the named function', async () => {
-  const source = 'const f = async (a, b) => a + b; async function run(x) { await f(0, 0) } async function work(x) { return await f(x, ...[2]) } run(), work(1)';
+  const source =
+    'const f = async (a, b) => a + b; async function run(x) { await f(0, 0) } async function work(x) { return await f(x, ...[2]) } run(), work(1)';
   expect(await stepsOf(source, { inside: 'work', call: 'f', values: 'x' })).toEqual(['0 starts with 1;1,2', '0 fulfilled 3', 'result 3']);
 });
 
@@ -51,5 +52,11 @@ it('probes nested calls in the expression of an arrow function', async () => {
 
 it('tells a generator that resumes from one that is closed', async () => {
   const source = 'function* all(items) { for (const item of items) yield item } for (const item of all([1, 2])) if (item === 2) break';
-  expect(await stepsOf(source, { yields: 'item' })).toEqual(['0 starts with ;1', '0 fulfilled', '0 starts with ;2', '0 lost', 'result undefined']);
+  expect(await stepsOf(source, { yields: 'item' })).toEqual([
+    '0 starts with ;1',
+    '0 fulfilled',
+    '0 starts with ;2',
+    '0 lost',
+    'result undefined',
+  ]);
 });

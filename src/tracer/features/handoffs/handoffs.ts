@@ -32,7 +32,7 @@ export class Handoffs {
   readonly #tracer: Tracer;
   readonly #context: HandlingContext;
   readonly #running = new SafeWeakMap<object, Map<unknown, Handling>>();
-  readonly #shares = new Shares('medium');
+  readonly #shares = new Shares('large');
   #nextCheckNs = 0;
 
   constructor(tracer: Tracer, library: LibraryTraits) {
@@ -46,7 +46,12 @@ export class Handoffs {
     this.#context = {
       recorder,
       library,
-      keys: new Keys(linksOf(tracer), library.name, `${process.pid} ${threadId} ${recorder.startNs}`, tracer.contract.recordsNames === true),
+      keys: new Keys(
+        linksOf(tracer),
+        library.name,
+        `${process.pid} ${threadId} ${recorder.startNs}`,
+        tracer.contract.recordsNames === true,
+      ),
       served: new ServedActivities(recorder, omitted, notes),
       errors: errorRecorderOf(tracer),
       unchecked: new Set(),

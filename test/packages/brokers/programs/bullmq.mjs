@@ -22,8 +22,10 @@ if (isWorker) {
     if (order % 5 === 0) {
       await queue.add('charge', { order }, { jobId: `once${order}` }); // sends
       if (order >= 100) await queue.add('charge', { order }, { jobId: `once${order - 100}` });
-    } else if (order % 5 === 1) await queue.addBulk([job]); // sends
-    else if (order % 5 === 3) await flows.add({ ...job, queueName: 'payments' }); // sends
+    } else if (order % 5 === 1)
+      await queue.addBulk([job]); // sends
+    else if (order % 5 === 3)
+      await flows.add({ ...job, queueName: 'payments' }); // sends
     else await queue.add(job.name, job.data, job.opts); // sends
   });
   await worker.end();

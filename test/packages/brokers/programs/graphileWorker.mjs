@@ -16,7 +16,8 @@ if (isWorker) {
   const worker = await startWorker();
   const utils = await makeWorkerUtils(options);
   await takeOrders(async (order) => {
-    if (order % 5 === 1) await utils.addJobs([{ identifier: 'charge', payload: { order } }]); // sends
+    if (order % 5 === 1)
+      await utils.addJobs([{ identifier: 'charge', payload: { order } }]); // sends
     else await utils.addJob('charge', { order }, { maxAttempts: 1 }); // sends
   });
   await worker.end();

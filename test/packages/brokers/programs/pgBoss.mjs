@@ -16,7 +16,8 @@ if (isWorker) {
   const worker = await startWorker();
   const boss = await start();
   await takeOrders(async (order) => {
-    if (order % 5 === 0) await boss.insert('payments', [{ data: { order, at: new Date(0) } }]); // sends
+    if (order % 5 === 0)
+      await boss.insert('payments', [{ data: { order, at: new Date(0) } }]); // sends
     else await boss.send('payments', { order }); // sends
   });
   await worker.end();

@@ -21,7 +21,8 @@ if (isWorker) {
   const socket = io(`ws://${host}:${worker.address}`, { transports: ['websocket'] });
   await once(socket, 'connect');
   await takeOrders(async (order) => {
-    if (order < 100) socket.emit('order', { order }); // sends
+    if (order < 100)
+      socket.emit('order', { order }); // sends
     else await socket.emitWithAck('order', { order }); // sends
   });
   await worker.end();

@@ -25,7 +25,8 @@ if (isWorker) {
   const worker = await startWorker();
   await takeOrders(async (order) => {
     const MessageBody = `${order}`;
-    if (order % 2 === 0) await sqs.send(new SendMessageCommand({ QueueUrl: polled, MessageBody })); // sends
+    if (order % 2 === 0)
+      await sqs.send(new SendMessageCommand({ QueueUrl: polled, MessageBody })); // sends
     else await sqs.send(new SendMessageBatchCommand({ QueueUrl: consumed, Entries: [{ Id: 'a', MessageBody }] })); // sends
   });
   await worker.end();

@@ -41,7 +41,7 @@ export const mcp: Library = {
       start(handoffs, [client, request]: [Protocol, Request]) {
         if (request.method !== 'tools/call') return;
         const transport = client._transport;
-        const peer = sessionOf(transport) ?? dataProperty(dataProperty(transport, '_process'), 'pid');
+        const peer = sessionOf(transport) ?? serverPidOf(transport);
         sends.set(client, (sends.get(client) ?? new Map()).set(request.id, handoffs.send(itemOf(handoffs, request, peer))));
       },
     },
@@ -103,7 +103,7 @@ function handle(handoffs: Handoffs, server: Protocol, request: Request, context:
   };
 }
 
-/** The payload links a call if the server runs below a launcher such as `npx`, or has no sessions. */
+/** Without a `peer`, only the payload links a call. */
 function itemOf(handoffs: Handoffs, { id, params }: Request, peer: unknown): Item {
   const name = dataProperty(params, 'name');
   return {
@@ -111,6 +111,12 @@ function itemOf(handoffs: Handoffs, { id, params }: Request, peer: unknown): Ite
     id: peer === undefined ? undefined : [`${peer}`, id],
     payload: handoffs.hashesPayloads ? jsonPayloadOf([id, dataProperty(params, 'arguments')]) : undefined,
   };
+}
+
+/** Undefined if the child is a launcher such as `npx`, whose pid the server does not have. */
+function serverPidOf(transport: unknown): unknown {
+  const child = dataProperty(transport, '_process');
+  return /(?:^|[\\/])node(?:\.exe)?$/.test(`${dataProperty(child, 'spawnfile')}`) ? dataProperty(child, 'pid') : undefined;
 }
 
 /** The transport of a server wraps another one. */

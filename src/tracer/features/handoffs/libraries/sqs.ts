@@ -2,17 +2,23 @@
 
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { Delivered } from '../items.ts';
+import type { Delivered, Id } from '../items.ts';
 import type { Library } from '../library.ts';
 import { type Sent, settleWith } from '../sent.ts';
 
 interface Message {
   readonly MessageId: string;
+  readonly MD5OfBody?: string;
   readonly Attributes?: { readonly ApproximateReceiveCount?: string };
 }
 
+interface Accepted {
+  readonly MessageId?: string;
+  readonly MD5OfMessageBody?: string;
+}
+
 interface Response {
-  readonly output: { MessageId?: string; Messages?: Message[]; Successful?: { Id: string; MessageId: string }[] };
+  readonly output: Accepted & { Messages?: Message[]; Successful?: (Accepted & { Id: string })[] };
 }
 
 interface Consumer {
@@ -37,8 +43,7 @@ export const sqs: Library = {
       inside: /sendMessageMiddleware/,
       call: /next/,
       values: 'args.input',
-      start: (handoffs, [input]: [unknown]) =>
-        settleWith([send(handoffs, input, input)], ({ output }: Response) => [`${output.MessageId}`]),
+      start: (handoffs, [input]: [unknown]) => settleWith([send(handoffs, input, input)], ({ output }: Response) => idOf(output)),
     },
     {
       file: middleware,
@@ -51,7 +56,7 @@ export const sqs: Library = {
         const sends = entries.map((entry) => send(handoffs, input, entry));
         return settleWith(sends, ({ output }: Response, at) => {
           const result = output.Successful?.find(({ Id }) => Id === dataProperty(entries[at], 'Id'));
-          return result && [result.MessageId];
+          return result && idOf(result);
         });
       },
     },
@@ -93,7 +98,11 @@ export const sqs: Library = {
   ],
 };
 
-/** A FIFO queue drops a duplicate, and responds with the id of the earlier message. Both sends are then candidates. */
+/** A FIFO queue drops a duplicate, and responds with the id of the earlier message. So the hash of the body is a part of the id. */
+function idOf({ MessageId, MD5OfMessageBody }: Accepted): Id {
+  return [`${MessageId}`, `${MD5OfMessageBody}`];
+}
+
 function send(handoffs: Handoffs, input: unknown, entry: unknown): Sent | undefined {
   const seconds = dataProperty(entry, 'DelaySeconds');
   const delayMs = typeof seconds === 'number' ? seconds * 1000 : 0;
@@ -102,9 +111,9 @@ function send(handoffs: Handoffs, input: unknown, entry: unknown): Sent | undefi
 
 function itemsOf(url: unknown, messages: readonly Message[]): readonly Delivered[] {
   const channel = nameOf(url);
-  return messages.map(({ MessageId, Attributes }) => ({
+  return messages.map(({ MessageId, MD5OfBody, Attributes }) => ({
     channel,
-    id: [`${MessageId}`],
+    id: [`${MessageId}`, `${MD5OfBody}`],
     attempt: Number(Attributes?.ApproximateReceiveCount) || 0,
   }));
 }
