@@ -54,10 +54,14 @@ const repeatingCodes: readonly number[] = [taskCode.interval, taskCode.promise];
 /** Only work that did not end promptly. O(events + overtaken work) if nobody gives up. */
 export const abandonedWorkOf: (trace: Trace) => readonly AbandonedWork[] = oncePerTrace((trace) => {
   const aborts = findAborts(trace);
-  const timeouts = findTimeouts(trace, new Map(aborts.map((each) => [each.block, each])));
+  const expiries = findExpiries(trace);
+  // A library notices an expiry by a timeout of its own, right before it.
+  const expired = new Set(expiries.flatMap(({ tasks }) => tasks));
+  const allTimeouts = findTimeouts(trace, new Map(aborts.map((each) => [each.block, each])));
+  const timeouts = allTimeouts.filter(({ tasks }) => !tasks.some((task) => expired.has(task)));
   const followed = new Set<TaskIndex>();
   // One cause often leads to others, as a disconnect does to an abort. The first one counts.
-  const giveUps = [...findRequestEnds(trace), ...findExpiries(trace), ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
+  const giveUps = [...findRequestEnds(trace), ...expiries, ...timeouts, ...aborts].sort((a, b) => a.atNs - b.atNs);
   return giveUps.flatMap((all) => {
     const isOver = (task: TaskIndex): boolean => isCall(trace, task) && !isPendingAt(trace, task, all.atNs);
     const giveUp = { ...all, tasks: all.tasks.filter((task) => !followed.has(task) && !isOver(task)) };
