@@ -30,7 +30,19 @@ async function showBrokenElection(browser) {
   return takeScreenshot(page);
 }
 
+async function showFlow(browser) {
+  const page = await openTimeline(browser, await recordTutorial('follow-an-order', 'shop.ctrace'), { width: 1280, height: 480 });
+  await page
+    .getByRole('button', { name: /^Expand POST/ })
+    .last()
+    .click();
+  await page.getByText('sendMail').waitFor();
+  return takeScreenshot(page);
+}
+
 export const tutorialPictures = {
+  'docs/how-to/flow': showFlow,
+  'docs/tutorials/flow': showFlow,
   'docs/how-to/broken': showBrokenElection,
   'docs/how-to/cluster': showElection,
   'docs/tutorials/broken': showBrokenElection,

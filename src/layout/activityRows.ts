@@ -1,6 +1,6 @@
 // Arranges the activities of each lane in rows, so that those that overlap in time don't hide each other.
 
-import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
+import { omittedActivities } from '../analysis/activities/omittedRequests.ts';
 import { retriesOf } from '../analysis/calls/retries.ts';
 import { hasOutcome, isFailure } from '../model/trace/hasOutcome.ts';
 import type { LaneIndex, SpanIndex } from '../model/trace/indexes.ts';
@@ -83,7 +83,7 @@ export function activityFacts(
   lane: LaneIndex,
 ): string {
   const { spans = [], failed = 0 } = activities.lanes.get(lane) ?? {};
-  const areSamples = spanKinds[trace.spans.kind[spans[0]]] === 'request' && omittedRequests(trace).count > 0;
+  const areSamples = omittedActivities(trace, spanKinds[trace.spans.kind[spans[0]]]).count > 0;
   if (areSamples) return failed === 0 ? t('{0} recorded', formatCount(spans.length)) : t('{0} failed', formatCount(failed));
   if (spans.length === 1) {
     const outcome = activityOutcomes[trace.spans.outcome[spans[0]]];

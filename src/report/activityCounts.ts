@@ -1,10 +1,11 @@
 // Counts the tests, requests, jobs and handlers of a run.
 
-import { omittedRequests } from '../analysis/activities/omittedRequests.ts';
+import { omittedActivities } from '../analysis/activities/omittedRequests.ts';
 import { runHas, threadHas, traceHas } from '../analysis/coverage.ts';
 import { oncePerTrace } from '../analysis/oncePerTrace.ts';
 import { recordedTime } from '../analysis/time/recordedTime.ts';
 import { activityCode, servedKinds, spanCode } from '../model/codes.ts';
+import { handoffKinds } from '../model/kinds/handoffKinds.ts';
 import type { SpanTable, Trace } from '../model/trace/trace.ts';
 import { type ActivityOutcome, activityOutcomes, type SpanKind, spanKinds } from '../model/vocabulary.ts';
 import type { ServedCount } from '../protocol/runStory.ts';
@@ -14,9 +15,10 @@ import { t } from '../text/translate.ts';
 
 /** Only the kinds that the run has, requests first. O(spans), once for each table of spans. */
 export function countServed(trace: Trace): readonly ServedCount[] {
-  const omitted = omittedRequests(trace);
-  const withOmitted = (own: ServedCount): ServedCount =>
-    own.kind === 'request' ? { ...own, count: own.count + omitted.count, failed: own.failed + omitted.failed } : own;
+  const withOmitted = ({ kind, count, failed }: ServedCount): ServedCount => {
+    const omitted = omittedActivities(trace, kind);
+    return { kind, count: count + omitted.count, failed: failed + omitted.failed };
+  };
   return countRecorded(trace.spans)
     .map(withOmitted)
     .filter(({ count }) => count > 0);
@@ -43,6 +45,17 @@ export function describeFailedRequests(trace: Trace, minShare = 0): string | nul
 /** `12 requests, 12 jobs`; null if none has ended. */
 export function countRequests(trace: Trace): string | null {
   return countOfKinds(countServed(trace)) || null;
+}
+
+/** `300 requests, 20 jobs`; empty unless some were only counted, because their server was under load. */
+export function countOmitted(trace: Trace): string {
+  return countOfKinds(servedKinds.map((kind) => ({ kind, ...omittedActivities(trace, kind) })).filter(({ count }) => count > 0));
+}
+
+/** Empty unless jobs or handlers were only counted. */
+export function describeOmittedHandlers(trace: Trace): string {
+  const count = handoffKinds.reduce((sum, kind) => sum + omittedActivities(trace, kind).count, 0);
+  return count === 0 ? '' : t('Under heavy load, {0} more jobs or handlers were counted but not recorded.', formatCount(count));
 }
 
 export interface CountedTime {

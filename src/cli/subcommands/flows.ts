@@ -5,6 +5,7 @@ import { loadTrace } from '../../host/traces/loadTrace.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
+import { countOmitted } from '../../report/activityCounts.ts';
 import { missingTexts } from '../../report/missing.ts';
 import { traceArgument } from '../arguments/traceArgument.ts';
 import { findFlows, jsonOfFlows } from '../flows/flowReport.ts';
@@ -63,7 +64,7 @@ function* textOf(trace: Trace, flows: readonly SpanIndex[], match: string | unde
     if (flows.length > 1)
       yield block(['', style.colors.dim(`For the tree of another flow: ${commandOn(path, 'flows', '--match', 'TEXT')}`)]);
   }
-  const missing = missingTexts(trace).flatMap((text) => indented(`missing: ${text}`, style));
+  const missing = [...missingTexts(trace), describeOmitted(trace)].filter(Boolean).flatMap((text) => indented(`missing: ${text}`, style));
   if (missing.length > 0) yield block(['', ...missing]);
 }
 
@@ -76,4 +77,9 @@ function* inChunks(pieces: Iterable<string>): Generator<string, void> {
     chunk = '';
   }
   yield chunk;
+}
+
+function describeOmitted(trace: Trace): string {
+  const omitted = countOmitted(trace);
+  return omitted === '' ? '' : `Under heavy load, ${omitted} were counted but not recorded, and have no flow.`;
 }

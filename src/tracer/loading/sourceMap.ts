@@ -16,6 +16,8 @@ export interface SourceMapLookup {
   files?(): readonly string[];
   /** The original name of the identifier that starts at a position, if the map has it. */
   nameAt?(line: number, column: number): string | undefined;
+  /** A line of a source, if the map contains its text. */
+  lineOf?(file: string, line: number): string | undefined;
   /** Maps a position of the compiled file to its source; undefined if the map doesn't cover it. Lines and columns count from 1. */
   find(line: number, column: number): { readonly file: string; readonly line: number; readonly column: number } | undefined;
 }
@@ -57,7 +59,30 @@ export function parseSourceMap(json: string, folder: string): SourceMapLookup {
     const isExact = entry.generatedLine === line - 1 && entry.generatedColumn === column - 1;
     return isExact && typeof entry.name === 'string' ? entry.name : undefined;
   };
-  return { nameAt, length: json.length, files: () => sources.map(pathOf), find: (line, column) => findEntry(map(), pathOf, line, column) };
+  const lines = new Map<string, readonly string[]>();
+  const lineOf = (file: string, line: number): string | undefined =>
+    entryOf(lines, file, () => attempt(() => textOf(payload, file, pathOf)?.split('\n')) ?? [])[line - 1];
+  return {
+    nameAt,
+    lineOf,
+    length: json.length,
+    files: () => sources.map(pathOf),
+    find: (line, column) => findEntry(map(), pathOf, line, column),
+  };
+}
+
+interface Payload {
+  readonly sources?: readonly unknown[];
+  readonly sourcesContent?: readonly (string | null)[];
+  readonly sections?: readonly { readonly map: Payload }[];
+}
+
+function textOf(payload: Payload, file: string, pathOf: (source: unknown) => string): string | undefined {
+  for (const { sources = [], sourcesContent } of payload.sections?.map(({ map }) => map) ?? [payload]) {
+    const text = sourcesContent?.[sources.findIndex((source) => pathOf(source) === file)];
+    if (typeof text === 'string') return text;
+  }
+  return undefined;
 }
 
 /** A map that does not cover the code of sources which are not on the disk. Undefined if none of them is. */

@@ -19,6 +19,7 @@ import { runDuration } from '../../model/trace/excerpt.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes } from '../../model/vocabulary.ts';
+import { describeOmittedHandlers } from '../../report/activityCounts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { describeNoWork } from '../detail/describeWork.ts';
@@ -71,7 +72,7 @@ function listOf(index: TraceIndex, { isHeld }: RowOptions, earlier: ActivityList
 /** Whether requests were only counted after all these had ended. */
 function hasOmittedAfter(trace: Trace, lives: readonly { readonly to: number }[]): boolean {
   const lastNs = Math.max(...lives.map(({ to }) => to));
-  return observationsOf(trace, 'omittedRequests').some(({ timeNs }) => timeNs > lastNs);
+  return observationsOf(trace, 'omittedRequests', 'omittedHandlers').some(({ timeNs }) => timeNs > lastNs);
 }
 
 /** A life includes the whole flow, and the work that went on after a caller gave up. */
@@ -136,6 +137,7 @@ function noteRow(trace: Trace, { isPartial }: TraceOrigin, { kind, spans, lacksL
         : t('The table also lists the activities that have no lane.')),
     (isPartial || trace.header.excerpt !== null) && t('Only the loaded part of the run is listed.'),
     omitted > 0 && t('Under heavy load, {0} more requests were counted but not recorded.', formatCount(omitted)),
+    kind === 'served' && describeOmittedHandlers(trace),
     !isDetailed(trace) && t('Unfold a lane for its details.'),
   ].filter(Boolean);
   const label = isCut ? t('{0} of {1}', formatCount(spans.length), formatCount(count)) : '';

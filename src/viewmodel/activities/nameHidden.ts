@@ -31,8 +31,11 @@ export function nameHidden(index: TraceIndex, folds: readonly Fold[], listed: Ac
     if (own !== undefined) add(own, spans.startNs.at(span), endOfSpan(index, span), 1);
     else if (spans.kind[span] === spanCode.gap) add(gaps, spans.startNs.at(span), endOfSpan(index, span), 1);
   }
-  const omitted = listed === 'served' ? observationsOf(trace, 'omittedRequests') : [];
-  for (const { timeNs, count } of omitted) add(counts.get(spanCode.request)!, timeNs, timeNs, count);
+  const omitted = listed === 'served' ? observationsOf(trace, 'omittedRequests', 'omittedHandlers') : [];
+  for (const row of omitted) {
+    const own = counts.get(spanCode[row.kind === 'omittedHandlers' ? row.handoff : 'request']);
+    if (own !== undefined) add(own, row.timeNs, row.timeNs, row.count);
+  }
 
   return folds.map((fold, at) => {
     if (fold.toNs > spansUntilNs) return { ...fold, hides: t('not read yet') };

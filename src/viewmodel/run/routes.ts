@@ -1,7 +1,7 @@
 // Sums up the requests of a server by route, and its jobs and handlers by name: how many, how long, and what they waited for.
 
 import { exactNameOf } from '../../analysis/activities/exactName.ts';
-import { omittedRequests } from '../../analysis/activities/omittedRequests.ts';
+import { omittedActivities } from '../../analysis/activities/omittedRequests.ts';
 import { activitiesOf, hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
@@ -10,7 +10,9 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import type { Nanoseconds } from '../../model/units.ts';
+import { spanKinds } from '../../model/vocabulary.ts';
 import type { ActionTotal, Route, Routes } from '../../protocol/runStory.ts';
+import { countOmitted } from '../../report/activityCounts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { percentiles } from '../statistics/distribution.ts';
@@ -36,10 +38,10 @@ export function* routesOf(trace: Trace): Pausable<Routes> {
   })).sort((a, b) => b.totalNs - a.totalNs);
   const routes: Route[] = [];
   for (const { own } of all.slice(0, maxRoutes)) routes.push(yield* describeRoute(trace, own));
+  const omitted = countOmitted(trace);
   const notes = [
     all.length > maxRoutes && t('Routes not listed: {0}.', formatCount(all.length - maxRoutes)),
-    omittedRequests(trace).count > 0 &&
-      t('{0} requests were not recorded, so the medians are unknown.', formatCount(omittedRequests(trace).count)),
+    omitted !== '' && t('{0} were not recorded, so the medians are unknown.', omitted),
   ];
   return { routes: routes.sort((a, b) => b.slowestNs - a.slowestNs), note: notes.filter(Boolean).join(' ') };
 }
@@ -62,7 +64,7 @@ function* describeRoute(trace: Trace, requests: readonly SpanIndex[]): Pausable<
     sampledNs += lengthOf(trace, index);
   }
   // Slow requests are more likely to be recorded, so the median of the records can be a thousand times the true one.
-  const isSampled = omittedRequests(trace).count > 0;
+  const isSampled = omittedActivities(trace, spanKinds[spans.kind[slowest]]).count > 0;
   const largest = totalsByAction(steps, allTime).at(0);
   return {
     name: strings[spans.name[slowest]],

@@ -9,6 +9,7 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import type { SpanTable, Trace } from '../../model/trace/trace.ts';
 import type { ActivityPage, ActivityQuery, ActivityRow, TableColumn } from '../../protocol/activityTable.ts';
+import { describeOmittedHandlers } from '../../report/activityCounts.ts';
 import { formatCount } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
 import { containsAll, isInFile, matchLanes } from '../search/matchNames.ts';
@@ -119,6 +120,7 @@ function noteOn(trace: Trace): string {
     trace.header.excerpt !== null && t('Only the loaded part of the run is listed.'),
     !traceHas(trace, 'no gaps') && t('The recording has gaps.'),
     omitted > 0 && t('Under heavy load, {0} more requests were counted but not recorded.', formatCount(omitted)),
+    describeOmittedHandlers(trace),
     !traceHas(trace, 'level full') && t('At level watch, short calls and fast commands are missing.'),
   ]
     .filter(Boolean)

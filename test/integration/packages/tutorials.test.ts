@@ -2,16 +2,17 @@
 
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { makeFolder } from '../../e2e/support/runs.ts';
+import { findProgram } from '../../support/serviceServers.ts';
 import { follow, stepsOf, tutorialsFolder } from '../../support/tutorials.ts';
 
-/** A line `…` stands for any lines. Times and counts may differ, but not source lines, exit codes, or a number alone on its line. */
+/** A line `…` stands for any lines, and ` …` at the end of a line for its rest. Times and counts may differ, but not source lines, exit codes, or a number alone on its line. */
 function patternOf(shown: string): RegExp {
   const escaped = shown.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&');
   const anyTime = escaped.replaceAll(/\b[\d\\.]+ [nµm]?s\b/g, '[\\d.]+ [nµm]?s');
   const anyCount = anyTime.replaceAll(/(?<!code)(?<=\S) \d[\d,]*\b/g, ' [\\d,]+');
-  return new RegExp(`^${anyCount.replaceAll(/^…\n/gm, '(?:.*\\n)*')}$`);
+  return new RegExp(`^${anyCount.replaceAll(/^…\n/gm, '(?:.*\\n)*').replaceAll(/ …$/gm, '.*')}$`);
 }
 
 /** Moves the ports from 4100 to 4209, so that somebody can follow a tutorial while its test runs. */
@@ -19,13 +20,28 @@ function withOwnPorts(markdown: string): string {
   return markdown.replaceAll(/\b4[12]0\d\b/g, (port) => String(Number(port) + 10_000 + (process.pid % 1000) * 10));
 }
 
-it.each(readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md')))('%s shows what its commands print', async (name) => {
+/** The widths of the columns of `flows` depend on its times. */
+function withoutAlignment(command: string, text: string): string {
+  return command.startsWith('trace-concurrency flows ') ? text.replaceAll(/(?<=\w) {2,}/g, '  ') : text;
+}
+
+const tutorials = readdirSync(tutorialsFolder).filter((name) => name.endsWith('.md'));
+const needsRedis = (name: string): boolean => readFileSync(join(tutorialsFolder, name), 'utf8').includes('$ redis-server');
+
+it.each(tutorials.filter((name) => !needsRedis(name)))('%s shows what its commands print', checkTutorial);
+
+describe.skipIf(!findProgram('postgres') || !findProgram('redis-server'))('with Postgres and Redis', () => {
+  it.each(tutorials.filter(needsRedis))('%s shows what its commands print', checkTutorial);
+});
+
+async function checkTutorial(name: string): Promise<void> {
   const folder = makeFolder();
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   const steps = stepsOf(withOwnPorts(readFileSync(join(tutorialsFolder, name), 'utf8')));
   expect(steps.map(({ kind }) => kind)).toContain('command');
-  for await (const { command, shown, printed } of follow(steps, folder)) expect(printed, command).toMatch(patternOf(shown));
-});
+  for await (const { command, shown, printed } of follow(steps, folder))
+    expect(withoutAlignment(command, printed), command).toMatch(patternOf(withoutAlignment(command, shown)));
+}
 
 it('an output with another source line, exit code or word does not match', () => {
   const pattern = patternOf('Exit code 0 after 4.15 s.\n2 calls of 3 wait at a.js:21\n…\n');

@@ -1,0 +1,60 @@
+// Writes the records of an API and a worker, whose requests and jobs can send jobs, take them in batches and print lines.
+
+import { observationTypes } from '../../src/model/facts/observations.ts';
+import { activityOutcomes, codeOf, markKinds, spanKinds } from '../../src/model/vocabulary.ts';
+import { replay } from '../../src/replay/replay.ts';
+import { segmentOf, site, testManifest } from './recordStream.ts';
+
+interface Drawn {
+  /** Its name. Without one, it is a job. */
+  readonly request?: string;
+  readonly atMs: number;
+  readonly ms?: number;
+  /** The ids of the jobs that it handles, and of those that it sends at its start. */
+  readonly takes?: readonly number[];
+  readonly sends?: readonly number[];
+  readonly attempt?: number;
+  readonly prints?: string;
+  readonly error?: string;
+  readonly outcome?: (typeof activityOutcomes)[number];
+}
+
+const common = { handoff: 'job', library: 'Queue', channel: 'pay', channelKey: 1 };
+const sites = [site('async function', 'order', 1), site('async function', 'charge', 2), site('error', '', 3)];
+
+function write(records, drawn: Drawn, activity: number, key: string): void {
+  const { request, atMs, ms = 1, takes = [], sends = [], attempt = 1, prints, error, outcome = 'succeeded' } = drawn;
+  const atNs = atMs * 1e6;
+  const kind = codeOf(spanKinds, request === undefined ? 'job' : 'request');
+  const name = request ?? 'pay/charge';
+  const observe = (type, fields, at = 0): void =>
+    records.observation(atNs, observationTypes[type].code, at, observationTypes[type].fields.encode(fields));
+
+  records.activityStart(atNs, activity, kind, name);
+  for (const id of takes) observe('handoffReceived', { ...common, activity, [key]: id, attempt, handler: 'charge' });
+  records.promise(0);
+  records.enter(atNs, request === undefined ? 2 : 1);
+  const call = records.tasks;
+  for (const id of sends) observe('handoffSent', { ...common, send: id, name: 'charge', [key]: id });
+  if (prints !== undefined) records.mark(atNs, codeOf(markKinds, 'console'), prints);
+  records.exit(atNs, call);
+  if (error !== undefined) {
+    observe('error', { error: activity, className: 'Error', text: error }, 3);
+    observe('handlerFailed', { activity, error: activity });
+  }
+  records.activityEnd(atNs + ms * 1e6, activity, kind, name, 0, codeOf(activityOutcomes, outcome), '', request === undefined ? 0 : 202);
+}
+
+function segmentsOfFlows(requests: readonly Drawn[], jobs: readonly Drawn[], key: 'idKey' | 'payloadKey' = 'idKey') {
+  return [requests, jobs].map((all, at) =>
+    segmentOf({ pid: at + 1, name: at === 0 ? 'api' : 'worker' }, (records) => {
+      records.sourceFile('/app/app.ts', sites);
+      for (const [position, drawn] of all.entries()) write(records, drawn, position + 1, key);
+      records.end(((all.at(-1)?.atMs ?? 0) + 1000) * 1e6, 0, 0);
+    }),
+  );
+}
+
+export function traceOfFlows(...drawn: Parameters<typeof segmentsOfFlows>) {
+  return replay(testManifest, segmentsOfFlows(...drawn));
+}
