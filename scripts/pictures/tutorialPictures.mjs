@@ -36,7 +36,7 @@ async function showFlow(browser) {
     .getByRole('button', { name: /^Expand POST/ })
     .last()
     .click();
-  await page.getByText('sendMail').waitFor();
+  await page.getByRole('treeitem', { name: /sendMail/ }).waitFor();
   return takeScreenshot(page);
 }
 
