@@ -96,7 +96,7 @@ it('no lane leaves while the user looks at something', () => {
 it('the first request does not replace the lanes that the user is looking at', () => {
   const earlier = layoutOf(serverOf(0));
   const kindOf = (isHeld: boolean) => layoutOf(serverOf(1), { isHeld }, earlier).own.swimLanes.activities?.kind;
-  expect([kindOf(true), kindOf(false)]).toEqual([undefined, 'request']);
+  expect([kindOf(true), kindOf(false)]).toEqual([undefined, 'served']);
 });
 
 it('requests that a program sends to itself get no lanes', () => {
