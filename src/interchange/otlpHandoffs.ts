@@ -18,7 +18,6 @@ const systems: ReadonlyMap<string, string> = new Map([
   ['amqplib', 'rabbitmq'],
   ['kafkajs', 'kafka'],
   ['sqs', 'aws_sqs'],
-  ['grpc-js', 'grpc'],
 ]);
 
 export function describeSent(fact: Observation<'handoffSent'>): Described {
@@ -58,5 +57,5 @@ function describeCall(fact: Handoff, path: string, kind: number): Described {
 }
 
 function systemOf({ library }: Handoff): string {
-  return systems.get(library.toLowerCase()) ?? library.toLowerCase();
+  return systems.get(library.toLowerCase()) ?? library.toLowerCase().replaceAll(' ', '_');
 }

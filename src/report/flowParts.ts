@@ -5,6 +5,7 @@ import { streamOf } from '../analysis/activities/streamedResponses.ts';
 import { hasFailed } from '../analysis/activities/taskActivities.ts';
 import { commandOfSpan } from '../analysis/attribution/commandFacts.ts';
 import { causesOfActivity, handlersOfSend } from '../analysis/attribution/handoffs.ts';
+import { tasksOfActivity } from '../analysis/attribution/owners.ts';
 import { errorBehind } from '../analysis/errors/errorBehind.ts';
 import { errorText } from '../analysis/errors/recordedErrors.ts';
 import { extentOfFlow } from '../analysis/flows/flows.ts';
@@ -18,6 +19,7 @@ import type { SpanIndex } from '../model/trace/indexes.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
 import { sourceLocation } from '../model/trace/sourceLocation.ts';
 import type { Trace } from '../model/trace/trace.ts';
+import { isUserCall } from '../model/userCode.ts';
 import { activityOutcomes } from '../model/vocabulary.ts';
 import { countOfKind } from '../text/countOfKind.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
@@ -31,11 +33,19 @@ export function titleOfActivity(trace: Trace, span: SpanIndex, isBelowSend: bool
   const causes = causesOfActivity(trace, span);
   if (causes.length === 0) return name;
 
-  const { handler, attempt } = causes[0].received;
-  const title = isBelowSend && handler !== '' ? handler : name;
+  const { attempt } = causes[0].received;
+  const title = (isBelowSend && functionOfHandler(trace, span)) || name;
   if (causes.length > 1) return t('{0}, batch of {1}', title, formatCount(causes.length));
   const isRepeated = attempt > 1 || (attempt === 1 && trace.spans.outcome[span] === activityCode.retried);
   return isRepeated ? t('{0}, attempt {1}', title, formatCount(attempt)) : title;
+}
+
+/** A loop that takes messages has no function that handles one, so its first call stands in. Empty if there is no name. */
+export function functionOfHandler(trace: Trace, span: SpanIndex): string {
+  const handler = causesOfActivity(trace, span)[0]?.received.handler ?? '';
+  if (handler !== '') return handler;
+  const call = tasksOfActivity(trace, span).find((task) => isUserCall(trace, task));
+  return call === undefined ? '' : trace.strings[trace.tasks.name[call]];
 }
 
 /** `job payments/charge` */
@@ -61,12 +71,14 @@ export function whereOf(trace: Trace, span: SpanIndex): string {
 }
 
 /** `202`, `done` or `failed`. Empty for a command that succeeded. */
-export function resultOf({ spans }: Trace, span: SpanIndex): string {
+export function resultOf({ spans, strings }: Trace, span: SpanIndex): string {
   const outcome = activityOutcomes[spans.outcome[span]];
   if (spans.status[span] > 0 && outcome !== 'unfinished') return String(spans.status[span]);
   if (isFailure(spans.kind[span], outcome)) return t('failed');
   if (outcome !== 'succeeded') return t(outcome);
-  return spans.kind[span] === spanCode.command ? '' : t('done');
+  if (spans.kind[span] === spanCode.command) return '';
+  // A remote call can end with a code that is no failure of its server.
+  return (spans.kind[span] === spanCode.rpc && strings[spans.detail[span]]) || t('done');
 }
 
 export interface Failure {

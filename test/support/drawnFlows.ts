@@ -15,6 +15,8 @@ interface Drawn {
   readonly sends?: readonly number[];
   readonly attempt?: number;
   readonly prints?: string;
+  /** The names of spans of OpenTelemetry, each within the one before it. */
+  readonly otelSpans?: readonly string[];
   readonly error?: string;
   readonly outcome?: (typeof activityOutcomes)[number];
 }
@@ -37,6 +39,12 @@ function write(records, drawn: Drawn, activity: number, key: string): void {
   const call = records.tasks;
   for (const id of sends) observe('handoffSent', { ...common, send: id, name: 'charge', [key]: id });
   if (prints !== undefined) records.mark(atNs, codeOf(markKinds, 'console'), prints);
+  for (const [at, title] of (drawn.otelSpans ?? []).entries()) {
+    const id = 1000 * activity + at;
+    records.activityStart(atNs, id, codeOf(spanKinds, 'otelSpan'), title);
+    observe('otelSpanStarted', { activity: id, parent: at === 0 ? 0 : id - 1 });
+    records.activityEnd(atNs, id, codeOf(spanKinds, 'otelSpan'), title, 0, codeOf(activityOutcomes, 'succeeded'), '', 0);
+  }
   records.exit(atNs, call);
   if (error !== undefined) {
     observe('error', { error: activity, className: 'Error', text: error }, 3);

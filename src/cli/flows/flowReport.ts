@@ -11,7 +11,7 @@ import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sourceLocation } from '../../model/trace/sourceLocation.ts';
 import type { Trace } from '../../model/trace/trace.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
-import { failureOfActivity, titleOfSend } from '../../report/flowParts.ts';
+import { failureOfActivity, functionOfHandler, titleOfSend } from '../../report/flowParts.ts';
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import type { Activity, Flow } from '../library/api.ts';
 import { printableJson } from '../terminal/printable.ts';
@@ -32,7 +32,7 @@ export function createMatcher(match: string): (text: string) => boolean {
 
 function textsOf(trace: Trace, span: SpanIndex): readonly string[] {
   const names = [trace.strings[trace.spans.name[span]!]!, exactNameOf(trace, span)];
-  const handlers = causesOfActivity(trace, span).map(({ received }) => received.handler);
+  const handlers = causesOfActivity(trace, span).length > 0 ? [functionOfHandler(trace, span)] : [];
   const sends = sendsOfActivity(trace, span).map(titleOfSend);
   return [...names, ...handlers, ...sends, ...outputOfActivity(trace, span)];
 }

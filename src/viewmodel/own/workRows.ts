@@ -14,9 +14,8 @@ import type { RowItem } from '../../layout/geometry.ts';
 import type { ChosenRow } from '../../layout/rows/ownRows.ts';
 import { repeatKey } from '../../layout/rows/rowKey.ts';
 import type { TraceIndex } from '../../layout/traceIndex.ts';
-import { handlerCodes } from '../../model/codes.ts';
 import type { Column } from '../../model/trace/indexes.ts';
-import { titleOfSend } from '../../report/flowParts.ts';
+import { functionOfHandler, titleOfSend } from '../../report/flowParts.ts';
 import { displayName } from '../../text/displayName.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { streamCaption } from '../activities/captionOf.ts';
@@ -77,10 +76,10 @@ function isWork(node: Node): node is Node & Work {
 }
 
 /** The function of a job or a handler is drawn on the row of that activity, which has its name. */
-function soleCallOf({ trace }: TraceIndex, { item, children }: Node): Node | undefined {
-  const isHandler = item.kind === 'span' && handlerCodes.has(trace.spans.kind[item.index]);
-  const calls = isHandler ? children.filter((child) => child.item.kind === 'task') : [];
-  return calls.length === 1 && calls[0].basis === 'recorded' ? calls[0] : undefined;
+function soleCallOf({ trace }: TraceIndex, { item, send, children }: Node): Node | undefined {
+  const [call, other] = send === undefined ? [] : children.filter((child) => child.item.kind === 'task');
+  if (item.kind !== 'span' || call?.item.kind !== 'task' || other !== undefined || call.basis !== 'recorded') return undefined;
+  return trace.strings[trace.tasks.name[call.item.index]] === functionOfHandler(trace, item.index) ? call : undefined;
 }
 
 function childrenOf(index: TraceIndex, node: Node): readonly Node[] {

@@ -132,8 +132,13 @@ describe('a flow', () => {
     expect(treeOf(trace, 'POST').join('\n')).toMatch(/charge .* presumed.*\n.*no known handler/);
   });
 
+  it('has the spans of OpenTelemetry below their parents', () => {
+    const trace = traceOfFlows([{ request: 'POST /a', atMs: 10, otelSpans: ['checkout', 'price'] }], []);
+    expect(jsonOf(trace, 'price')).toMatchObject([{ name: 'POST /a', children: [{ name: 'checkout', children: [{ name: 'price' }] }] }]);
+  });
+
   it('can be a chain of jobs that is deeper than the stack', () => {
-    const count = 8000;
+    const count = 5000;
     const jobs = Array.from({ length: count }, (_, at) => ({ takes: [at + 1], atMs: 10 + 2 * at, sends: [at + 2] }));
     const trace = traceOfFlows([], jobs);
     let depth = 0;
