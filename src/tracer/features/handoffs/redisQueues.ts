@@ -4,7 +4,7 @@ import { SafeWeakMap } from '../../base/intrinsics.ts';
 import { isObject } from '../../base/properties.ts';
 import type { Handling } from './handling.ts';
 import type { Handoffs } from './handoffs.ts';
-import type { Item } from './library.ts';
+import type { Item } from './items.ts';
 import { bytesOf } from './payloads.ts';
 import type { Sent } from './sent.ts';
 
@@ -63,7 +63,7 @@ export function onCommand(handoffs: Handoffs, call: object, name: unknown, readO
   handoffs.takers.asksForMore();
   const subscriber = groupOf(command, operands) ?? call;
   pending.set(call, (reply) => {
-    const items = reply === null || reply === undefined ? [] : take(operands, reply);
+    const items = reply === null || reply === undefined ? [] : take(operands, reply).map((item) => ({ ...item, attempt: 0 }));
     if (items.length > 0) handoffs.takers.offer(reply, () => handoffs.handle({ items, name: nameOf(handoffs, items[0]!), subscriber }));
   });
 }
@@ -76,7 +76,7 @@ export function onReply(call: object, reply: unknown): void {
 /** The client is about to call a subscriber's listener. */
 export function onPublication(handoffs: Handoffs, subscriber: object, channel: unknown, payload: unknown, handler: unknown): Handling {
   const item = itemWithPayload('channel', channel, payload);
-  return handoffs.handle({ items: [item], name: nameOf(handoffs, item), attempt: 1, subscriber, handler });
+  return handoffs.handle({ items: [{ ...item, attempt: 1 }], name: nameOf(handoffs, item), subscriber, handler });
 }
 
 /** Consumers of a list compete, and so do those of a stream in one group. */

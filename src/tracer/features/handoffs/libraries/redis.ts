@@ -2,7 +2,8 @@
 
 import { dataProperty } from '../../../base/properties.ts';
 import type { Handoffs } from '../handoffs.ts';
-import type { CallObserver, Library } from '../library.ts';
+import type { CallObserver } from '../items.ts';
+import type { Library } from '../library.ts';
 import { onCommand, onPublication, onReply } from '../redisQueues.ts';
 
 interface Command {
