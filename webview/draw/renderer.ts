@@ -14,6 +14,7 @@ import { drawFocus, type Focus } from './focus/drawFocus.ts';
 import type { Scale } from './scale.ts';
 import { heightOf, yOf } from './scale.ts';
 import { drawGiveUps } from './swimLanes/drawGiveUps.ts';
+import { drawRowCaptions } from './swimLanes/drawRowCaptions.ts';
 import { drawSwimLanes } from './swimLanes/drawSwimLanes.ts';
 import { paintSteps } from './swimLanes/paintSteps.ts';
 import { drawLabels } from './threads/drawLabels.ts';
@@ -104,6 +105,7 @@ function drawTile(ctx: CanvasRenderingContext2D, tile: Tile, scene: Scene, scale
   drawStrips(ctx, tile, scale, theme);
   drawSlices(ctx, tile, scale, theme);
   drawSpans(ctx, tile, scale, theme);
+  drawRowCaptions(ctx, scale, theme);
   const names = drawNames();
   drawSelectedMessages(ctx, messages, selectedMessages, theme);
   const labels = drawLabels(ctx, tile, scale, theme);

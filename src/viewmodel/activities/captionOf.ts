@@ -40,7 +40,8 @@ export function captionOf(index: TraceIndex, span: SpanIndex, calls: readonly Ta
   const mark = giveUpMarksOf(trace).span.get(span);
   if (mark !== undefined) return { bar: { ...bar, toNs: Math.max(bar.toNs, mark.toNs) }, text: describeMark(mark), part: mark };
   const streamed = streamCaption(index, span);
-  if (streamed !== undefined) return streamed;
+  const isMostlyStreaming = streamed !== undefined && 2 * (bar.toNs - streamOf(trace, span)!.firstNs) > spanOf(bar);
+  if (isMostlyStreaming) return streamed;
 
   // Code that blocks also lengthens the wait around it, and explains that wait.
   const [blocked] = stallsWithin(index, span, bar).sort(longestFirst);

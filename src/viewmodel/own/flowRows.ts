@@ -1,5 +1,6 @@
 // Gives the rows of a waterfall what a flow needs: where each part ran, its result, its waits in queues, and the rows of sends.
 
+import { giveUpMarksOf } from '../../analysis/abandoned/marks.ts';
 import { handlersOfSend, sendsOf } from '../../analysis/attribution/handoffs.ts';
 import type { Branch } from '../../analysis/attribution/waterfall.ts';
 import { durationOfFlow, endOfActivity, extentOfFlow, firstOfFlow } from '../../analysis/flows/flows.ts';
@@ -33,6 +34,7 @@ import {
 import { sentencesOnFlow } from '../../report/flowSummary.ts';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import { t } from '../../text/translate.ts';
+import { captionOf } from '../activities/captionOf.ts';
 import { showsFlows } from '../activities/listActivities.ts';
 import { errorCaption } from '../detail/describeErrors.ts';
 import type { ItemRow, SendRow } from './rowParts.ts';
@@ -133,6 +135,7 @@ function captionInFlow(index: TraceIndex, span: SpanIndex, wait: QueueWait | nul
   const lines = wait === null ? [] : [{ fromNs: wait.fromNs, toNs: wait.toNs, isDashed: wait.isRetry }];
   const error = errorCaption(trace, span) || failureOfActivity(trace, span)?.text;
   if (error !== undefined) return { bar, lines, text: error, isError: true };
+  if (giveUpMarksOf(trace).span.has(span)) return { ...captionOf(index, span, []), lines };
   const [printed] = outputOfActivity(trace, span);
   const quoted = printed !== undefined && `“${printed.length > maxQuoted ? `${printed.slice(0, maxQuoted)}…` : printed}”`;
   const texts = [describeResponse(trace, span), wait && describeQueueWait(trace, wait), describeStream(trace, span), quoted];

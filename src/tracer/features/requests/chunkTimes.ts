@@ -2,8 +2,8 @@
 
 import type { Recorder } from '../../recording/recorder.ts';
 
-/** A body whose chunks follow each other faster than this was only split, and not streamed. */
-const minPauseNs = 1e6;
+/** A body that ends sooner after its first chunk was only split, and not streamed. */
+const minStreamNs = 10e6;
 
 export class ChunkTimes {
   readonly #firstNs: number;
@@ -26,7 +26,7 @@ export class ChunkTimes {
   /** To be called before the end of the activity. The time since the last chunk is a pause too. */
   record(recorder: Recorder, activity: number): void {
     this.#endPause(recorder.now());
-    if (this.#pauseNs < minPauseNs) return;
+    if (this.#lastNs - this.#firstNs < minStreamNs) return;
     const pauseStartNs = this.#pauseEndNs - this.#pauseNs;
     recorder.observe('responseStreamed', 0, {
       activity,

@@ -34,7 +34,10 @@ export const serverRequests: Feature = {
     return {
       requestReceived: (handle, exchange, timeNs) => requests.start(handle, exchange, timeNs),
       responseSent: (exchange) => requests.finish(exchange),
-      responding: (message, method) => method === 'write' && requests.write(message),
+      responding(message, method, data) {
+        if (method === 'write') requests.write(message);
+        if (method === 'end' && data && typeof data !== 'function') requests.writeLast(message);
+      },
       afterActivity: () => requests.checkOpen(),
       handleClosing: (handle) => requests.closing(handle),
       beforeEnd: () => requests.end(),
@@ -76,6 +79,10 @@ class Requests {
     const chunks = this.#chunks.get(response);
     if (chunks === undefined) this.#chunks.set(response, new ChunkTimes(nowNs));
     else chunks.add(nowNs);
+  }
+
+  writeLast(response: object): void {
+    this.#chunks.get(response)?.add(this.#recorder.now());
   }
 
   #recordChunks({ activity, exchange: { response } }: OpenRequest): void {
