@@ -70,6 +70,8 @@ export interface RunStory extends RangeStory {
 }
 
 export interface Routes {
+  /** Set if some of them are jobs or handlers. */
+  readonly hasHandlers?: true;
   /** Empty unless a server has answered a request. */
   readonly routes: readonly Route[];
   /** Sentences about what the numbers leave out; empty if there are none. */

@@ -29,7 +29,7 @@ interface Consumers {
 }
 
 /** A remote call or a socket event has no queue: the time until its handler starts is that of the network. */
-export function hasQueue(kind: HandoffKind): boolean {
+function hasQueue(kind: HandoffKind): boolean {
   return kind !== 'rpc' && kind !== 'event';
 }
 

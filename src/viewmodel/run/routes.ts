@@ -5,7 +5,7 @@ import { omittedActivities } from '../../analysis/activities/omittedRequests.ts'
 import { activitiesOf, hasFailed } from '../../analysis/activities/taskActivities.ts';
 import { codeOfSlice } from '../../analysis/path/busyCode.ts';
 import type { Pausable } from '../../analysis/pausable.ts';
-import { activityCode, servedCodes } from '../../model/codes.ts';
+import { activityCode, handlerCodes, servedCodes } from '../../model/codes.ts';
 import type { SpanIndex } from '../../model/trace/indexes.ts';
 import { sumOfTimes } from '../../model/trace/offCpu.ts';
 import type { Trace } from '../../model/trace/trace.ts';
@@ -43,7 +43,12 @@ export function* routesOf(trace: Trace): Pausable<Routes> {
     all.length > maxRoutes && t('Routes not listed: {0}.', formatCount(all.length - maxRoutes)),
     omitted !== '' && t('{0} were not recorded, so the medians are unknown.', omitted),
   ];
-  return { routes: routes.sort((a, b) => b.slowestNs - a.slowestNs), note: notes.filter(Boolean).join(' ') };
+  const hasHandlers = routes.some(({ slowest }) => handlerCodes.has(kind[slowest]));
+  return {
+    ...(hasHandlers && { hasHandlers }),
+    routes: routes.sort((a, b) => b.slowestNs - a.slowestNs),
+    note: notes.filter(Boolean).join(' '),
+  };
 }
 
 function lengthOf({ spans }: Trace, span: SpanIndex): Nanoseconds {

@@ -181,7 +181,7 @@ describe('the command line', () => {
   it.each([
     [
       [],
-      'expected a command: run, attach, info, check, why, steps, history, explain, diff, explore, replay, export, import, merge, pull, pause, resume, look, save, find, templates, new, mcp, tool (see "trace-concurrency --help")',
+      'expected a command: run, attach, info, check, flows, why, steps, history, explain, diff, explore, replay, export, import, merge, pull, pause, resume, look, save, find, templates, new, mcp, tool (see "trace-concurrency --help")',
     ],
     [['rnu'], 'unknown command "rnu"; did you mean run? (see "trace-concurrency --help")'],
     [['run'], 'run: expected a program to run, found nothing (see "trace-concurrency run --help")'],

@@ -9,20 +9,27 @@ import { button, type Child, element } from '../../dom/element.ts';
 import { section } from '../../dom/sections.ts';
 import { type LinkActions, sourceLink } from '../phrases.ts';
 
-export function routeSection({ routes, note }: Routes, links: LinkActions): Child {
+export function routeSection({ routes, note, hasHandlers }: Routes, links: LinkActions): Child {
   if (routes.length === 0) return null;
-  const titles = [t('route'), t('count'), t('median'), t('slowest')].map((title) => element('th', { scope: 'col' }, title));
+  const titles = [hasHandlers ? t('name') : t('route'), t('count'), t('median'), t('slowest')].map((title) =>
+    element('th', { scope: 'col' }, title),
+  );
   const table = element(
     'table',
     { class: 'routes' },
     element('thead', {}, element('tr', {}, ...titles)),
-    ...routes.map((route) => rowsOf(route, links)),
+    ...routes.map((route) => rowsOf(route, hasHandlers ? t('Select the slowest') : t('Select the slowest request'), links)),
   );
-  return section(t('Routes'), null, table, note === '' ? null : element('p', { class: 'dim' }, note));
+  return section(
+    hasHandlers ? t('Routes, jobs and handlers') : t('Routes'),
+    null,
+    table,
+    note === '' ? null : element('p', { class: 'dim' }, note),
+  );
 }
 
-function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: Route, links: LinkActions): HTMLElement {
-  const attributes = { class: 'link', 'data-key': `route ${name}`, title: t('Select the slowest request') };
+function rowsOf({ name, count, failed, medianNs, slowestNs, slowest, largest }: Route, hint: string, links: LinkActions): HTMLElement {
+  const attributes = { class: 'link', 'data-key': `route ${name}`, title: hint };
   const title = button(attributes, () => links.select({ kind: 'span', index: slowest }), ...withBreaks(name));
   const numbers = medianNs === null ? [`≥ ${formatCount(count)}`, '?'] : [formatCount(count), formatDuration(medianNs)];
   const cells = [...numbers, formatDuration(slowestNs)].map((text) => element('td', {}, text));
