@@ -79,7 +79,8 @@ export function joinHandoffs(threads: readonly HandoffThread[]): Handoffs {
     const joined = withCandidates(end, byId.get(end.fact.idKey) ?? [], 'recorded');
     // Users choose ids, and use them again.
     const mayBeOlder = joined.candidates > 0 && lacksRecords(joined.sends[0]!.fact.timeNs, end.fact.timeNs);
-    return mayBeOlder ? unlinked(end, 'missingRecords') : joined;
+    const mayBeOmitted = joined.candidates === 0 && hasWatched;
+    return mayBeOlder || mayBeOmitted ? unlinked(end, 'missingRecords') : joined;
   };
   const joinByPayload = (end: Received): Receive => {
     const { payloadKey, timeNs } = end.fact;

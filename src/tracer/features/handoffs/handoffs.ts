@@ -7,7 +7,7 @@ import { shared, type Tracer } from '../../sources/feature.ts';
 import { errorRecorderOf } from '../errors/errorRecorder.ts';
 import { linksOf } from '../messages/links.ts';
 import { namesOf } from '../messages/names/naming.ts';
-import { OmittedActivities } from '../requests/requestBudget.ts';
+import { OmittedActivities, RequestBudget } from '../requests/requestBudget.ts';
 import { ServedActivities } from '../requests/servedActivities.ts';
 import { Handling, type HandlingContext } from './handling.ts';
 import type { Delivery, LibraryTraits, Outgoing } from './items.ts';
@@ -19,7 +19,10 @@ import { Takers } from './takers.ts';
 const notes = {
   sampled: 'Under load, the lanes of jobs and handlers show only slow or failed ones, and samples of the others.',
   missing: 'Some slow or failed jobs and handlers are missing from their lanes.',
+  unlinked: 'Under load, some jobs and messages are not linked to their senders.',
 };
+/** At level `watch`. Beyond it, most of the requests that send have no records either. */
+const sendRate = { perSecond: 100, burst: 1000 };
 /** Limits the checks of open handlers to about 0.2% of the time. */
 const intervalPerHandlingNs = 50_000;
 
@@ -33,6 +36,7 @@ export class Handoffs {
   readonly #context: HandlingContext;
   readonly #running = new SafeWeakMap<object, Map<unknown, Handling>>();
   readonly #shares = new Shares('large');
+  readonly #sendBudget: RequestBudget;
   #nextCheckNs = 0;
 
   constructor(tracer: Tracer, library: LibraryTraits) {
@@ -41,6 +45,7 @@ export class Handoffs {
       recorder.observe('omittedHandlers', 0, { handoff: library.kind, ...counts }, true),
     );
     this.#tracer = tracer;
+    this.#sendBudget = new RequestBudget(() => recorder.note(notes.unlinked), sendRate);
     this.takers = takersOf(tracer);
     this.settlements = settlementsOf(tracer);
     this.#context = {
@@ -74,6 +79,7 @@ export class Handoffs {
     const { recorder, library, keys } = this.#context;
     const { id, payload, name, delayMs, awaitsId } = outgoing;
     if (!recorder.hasFullDetail && id === undefined && !awaitsId) return undefined;
+    if (!recorder.hasFullDetail && outgoing.isUnique && !this.#sendBudget.take(recorder.now())) return undefined;
     const channel = keys.nameOf(outgoing.channel);
     const send = ++recorder.lastSend;
     const site = recorder.hasFullDetail ? this.#tracer.stacks.senderSite(this.#shares.of(channel)) : 0;

@@ -41,6 +41,8 @@ export interface Outgoing extends Item {
   readonly delayMs?: unknown;
   /** Whether it gets an id later. */
   readonly awaitsId?: boolean;
+  /** Whether no other send can get its id. Only such a send can be omitted under load without causing a wrong link. */
+  readonly isUnique?: boolean;
   /** Whether programs also use such a channel only to store data. */
   readonly mayBeData?: boolean;
 }

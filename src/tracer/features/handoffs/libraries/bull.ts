@@ -13,7 +13,7 @@ interface Job {
   readonly delay: number;
   readonly attemptsMade: number;
   readonly _discarded?: boolean;
-  readonly opts: { readonly attempts: number };
+  readonly opts: { readonly attempts: number; readonly jobId?: unknown; readonly debounce?: unknown };
 }
 
 const jobFile = /\/lib\/job\.js$/;
@@ -31,7 +31,10 @@ export const bull: Library = {
       call: /Job/,
       start: (handoffs) => ({
         fulfilled: (job: Job) =>
-          sends.set(job, handoffs.send({ channel: job.queue.name, name: nameOf(job), delayMs: job.delay, awaitsId: true })),
+          sends.set(
+            job,
+            handoffs.send({ channel: job.queue.name, name: nameOf(job), delayMs: job.delay, awaitsId: true, isUnique: isUnique(job) }),
+          ),
       }),
     },
     // Bull logs each job when it has got its id.
@@ -67,6 +70,10 @@ export const bull: Library = {
 
 function willRetry(job: Job): boolean {
   return job.attemptsMade + 1 < job.opts.attempts && !job._discarded;
+}
+
+function isUnique({ opts }: Job): boolean {
+  return opts.jobId === undefined && opts.debounce === undefined;
 }
 
 function idOf({ queue, id, timestamp }: Job): Id {

@@ -10,6 +10,7 @@ import { type Sent, settleWith } from '../sent.ts';
 interface Queue {
   readonly name: string;
   readonly processFn?: unknown;
+  readonly jobsOpts?: unknown;
   readonly opts: { readonly maxStartedAttempts?: number };
 }
 
@@ -91,7 +92,9 @@ export const bullmq: Library = {
 const undecided = new WeakMap<object, { readonly error: unknown }>();
 
 function send(handoffs: Handoffs, queue: Queue, name: unknown, options: unknown): Sent | undefined {
-  return handoffs.send({ channel: queue.name, name: textOf(name), delayMs: dataProperty(options, 'delay'), awaitsId: true });
+  const isSet = (key: string): boolean => (dataProperty(options, key) ?? dataProperty(queue.jobsOpts, key)) !== undefined;
+  const isUnique = !['jobId', 'deduplication', 'debounce', 'repeat'].some(isSet);
+  return handoffs.send({ channel: queue.name, name: textOf(name), delayMs: dataProperty(options, 'delay'), awaitsId: true, isUnique });
 }
 
 function handle(handoffs: Handoffs, worker: Queue, job: Job): CallObserver {

@@ -58,7 +58,7 @@ export const graphileWorker: Library = {
 };
 
 function send(handoffs: Handoffs, task: unknown): Sent | undefined {
-  return typeof task === 'string' ? handoffs.send({ channel: task, awaitsId: true }) : undefined;
+  return typeof task === 'string' ? handoffs.send({ channel: task, awaitsId: true, isUnique: true }) : undefined;
 }
 
 /** The ids of two databases can be equal. */

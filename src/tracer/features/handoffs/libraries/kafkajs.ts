@@ -76,7 +76,7 @@ function send(handoffs: Handoffs, topicMessages: readonly Messages[], awaitsId: 
   const byMessage = new Map<object, (Sent | undefined)[]>();
   for (const { topic, messages } of topicMessages)
     for (const message of messages) {
-      const sent = handoffs.send({ channel: topic, payload: awaitsId ? undefined : payloadOf(message), awaitsId });
+      const sent = handoffs.send({ channel: topic, payload: awaitsId ? undefined : payloadOf(message), awaitsId, isUnique: true });
       byMessage.set(message, [...(byMessage.get(message) ?? []), sent]);
     }
   sends.set(topicMessages, byMessage);

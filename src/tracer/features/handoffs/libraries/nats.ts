@@ -35,6 +35,7 @@ const client = /\/nats\.js$/;
 const consumers = /\/(?:push)?consumer\.js$/;
 /** Subjects of the server's own services, and the inboxes of responses. */
 const internal = /^(?:\$JS|\$SYS|_INBOX)\./;
+const inboxOfRequest = /\.[\dA-Z]{22}\.\w+$/i;
 const acknowledgment = /^\$JS\.ACK\./;
 
 /** JetStream publishes with a request, whose send has just been recorded when that call returns. */
@@ -56,7 +57,9 @@ export const nats: Library = {
         const reply = dataProperty(options, 'reply');
         const parent = traceparentOf(firstHeader(dataProperty(options, 'headers')));
         if (!reply && parent === undefined && !handoffs.hashesPayloads) return;
-        const sent = handoffs.send(itemOf(subject, bytesOf(data), typeof reply === 'string' ? reply : '', parent));
+        const item = itemOf(subject, bytesOf(data), typeof reply === 'string' ? reply : '', parent);
+        // The requests of one connection end with different tokens, unlike the user's own subjects for a reply.
+        const sent = handoffs.send({ ...item, isUnique: typeof reply === 'string' && inboxOfRequest.test(reply) });
         lastSent = sent;
         return { rejected: (error) => sent?.fail(error) };
       },

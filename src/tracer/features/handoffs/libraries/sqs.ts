@@ -106,7 +106,8 @@ function idOf({ MessageId, MD5OfMessageBody }: Accepted): Id {
 function send(handoffs: Handoffs, input: unknown, entry: unknown): Sent | undefined {
   const seconds = dataProperty(entry, 'DelaySeconds');
   const delayMs = typeof seconds === 'number' ? seconds * 1000 : 0;
-  return handoffs.send({ channel: nameOf(dataProperty(input, 'QueueUrl')), delayMs, awaitsId: true });
+  const channel = nameOf(dataProperty(input, 'QueueUrl'));
+  return handoffs.send({ channel, delayMs, awaitsId: true, isUnique: !channel.endsWith('.fifo') });
 }
 
 function itemsOf(url: unknown, messages: readonly Message[]): readonly Delivered[] {
