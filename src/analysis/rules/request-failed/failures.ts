@@ -10,7 +10,7 @@ import type { RecordedError } from '../../errors/recordedErrors.ts';
 import { type FailedCall, findPrecedingCall } from './precedingCall.ts';
 
 /** `recovered`: a later attempt has succeeded. `open`: the result of a later attempt is not in the trace. */
-export type Fate = 'final' | 'recovered' | 'open';
+type Fate = 'final' | 'recovered' | 'open';
 
 export interface Failure {
   readonly span: SpanIndex;
