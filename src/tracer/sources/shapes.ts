@@ -5,6 +5,7 @@ import { checkShape } from '../base/checkShape.ts';
 import { guarded, subscribe } from '../base/guard.ts';
 import { createObject } from '../base/intrinsics.ts';
 import { tracerParts } from '../base/privateParts.ts';
+import { dataProperty } from '../base/properties.ts';
 import type { Feature, Listening, Tracer } from './feature.ts';
 
 type Owner = keyof typeof tracerParts;
@@ -50,7 +51,8 @@ function checkAtStart({ flushTimer }: Tracer): void {
 }
 
 function checkAtFirstUse({ resources }: Tracer): Listening {
-  resources.onInit(name, ['TCPWRAP'], (_asyncId, _type, handle) => checkOnce('TCP handle', handle));
+  // An agent that reuses a socket reports it again, within a wrapper. In a closer look, that can be the first one.
+  resources.onInit(name, ['TCPWRAP'], (_asyncId, _type, handle) => checkOnce('TCP handle', dataProperty(handle, 'handle') ?? handle));
   resources.onInit(name, ['UDPWRAP'], (_asyncId, _type, handle) => checkOnce('UDP handle', handle));
   resources.onInit(name, ['HTTP2SESSION'], (_asyncId, _type, handle) => checkOnce('HTTP/2 session handle', handle));
   resources.onInit(name, ['Test'], (_asyncId, _type, test) => 'postRun' in test && checkOnce('Test of node:test', test));
