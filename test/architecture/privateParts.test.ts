@@ -10,7 +10,11 @@ const ofLibraries = ['_createHook', '_predestroy', '_readyState', '_transformSta
 
 it('each private field and symbol in the tracer and the scheduler is listed', () => {
   const listed = new Set(readFileSync(join(src, 'tracer/base/privateParts.ts'), 'utf8').match(/\b_\w+|(?<=\[)[\w -]+(?=\])/g));
-  const used = globSync('{tracer,scheduler}/**/*.ts', { cwd: src }).flatMap((file) => {
+  // The descriptions of libraries name the fields of packages, which integration/brokers checks.
+  const used = globSync('{tracer,scheduler}/**/*.ts', {
+    cwd: src,
+    exclude: ['tracer/features/handoffs/{libraries/*,openTelemetry.ts}'],
+  }).flatMap((file) => {
     const code = readFileSync(join(src, file), 'utf8').replaceAll(/^\s*(?:\/\/|\/?\*).*/gm, '');
     return code.split('\n').flatMap((line) => line.match(uses) ?? []);
   });

@@ -74,6 +74,7 @@ export class Handling implements CallObserver {
     if (this.#hasEnded || this.#hasExpired) return;
     this.#hasExpired = true;
     this.outcome = outcome;
+    if (outcome !== 'succeeded') this.detail ||= 'expired';
     const { recorder, served } = this.#context;
     if (this.#activity === undefined && served.keepsAtEnd(recorder.now() - this.#startNs, true, false)) this.#record(this.#startNs);
     if (this.#activity !== undefined) recorder.observe('handlerExpired', 0, { activity: this.#id });

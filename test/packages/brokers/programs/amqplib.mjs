@@ -1,6 +1,7 @@
 // RabbitMQ. The listener returns no promise, and puts one message back. Each tenth equal payload has a `traceparent`.
 
 import { randomBytes } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
 import amqp from 'amqplib';
 import { finished, host, isWorker, payloadOf, ports, ready, startWorker, takeOrders, unlucky, work } from './flows.mjs';
 
@@ -19,10 +20,12 @@ if (isWorker) {
   ready();
 } else {
   const worker = await startWorker();
-  await takeOrders((order) => {
+  await takeOrders(async (order) => {
     const hasParent = order >= 100 && order % 10 === 0;
     const parent = hasParent ? { traceparent: `00-${randomBytes(16).toString('hex')}-${randomBytes(8).toString('hex')}-01` } : {};
     channel.sendToQueue('mail', Buffer.from(payloadOf(order)), { headers: { order, ...parent } }); // sends
+    // The request is still open when the library writes.
+    await sleep(5);
   });
   await worker.end();
 }

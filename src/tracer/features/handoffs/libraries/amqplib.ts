@@ -1,4 +1,4 @@
-// amqplib. RabbitMQ gives a message no id, so only its payload or a `traceparent` links it.
+// Describes amqplib. RabbitMQ gives a message no id, so only its payload or a `traceparent` links it.
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { util } from '../../../base/nodeUtil.ts';

@@ -1,4 +1,4 @@
-// gRPC. The id of a call is its stream of HTTP/2, or its `traceparent`, which also passes a proxy.
+// Describes gRPC. The id of a call is its stream of HTTP/2, or its `traceparent`, which also passes a proxy.
 
 import type { Http2Stream } from 'node:http2';
 import { SafeWeakMap } from '../../../base/intrinsics.ts';

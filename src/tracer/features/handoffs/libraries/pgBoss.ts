@@ -1,4 +1,4 @@
-// pg-boss. A handler gets a batch of jobs. `insert` learns no ids unless the user asks for them, so its jobs also have payloads.
+// Describes pg-boss. A handler gets a batch of jobs. `insert` learns no ids unless the user asks for them, so its jobs also have payloads.
 
 import { SafeWeakMap } from '../../../base/intrinsics.ts';
 import { dataProperty } from '../../../base/properties.ts';
