@@ -16,7 +16,7 @@ if (isWorker) {
 } else {
   const worker = await startWorker(101);
   await takeOrders(async (order) => {
-    const options = order === unlucky ? { attempts: 2, timeout: 1000 } : {};
+    const options = order === unlucky ? { attempts: 2, timeout: 3000 } : {};
     if (order % 5 === 1)
       await queue.addBulk([{ name: 'charge', data: { order } }]); // sends
     else await queue.add('charge', { order }, options); // sends
