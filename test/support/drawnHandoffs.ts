@@ -55,6 +55,23 @@ function writeJobs(records, jobs): void {
   }
 }
 
+/** A request responds at 11 ms, and two reactions of a library later, the job with the id 1 is sent. */
+export function writeLateSend(records): void {
+  const request = codeOf(spanKinds, 'request');
+  records.activityStart(10 * ms, 1, request, 'late');
+  records.promise(0);
+  records.promise(1);
+  records.activityEnd(11 * ms, 1, request, 'late', 0, codeOf(activityOutcomes, 'succeeded'), '', 202);
+  records.settle(20 * ms, 1);
+  records.reactionStart(20 * ms, 2);
+  records.promise(1);
+  records.reactionEnd(20 * ms, 2);
+  records.reactionStart(21 * ms, 3);
+  observe(records, 21, 'handoffSent', { ...common, send: 1, idKey: 1 });
+  records.reactionEnd(21 * ms, 3);
+}
+
+/** `requests`: or a function that writes the records of the sender. */
 export function traceOfHandoffs(requests, jobs) {
   const processOf = (pid, write) =>
     segmentOf({ pid }, (records) => {
@@ -63,7 +80,7 @@ export function traceOfHandoffs(requests, jobs) {
       records.end(1000 * ms, 0, 0);
     });
   return replay(testManifest, [
-    processOf(1, (records) => writeRequests(records, requests)),
+    processOf(1, Array.isArray(requests) ? (records) => writeRequests(records, requests) : requests),
     processOf(2, (records) => writeJobs(records, jobs)),
   ]);
 }

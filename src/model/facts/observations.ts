@@ -660,6 +660,11 @@ const rows = {
   omittedHandlers: { handoff: handoffKinds as typeof handoffKinds, count: 'number', failed: 'number' },
   /** The body of the response of a request or an outgoing call came in `chunks`, the first at `firstNs`. The other times are of its longest pause. */
   responseStreamed: { activity: 'number', chunks: 'number', firstNs: 'time', pauseStartNs: 'time', pauseEndNs: 'time' },
+  /**
+   * The running function has got an item from an `await`, and the activity that handles it is about to start. If that function already
+   * works for a request or a job, the item is only its data, and replay leaves the activity out.
+   */
+  callTakes: { activity: 'number' },
 } as const;
 
 export type ObservationKind = keyof typeof rows;

@@ -1,6 +1,6 @@
 // Replays the activities of one thread: named intervals with an outcome, such as tests. They may overlap.
 
-import { activityCode } from '../../model/codes.ts';
+import { activityCode, servedCodes } from '../../model/codes.ts';
 import { spanTraits } from '../../model/kinds/spanKinds.ts';
 import { activityOutcomes, spanKinds } from '../../model/vocabulary.ts';
 import type { ReplayedActivity, ReplayedSpan } from './replayedSpan.ts';
@@ -21,6 +21,7 @@ export class Activities {
   readonly #open = new Map<number, ActivitySpan>();
   /** Those that were seen open since the last gap. */
   #sinceGap: ActivitySpan[] = [];
+  readonly #ignored = new Set<number>();
   #gapEndNs = 0;
   /** Of the activity that ends next, whose start may be in a gap. */
   #traced = { id: -1, traceId: 0 };
@@ -29,7 +30,7 @@ export class Activities {
   start(timeNs: number, id: number, kind: number, name: number, task = -1): void {
     const known = this.#open.get(id);
     if (known !== undefined) return this.#reopen(known);
-    if (spanTraits[spanKinds[kind]]?.group === undefined) return;
+    if (spanTraits[spanKinds[kind]]?.group === undefined || this.#ignored.has(id)) return;
     const activity = { lane: -1, outcome: activityCode.unfinished, detail: 0, status: 0, source: 0, traceId: 0 };
     const span = Object.assign(createSpan(kind, timeNs, Number.NaN, name, task), { id, activity });
     this.list.push(span);
@@ -37,6 +38,21 @@ export class Activities {
     if (spanKinds[kind] === 'test') this.testCount++;
     this.#open.set(id, span);
     this.#sinceGap.push(span);
+  }
+
+  /** The activity that is about to start with this id gets no span. */
+  ignore(id: number): void {
+    this.#ignored.add(id);
+  }
+
+  isIgnored(id: number): boolean {
+    return this.#ignored.has(id);
+  }
+
+  /** Whether it is a request, job or handler that had started by `timeNs`, and has not ended. */
+  isServingSince(id: number, timeNs: number): boolean {
+    const span = this.#open.get(id);
+    return span !== undefined && servedCodes.has(span.kind) && span.startNs <= timeNs;
   }
 
   #reopen(span: ActivitySpan): void {

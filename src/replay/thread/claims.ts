@@ -2,12 +2,19 @@
 
 import type { ClaimKind } from '../../model/kinds/claimKinds.ts';
 import type { Claim } from '../../model/trace/attribution.ts';
+import type { Activities } from './activities.ts';
+import type { ThreadTasks } from './threadTasks.ts';
+
+const maxAncestors = 100;
 
 export class Claims {
   readonly #kinds: ClaimKind[] = [];
   readonly #tasks: number[] = [];
   /** Under load, the activity with such an id starts to have records only when it turns out to be slow, or never. */
   readonly #ids: number[] = [];
+
+  /** By task: the id of its last claim. */
+  readonly #last = new Map<number, number>();
 
   get size(): number {
     return this.#ids.length;
@@ -18,6 +25,14 @@ export class Claims {
     this.#kinds.push(kind);
     this.#tasks.push(task);
     this.#ids.push(id);
+    this.#last.set(task, id);
+  }
+
+  /** Whether the running task was started for a request, job or handler that is still open. */
+  isInActivity({ stack, tasks }: ThreadTasks, activities: Activities): boolean {
+    for (let task = stack.task, step = 0; task >= 0 && step < maxAncestors; task = tasks.parent[task], step++)
+      if (activities.isServingSince(this.#last.get(tasks.parent[task]) ?? 0, tasks.createdNs[task])) return true;
+    return false;
   }
 
   /** `spans`: by the ids of their activities. O(claims). */

@@ -758,6 +758,10 @@ export class ThreadReplay implements Records {
       return this.messages.link(time, observation, () =>
         this.#event(time, eventCode.receive, '', this.messages.transportOf(observation.endpoint)),
       );
+    if (observation?.kind === 'callTakes' && this.claims.isInActivity(this.state, this.activities))
+      this.activities.ignore(observation.activity);
+    if (observation?.kind === 'callTakes') return;
+    if (observation?.kind === 'handoffReceived' && this.activities.isIgnored(observation.activity)) return;
     if (observation !== null && isHandoffFact(observation))
       this.messages.handoff(observation, (side) => this.#event(time, eventCode[side], '', transportCode.broker, observation.source));
     if (observation?.kind === 'streamStage') return this.#resources.stage(this.#ids.sourceOf(site), observation.isOver);

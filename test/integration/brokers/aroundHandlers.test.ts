@@ -3,6 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { activitiesOf } from '../../../src/analysis/activities/taskActivities.ts';
 import { otelSpansOf, parentOfOtelSpan } from '../../../src/analysis/attribution/otelSpans.ts';
 import { criticalPath } from '../../../src/analysis/path/criticalPath.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
@@ -37,6 +38,11 @@ describe.skipIf(!['redis-server', 'postgres'].every(findProgram))('with real bro
     );
   });
 
+  it('a request that takes an item from a list starts no handler', async () => {
+    const { trace } = await recordProgram('borrowedSlot.mjs');
+    expect(activitiesOf(trace)[0].map((span) => trace.strings[trace.spans.name[span]])).toEqual(['GET /a', 'GET /b']);
+  });
+
   const stages = lazily(() => recordProgram('twoStages.mjs'));
 
   it('the critical path leads from a job through the one before it to their sender', async () => {
@@ -59,9 +65,7 @@ describe.skipIf(!['redis-server', 'postgres'].every(findProgram))('with real bro
     const findings = collectFindings((await recordProgram('faultyJobs.mjs')).trace);
     const textOf = (name) => findings.filter(({ rule }) => rule === name).map(({ message }) => translateText(message));
     expect(textOf('read-await-write')).toEqual([expect.stringContaining('stock')]);
-    expect(textOf('continues-after-timeout')).toEqual([
-      expect.stringMatching(/^mail wrote to mails .* after its job had expired/),
-    ]);
+    expect(textOf('continues-after-timeout')).toEqual([expect.stringMatching(/^mail wrote to mails .* after its job had expired/)]);
   });
 
   it("records the user's spans with their parents, but not their attributes or the spans of a package", async () => {

@@ -6,7 +6,7 @@ import { causesOfActivity, queuedSinceNs } from '../../../src/analysis/attributi
 import { happensBefore, indexClocks } from '../../../src/analysis/clocks/clocks.ts';
 import { collectFindings } from '../../../src/analysis/rules/collectFindings.ts';
 import { translateText } from '../../../src/text/translate.ts';
-import { traceOfHandoffs } from '../../support/drawnHandoffs.ts';
+import { traceOfHandoffs, writeLateSend } from '../../support/drawnHandoffs.ts';
 
 const request = (name, atMs, ...sends) => ({ name, atMs, sends });
 
@@ -63,6 +63,10 @@ describe('the cause of a job', () => {
 
   it('is unknown if an earlier send on its channel has no hash', () => {
     expect(linksOf([request('a', 10, { payload: 1 }), request('b', 20, {})], [{ atMs: 30, payload: 1 }])).toEqual(['noKey']);
+  });
+
+  it('is presumed to be the request whose library sends after the response', () => {
+    expect(linksOf(writeLateSend, [{ atMs: 30, id: 1 }])).toEqual(['late presumed']);
   });
 
   it('is not the request that has drained a buffer', () => {

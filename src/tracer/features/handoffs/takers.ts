@@ -101,6 +101,7 @@ export class Takers implements TaskObserver {
   #take(task: number, value: unknown): void {
     const start = this.#withdraw(value);
     this.exiting(task);
+    if (this.#recorder.hasFullDetail) this.#recorder.observe('callTakes', 0, { activity: this.#recorder.lastActivity + 1 });
     this.#taken.set(task, start());
   }
 
