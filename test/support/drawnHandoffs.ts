@@ -58,10 +58,14 @@ function writeJobs(records, jobs): void {
 /** A request responds at 11 ms, and two reactions of a library later, the job with the id 1 is sent. */
 export function writeLateSend(records): void {
   const request = codeOf(spanKinds, 'request');
+  records.string('HTTPINCOMINGMESSAGE');
+  records.asyncInit(ms, 5, 1, 0);
+  records.asyncBefore(10 * ms, 5);
   records.activityStart(10 * ms, 1, request, 'late');
   records.promise(0);
   records.promise(1);
   records.activityEnd(11 * ms, 1, request, 'late', 0, codeOf(activityOutcomes, 'succeeded'), '', 202);
+  records.asyncAfter(11 * ms, 5);
   records.settle(20 * ms, 1);
   records.reactionStart(20 * ms, 2);
   records.promise(1);
