@@ -12,6 +12,7 @@ export function outcomeOfRun(run: Run): RunOutcome {
     ending: endingOf(run),
     error: failure?.error ?? null,
     signature: failure?.signature ?? null,
+    message: run.deadlock === undefined ? failure?.error : undefined,
     hasTestReport: hasReportOfTests(run.output),
   };
 }

@@ -10,30 +10,38 @@ export interface RunOutcome {
   readonly error: string | null;
   /** Tells one failure from another, whose errors may differ in details. */
   readonly signature: string | null;
+  /** Set if errors with one signature are different outcomes when this text differs. */
+  readonly message?: string | undefined;
   /** Whether the output has the report of a test runner, with its durations. */
   readonly hasTestReport: boolean;
 }
 
 export interface SeenOutcome<AnyRun> extends RunOutcome {
   readonly runs: number;
+  /** Whether one order has given different messages, so that `error` is only an example. */
+  readonly isErrorVarying?: boolean;
   /** The first run that has had it, or null if no further run was kept. */
   readonly run: AnyRun | null;
 }
 
 /** Failures come first. */
 const endings: readonly Ending[] = ['deadlock', 'failed', 'timeout', 'waiting', 'passed'];
+const maxComparedOrders = 10_000;
 /** If this share of at least so many runs have outcomes of their own, a list of them says nothing about orders. */
 const varying = { share: 0.9, runs: 10 };
 
 export class Outcomes<AnyRun> {
   readonly #outcomeOf: (run: AnyRun) => RunOutcome;
   readonly #maxKeptRuns: number;
-  readonly #seen = new Map<string, SeenOutcome<AnyRun>>();
-  /** By an order: the hash of its output. */
-  readonly #byOrder = new Map<string, number>();
+  #seen = new Map<string, SeenOutcome<AnyRun>>();
+  /** By an order: its first outcome, with the hash of its output. */
+  readonly #byOrder = new Map<string, Pick<RunOutcome, 'signature' | 'message'> & { readonly hash: number }>();
+  /** The signatures whose messages vary. */
+  readonly #varying = new Set<string | null>();
   #runs = 0;
   #hasOrderWithTwoOutputs = false;
   #hasTestReport = false;
+  #hasFailure = false;
 
   constructor(outcomeOf: (run: AnyRun) => RunOutcome, maxKeptRuns: number = Number.POSITIVE_INFINITY) {
     this.#outcomeOf = outcomeOf;
@@ -54,20 +62,44 @@ export class Outcomes<AnyRun> {
     return this.#runs >= varying.runs && this.#seen.size >= varying.share * this.#runs;
   }
 
-  add(run: AnyRun): void {
+  /** `runs`: how many runs it stands for. */
+  add(run: AnyRun, runs = 1): void {
     const outcome = this.#outcomeOf(run);
-    const key = JSON.stringify([outcome.output, outcome.ending, outcome.signature]);
-    const known = this.#seen.get(key) ?? { ...outcome, runs: 0, run: this.size < this.#maxKeptRuns ? run : null };
-    this.#seen.set(key, { ...known, runs: known.runs + 1 });
-    this.#runs++;
+    const hasRoom = this.size < this.#maxKeptRuns || (outcome.error !== null && !this.#hasFailure);
+    this.#merge({ ...outcome, runs, run: hasRoom ? run : null });
+    this.#runs += runs;
+    this.#hasFailure ||= outcome.error !== null;
     this.#hasTestReport ||= outcome.hasTestReport;
   }
 
-  /** Two runs with one order show whether the order alone decides what is printed. */
+  /** Two runs with one order show whether the order alone decides what is printed, and the message of an error. */
   compareWithSameOrder(run: AnyRun, order: string): void {
-    const hash = hashText(this.#outcomeOf(run).output.join('\n'));
-    this.#hasOrderWithTwoOutputs ||= (this.#byOrder.get(order) ?? hash) !== hash;
-    this.#byOrder.set(order, hash);
+    const { output, signature, message } = this.#outcomeOf(run);
+    const hash = hashText(output.join('\n'));
+    const first = this.#byOrder.get(order);
+    if (first === undefined) {
+      if (this.#byOrder.size < maxComparedOrders) this.#byOrder.set(order, { hash, signature, message });
+      return;
+    }
+    this.#hasOrderWithTwoOutputs ||= first.hash !== hash;
+    if (first.signature === signature && first.message !== message) this.markVarying(signature);
+  }
+
+  /** From now on, the errors with this signature are one outcome, also those seen so far. */
+  markVarying(signature: string | null): void {
+    if (this.#varying.has(signature)) return;
+    this.#varying.add(signature);
+    const seen = [...this.#seen.values()];
+    this.#seen = new Map();
+    for (const outcome of seen) this.#merge(outcome);
+  }
+
+  #merge(outcome: SeenOutcome<AnyRun>): void {
+    const { output, ending, signature, message } = outcome;
+    const isErrorVarying = this.#varying.has(signature);
+    const key = JSON.stringify([output, ending, signature, isErrorVarying || message]);
+    const known = this.#seen.get(key) ?? { ...outcome, runs: 0 };
+    this.#seen.set(key, { ...known, runs: known.runs + outcome.runs, ...(isErrorVarying && { isErrorVarying }) });
   }
 
   list(): readonly SeenOutcome<AnyRun>[] {

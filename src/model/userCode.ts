@@ -13,7 +13,7 @@ export const topLevelName = 'top-level code';
 const rootKind = codeOf(taskKinds, 'root');
 const ioKind = codeOf(taskKinds, 'io');
 
-const packageFolder = /(?:^|[\\/])(?:node_modules|\.yarn)(?:[\\/]|$)/;
+const packageFolder = /(?:^|[\\/])(?:node_modules|\.yarn|\.pnp\.(?:cjs|loader\.mjs))(?:[\\/]|$)/;
 
 /** Each test of a file in a package compares it with all paths of `--include`. */
 export const maxIncludedPaths = 64;

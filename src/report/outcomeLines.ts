@@ -38,11 +38,12 @@ export function outcomeLines({ outcomes = [], isOutputVarying, isComplete }: Exp
   return [{ text: isComplete ? t('Outcomes:') : t('Outcomes that were seen:'), emphasis: 'heading' }, ...items, ...rest];
 }
 
-function describeOutcome({ ending, error, schedule }: Outcome, output: string, at: number): Line {
+function describeOutcome({ ending, error, isErrorVarying, schedule }: Outcome, output: string, at: number): Line {
   const shown = output.length > maxCharacters ? `${output.slice(0, maxCharacters)}…` : output;
   const printed = shown === '' ? t('prints nothing') : t('prints {0}', shown);
   const end = ending === 'failed' && error !== null ? `${endingTexts.failed()}: ${error}` : endingTexts[ending]();
-  return { text: `${at + 1}. ${t('{0}, and {1}', printed, end)}`, kind: 'outcome', ...(schedule !== null && { outcomeIndex: at }) };
+  const varies = isErrorVarying ? ` ${t('(the message varies between runs with the same order)')}` : '';
+  return { text: `${at + 1}. ${t('{0}, and {1}', printed, end)}${varies}`, kind: 'outcome', ...(schedule !== null && { outcomeIndex: at }) };
 }
 
 /** Each output as one text. If some are too long, the lines with which all of them start and end are left out. */

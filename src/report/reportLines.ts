@@ -2,7 +2,7 @@
 
 import type { TranslatableText } from '../model/texts/translatableText.ts';
 import type { SourceLocation } from '../model/trace/sourceLocation.ts';
-import { translateText } from '../text/translate.ts';
+import { t, translateText } from '../text/translate.ts';
 
 /** A sentence, which may end with a place or with something to type. A line whose text is empty is left out. */
 export interface Line {
@@ -26,4 +26,9 @@ export type Paragraph = readonly Line[];
 
 export function doubtLines(doubts: readonly TranslatableText[]): Paragraph {
   return doubts.map((doubt) => ({ text: translateText(doubt), emphasis: 'bad' }));
+}
+
+/** `problem`: the file and the reason. */
+export function unsavedLine(problem: string): Line {
+  return { text: t('The files of this search were not all saved ({0}). Choose another folder with --out.', problem), emphasis: 'bad' };
 }

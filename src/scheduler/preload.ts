@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
+import { performance } from 'node:perf_hooks';
 import { isInternalThread, isMainThread, threadId } from 'node:worker_threads';
 import {
   contractFileName,
@@ -42,11 +43,19 @@ interface UserCode {
   readonly isStartedByUser: boolean;
 }
 
-const folder = process.env[schedulerVariable];
-const membership = isInternalThread ? undefined : findMembership();
-if (membership !== undefined) orExit(() => joinCluster(membership));
-// A process can outlive its run.
-else if (folder !== undefined && !isInternalThread && existsSync(join(folder, contractFileName))) orExit(() => joinRun(folder));
+// A resolver such as Yarn's Plug'n'Play has a cache of its own, and so loads a preload again.
+const loadedKey = Symbol.for('trace-concurrency.scheduler');
+if (!isInternalThread && !Object.hasOwn(performance, loadedKey)) joinOnce();
+
+function joinOnce(): void {
+  const folder = process.env[schedulerVariable];
+  const membership = findMembership();
+  // A process can outlive its run.
+  const hasRun = folder !== undefined && existsSync(join(folder, contractFileName));
+  if (membership === undefined && !hasRun) return;
+  Object.defineProperty(performance, loadedKey, { value: true });
+  orExit(() => (membership === undefined ? joinRun(folder!) : joinCluster(membership)));
+}
 
 function joinRun(folder: string): void {
   reportFailuresIn(folder);

@@ -3,7 +3,7 @@
 import { quoteForShell } from '../../host/system/quoteForShell.ts';
 import type { ExplorationReport, FoundFailure } from '../../model/schedule/report.ts';
 import { faultSearchReport } from '../../report/faultSearch.ts';
-import type { Line, Paragraph } from '../../report/reportLines.ts';
+import { type Line, type Paragraph, unsavedLine } from '../../report/reportLines.ts';
 import { scheduleSearchReport } from '../../report/scheduleSearch.ts';
 import { translateText } from '../../text/translate.ts';
 import { linesAsMarkdown, linesAsText } from '../output/renderLines.ts';
@@ -50,9 +50,10 @@ export function explorationMarkdown(report: ExplorationReport): string {
 function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   const { tried, file } = report;
   const verdict = tried === undefined ? scheduleSearchReport(report) : faultSearchReport(report, tried);
-  const further = furtherSteps(report);
-  if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
+  const unsaved = report.unsaved === undefined ? [] : [unsavedLine(report.unsaved)];
+  const further = [...furtherSteps(report), ...unsaved];
   if (file === null) return [...verdict, further];
+  if (report.kind === 'failure') return [...verdict, [...nextSteps(report.failure, report), ...further]];
   const text = `The run without ${tried === undefined ? 'delays' : 'faults'} was saved.`;
   return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
 }

@@ -32,7 +32,7 @@ const minShrinkingMs = 180_000;
 export async function exploreCommand(request: ExploreRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
   const session = openSession(request, installation);
-  const { command, path } = session;
+  const { command, path, saving } = session;
   let restoreFile: (() => void) | undefined;
   const keptRuns = new KeptRuns(command, () => exploration.usualErrors);
   const exploration: Exploration = new Exploration(createRunner(session, keptRuns), {
@@ -42,7 +42,9 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     startShrinking: () => startClock(Math.max(minShrinkingMs, 5 * command.limitMs!)),
     onFailure(found: ExplainedFailure): void {
       if (request.onInterim === undefined) return;
-      restoreFile ??= rememberFile(path);
+      saving.save(path, () => {
+        restoreFile ??= rememberFile(path);
+      });
       request.onInterim(reportOf({ kind: 'failure', failure: keepFailure(found, exploration.usualErrors, session) }, false));
     },
   });
@@ -55,7 +57,8 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
     hasFailedOnUsedData: exploration.hasFailedOnUsedData,
-    file: path,
+    file: saving.pathIfSaved(path),
+    unsaved: saving.problem,
     runs: exploration.runs,
     orders: exploration.orders,
     durationMs: performance.now() - startMs,
@@ -65,11 +68,11 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     await unlessCanceled(exploration.explore(), request.signal);
     const { usualErrors, hasPassed, unconfirmed, waitingLines } = exploration;
     if (exploration.failure === undefined) {
-      restoreFile?.();
+      saving.save(path, () => restoreFile?.());
       const baseline =
         exploration.baseline && !hasPassed ? await withDeadlock(exploration.baseline, usualErrors, session) : exploration.baseline;
       const file = keepBaseline({ baseline, hasPassed, usualErrors }, session);
-      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)), file };
+      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)), file: saving.pathIfSaved(file) };
     }
     const found = { ...exploration.failure, failing: await withDeadlock(exploration.failure.failing, usualErrors, session) };
     const failure = keepFailure(found, usualErrors, session);

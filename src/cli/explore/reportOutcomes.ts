@@ -8,9 +8,10 @@ import { scheduleExtension } from '../../model/schedule/scheduleFile.ts';
 import { maskSecrets } from '../../model/texts/secrets.ts';
 
 export interface OutcomeFiles<AnyRun> {
-  /** That of the search's own schedule. */
+  /** The path of the search's own schedule. */
   readonly path: string;
-  readonly save: (run: AnyRun, summary: string, path: string) => void;
+  /** Returns whether the file was written. */
+  readonly save: (run: AnyRun, summary: string, path: string) => boolean;
 }
 
 const maxOutputLines = 1000;
@@ -27,16 +28,17 @@ export function reportSeenOutcomes<AnyRun>(
 
 /** With `files`, each gets one for `replay`. */
 export function reportOutcomes<AnyRun>(seen: readonly SeenOutcome<AnyRun>[], files: OutcomeFiles<AnyRun> | null): readonly Outcome[] {
-  return seen.map(({ output, ending, error, runs, run }, at) => {
+  return seen.map(({ output, ending, error, isErrorVarying, runs, run }, at) => {
     const outcome = {
       output: output.slice(-maxOutputLines).map((line) => maskSecrets(line)),
       ending,
       error: error && maskSecrets(error),
+      ...(isErrorVarying && { isErrorVarying }),
       runs,
     };
     if (files === null || run === null) return { ...outcome, schedule: null };
     const schedule = join(outcomesFolderOf(files.path), `${at + 1}${scheduleExtension}`);
-    files.save(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, schedule);
-    return { ...outcome, schedule };
+    const isSaved = files.save(run, `Outcome ${at + 1} of ${seen.length}: ${ending}.`, schedule);
+    return { ...outcome, schedule: isSaved ? schedule : null };
   });
 }

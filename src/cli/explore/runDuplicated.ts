@@ -5,12 +5,14 @@ import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { judgeRoutes } from '../../analysis/trials/routeVerdicts.ts';
 import { onlyRacesNote } from '../../analysis/trials/trials.ts';
 import { HostError } from '../../host/errors.ts';
-import { prepareOutputPath } from '../../host/explore/savedFailure.ts';
+import { prepareOutputPath, saveTrace } from '../../host/explore/savedFailure.ts';
 import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { fileVersion } from '../../host/traces/tracePath.ts';
+import { existsSync } from 'node:fs';
+import { Saving } from './saving.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
@@ -31,14 +33,24 @@ export interface DuplicationResult extends DuplicationReport {
 export async function runDuplicated(request: DuplicationRequest, { preload, scheduler }: Installation): Promise<DuplicationResult | null> {
   const { cwd, signal, onOutput } = request;
   const path = prepareOutputPath('trace', cwd, request.out, request.command[0]);
-  const versionBefore = fileVersion(path);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
-  const run = await unlessCanceled(command.duplicate(path, onOutput), signal).finally(() => command.dispose());
-  if (fileVersion(path) === versionBefore) {
-    if (run === null) return null;
-    throw new HostError('OUTPUT_UNWRITABLE', `${path}: expected the trace of the run, but it could not be written`);
+  try {
+    // The result is read from the trace, so that is recorded where a full or read-only project can't lose it.
+    const temporary = command.newTracePath();
+    const run = await unlessCanceled(command.duplicate(temporary, onOutput), signal);
+    if (!existsSync(temporary)) {
+      if (run === null) return null;
+      throw new HostError('OUTPUT_UNWRITABLE', `${temporary}: expected the trace of the run, but it could not be written`);
+    }
+    const saving = new Saving();
+    const isSaved = saving.save(path, () => saveTrace(temporary, path));
+    return { ...judge(isSaved ? path : temporary, run, command, request), trace: path, unsaved: saving.problem };
+  } finally {
+    await command.dispose();
   }
+}
 
+function judge(path: string, run: ScheduledRun | null, command: ScheduledCommand, request: DuplicationRequest): DuplicationResult {
   const recorded = readRecordedRun(path);
   const trace = replayRun(path, endOfRun(recorded, maxLoadedRecords));
   const routes = judgeRoutes(trace, collectFindings(trace).filter(isRace));

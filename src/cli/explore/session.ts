@@ -23,6 +23,7 @@ import type { Installation } from '../installation.ts';
 import { Deadlocks } from './deadlocks.ts';
 import type { OutcomeFiles } from './reportOutcomes.ts';
 import { requireTests } from './requireTests.ts';
+import { Saving } from './saving.ts';
 
 export interface ExploreRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly seed: number;
@@ -44,20 +45,20 @@ export interface Session {
   /** Of the schedule's file. */
   readonly path: string;
   readonly request: ExploreRequest;
+  readonly saving: Saving;
 }
 
 const firstLimitMs = 120_000;
 const minLimitMs = 10_000;
 const maxDefaultJobs = 8;
 export const keptOutput = 8000;
-/** A longer output of an outcome keeps its end. */
 
 /** Dispose of its command at the end. @throws HostError */
 export function openSession(request: ExploreRequest, { preload, scheduler }: Installation): Session {
   const path = prepareOutputPath('schedule', request.cwd, request.out, request.command[0]);
   const command = new ScheduledCommand({ ...request, preload, scheduler });
   command.limitMs = request.limitMs ?? firstLimitMs;
-  return { command, deadlocks: new Deadlocks(command), path, request };
+  return { command, deadlocks: new Deadlocks(command), path, request, saving: new Saving() };
 }
 
 /** The first run sets the time limit of the others, and shows whether there is anything to check. @throws HostError if there is not */
@@ -88,18 +89,18 @@ export function startClock(ms: number): () => boolean {
   return () => performance.now() > endMs;
 }
 
-/** `thread`: the one that waits for a debugger. */
+/** Returns whether the file was written. `thread`: the one that waits for a debugger. */
 export function saveRun(
   run: Run,
   summary: string,
   usualErrors: readonly string[],
-  { command, path, request }: Session,
+  { command, path, request, saving }: Session,
   thread?: string,
-): void {
+): boolean {
   const { threads } = run.schedule;
   // A loader can have threads of its own.
   const ofUser = threads.find(({ sites }) => Object.values(sites).some(({ userCode }) => userCode !== null)) ?? threads[0];
-  saveFailure(path, {
+  const file = {
     summary,
     failure: failureToSave(run),
     usualErrors: usualErrors.map(checksumOf),
@@ -110,7 +111,8 @@ export function saveRun(
     limitMs: Math.ceil(command.limitMs!),
     ...run.schedule,
     threads: threads.map((logged) => ({ ...logged, origins: undefined })),
-  });
+  };
+  return saving.save(path, () => saveFailure(path, file));
 }
 
 export function outcomeFilesOf(usualErrors: readonly string[], session: Session): OutcomeFiles<Run> {

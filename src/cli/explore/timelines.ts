@@ -1,5 +1,7 @@
 // Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
 
+import { existsSync } from 'node:fs';
+import { HostError } from '../../host/errors.ts';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
@@ -53,7 +55,7 @@ export async function withTimelines(
   const { command, request, path } = session;
   request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const record = (story: FailureExplanation): Promise<FoundFailure['timelines']> =>
-    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation);
+    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation).catch((error: unknown) => session.saving.note(error));
   const recorded = await record(found.story);
   const named = needsNamesOfCalls(found) ? nameCalls(found.story, recorded) : undefined;
   // The marks of the timelines have the words of the events.
@@ -117,6 +119,7 @@ async function recordIfSame(
     { thread, lineage, text: `${orderMarks[index]}${translateText(text)}` },
   ]);
   const recorded = await unlessCanceled(command.replay(run.schedule, { trace, marks }), signal);
+  if (recorded !== null && !existsSync(trace)) throw new HostError('OUTPUT_UNWRITABLE', `${trace}: cannot be written`);
   if (recorded !== null && haveSameOutcome(classifyRun(withDeadlockOfTrace(recorded, trace), usualErrors), run)) return trace;
   removeOwn(trace);
   return null;

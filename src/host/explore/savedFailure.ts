@@ -1,7 +1,7 @@
 // Writes and reads the schedule of a failure, and finds the command that belongs to it.
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import {
@@ -31,22 +31,28 @@ type Unsaved<File> = Omit<File, 'version' | 'runId'>;
 const maxFileBytes = 200e6;
 const extensions = { schedule: scheduleExtension as string, trace: '.ctrace' as string };
 
-/** Creates the folder of the file, so that a wrong path does not cost a whole exploration. @throws HostError OUTPUT_UNWRITABLE */
+/**
+ * Creates the folder of the file, so that a wrong `out` does not cost a whole exploration. A search runs without its default folder too.
+ * @throws HostError OUTPUT_UNWRITABLE
+ */
 export function prepareOutputPath(kind: keyof typeof extensions, cwd: string, out: string | undefined, program: string): string {
   // The file is written much later, so its absence does not show that no other search has chosen the name.
   const name = `${traceNameOf(program, new Date())}-${randomBytes(3).toString('hex')}${extensions[kind]}`;
   const path = out === undefined ? join(cwd, tracesFolderName, name) : resolve(cwd, out);
+  if (out === undefined) {
+    valueOrNull(() => makeTracesFolder(dirname(path)));
+    return path;
+  }
   return reportAsUnwritable(path, () => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) throw new Error('expected a file, found a folder');
     checkSameKind(path, kind);
-    if (out === undefined) makeTracesFolder(dirname(path));
-    else createFolders(dirname(path));
+    createFolders(dirname(path));
     return path;
   });
 }
 
 /** The folder may have been deleted during the search. @throws HostError OUTPUT_UNWRITABLE */
-export function restoreFolderOf(path: string): void {
+function restoreFolderOf(path: string): void {
   const folder = dirname(path);
   if (!existsSync(folder))
     reportAsUnwritable(path, () => (basename(folder) === tracesFolderName ? makeTracesFolder(folder) : createFolders(folder)));
@@ -119,4 +125,11 @@ function entryOf(
   file: Pick<ScheduleFile, 'runId' | 'cwd' | 'command'> & { readonly invariants?: string | null },
 ): Pick<ScheduleFile, 'runId' | 'cwd' | 'command'> {
   return { ...file, runId: file.invariants ? `${file.runId} ${file.invariants}` : file.runId };
+}
+
+/** Moves a trace out of the temporary folder of a search. @throws HostError OUTPUT_UNWRITABLE */
+export function saveTrace(temporary: string, path: string): void {
+  restoreFolderOf(path);
+  const isMoved = valueOrNull(() => renameSync(temporary, path)) !== null;
+  if (!isMoved) reportAsUnwritable(path, () => writePrivateFile(path, [readFileSync(temporary)]));
 }

@@ -182,12 +182,13 @@ export class ScheduledCommand {
     const sharesCode = trace === undefined && debuggedThread === null;
     const compileCache = sharesCode ? join(this.#slots.folder, 'compiled') : undefined;
     const hasKeptRunner = this.#runners.get(slot)?.isPaused;
+    const withOwnPaths = (text: string): string => (slot.copy ? text.replaceAll(slot.copy.target, slot.copy.source) : text);
     let output = '';
     const streams = { stdout: '', stderr: '' };
     const onOutput: OutputListener = (text, stream) => {
       output = (output + text).slice(-keptCharacters);
       streams[stream] = (streams[stream] + text).slice(-keptCharacters);
-      options.onOutput?.(text.replaceAll(root, this.#slots.cwd));
+      options.onOutput?.(withOwnPaths(text));
     };
     const endSecrets = followSecrets(slot.logs);
     try {
@@ -222,7 +223,6 @@ export class ScheduledCommand {
       );
       hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
       if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
-      const withOwnPaths = (text: string): string => text.replaceAll(root, this.#slots.cwd);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: withOwnPaths(output),

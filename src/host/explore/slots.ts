@@ -79,7 +79,7 @@ export class Slots {
   #createRequest({ copy, logs, temporary }: Slot): CommandRequest {
     const { command, environment: inherited } = this.#request;
     const cwd = copy?.root ?? this.cwd;
-    const redirect = (text: string): string => (copy === undefined ? text : redirectPaths(text, this.cwd, cwd));
+    const redirect = (text: string): string => (copy === undefined ? text : redirectPaths(text, copy.source, copy.target));
     const variables = Object.entries(inherited).filter(([name]) => !runnerVariables.test(name));
     const environment = withVariables(Object.fromEntries(variables.map(([name, value]) => [name, value && redirect(value)])), {
       [slotVariable]: logs,

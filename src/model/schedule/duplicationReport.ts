@@ -126,6 +126,8 @@ export interface DuplicationReport {
   /** Whether a signal or the time limit has ended the program. */
   readonly isCanceled: boolean;
   readonly trace: string;
+  /** Set if `trace` could not be written: the reason. */
+  readonly unsaved?: string | undefined;
 }
 
 export function hasUncheckedWrites({ routes }: Pick<DuplicationReport, 'routes'>): boolean {

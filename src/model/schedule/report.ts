@@ -123,6 +123,8 @@ export interface Outcome {
   readonly ending: Ending;
   /** Null if they have not failed. */
   readonly error: string | null;
+  /** Set if one order has given different messages. `error` is then one of them. */
+  readonly isErrorVarying?: true;
   readonly runs: number;
   /** Absolute path of a file for `replay`. */
   readonly schedule: string | null;
@@ -165,6 +167,8 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly hasFailedOnUsedData?: boolean;
   /** Absolute path of the saved schedule; null if there is none. If all runs have passed or all have failed, it is that of the first. */
   readonly file: string | null;
+  /** Set if a file of the search could not be written: the first such file, and the reason. `file` is null if it is missing too. */
+  readonly unsaved?: string | undefined;
   /** Failures come first. Missing with `--faults`. */
   readonly outcomes?: readonly Outcome[];
   /** Set if nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */

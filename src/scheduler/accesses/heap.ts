@@ -10,7 +10,7 @@
 
 import { types } from 'node:util';
 import type { Footprints } from './footprints.ts';
-import { type Effect, kindOfFunction, type Platform } from './platform.ts';
+import { type Effect, kindOfFunction, type Platform, statefulAccessorsOf } from './platform.ts';
 
 /** A step that hands over more fields and entries than this is not understood. */
 const maxParts = 200_000;
@@ -24,6 +24,8 @@ export class Heap {
   readonly #promises = new WeakMap<object, object | null>();
   /** What the running step has handed over, with its state at that time. */
   readonly #states = new Map<object, readonly unknown[] | undefined>();
+  /** The same for the built-ins that it has passed as data. */
+  readonly #builtInStates = new Map<object, readonly unknown[]>();
   #parts = 0;
 
   constructor(footprints: Footprints, platform: Platform) {
@@ -72,6 +74,8 @@ export class Heap {
   write(holder: object, key: PropertyKey): void {
     this.read(holder, key);
     if (isExotic(holder)) return;
+    // Other built-ins read such a field without a probe, as `new Error` reads `Error.stackTraceLimit`.
+    if (this.#platform.has(holder)) this.#footprints.accessAll();
     const changesShape = key === 'length' || !Object.hasOwn(holder, key);
     this.#footprints.access(holder, changesShape ? undefined : key, true);
   }
@@ -85,10 +89,20 @@ export class Heap {
     }
   }
 
+  /** For a value that code without probes gets as data. If it is a built-in, that code can read and change its fields. */
+  expose(value: unknown): void {
+    const builtIn = value as object;
+    if (!this.#platform.has(value) || this.#footprints.step === 0 || this.#builtInStates.has(builtIn)) return;
+    if (statefulAccessorsOf(builtIn).length > 0) this.#footprints.accessAll();
+    this.#builtInStates.set(builtIn, stateOf(builtIn));
+  }
+
   /** Adds the writes of the code without probes. */
   endStep(): void {
     for (const [object, before] of this.#states)
       if (before !== undefined && !areEqual(before, stateOf(object))) this.#footprints.access(object, undefined, true);
+    for (const [builtIn, before] of this.#builtInStates) if (!areEqual(before, stateOf(builtIn))) this.#footprints.accessAll();
+    this.#builtInStates.clear();
     this.#states.clear();
     this.#parts = 0;
   }
@@ -121,6 +135,8 @@ export class Heap {
     if (this.#parts > maxParts) return this.#giveUp();
     this.#states.set(object, state);
     this.#footprints.access(object, undefined, false);
+    // The first part is the prototype, which is no data.
+    for (const member of state.slice(1)) this.expose(member);
     return state;
   }
 

@@ -3,10 +3,11 @@
 import { runInNewContext } from 'node:vm';
 import { runtimeGlobal } from '../../model/contract/launch.ts';
 import { patternMark } from '../../model/facts/consumers.ts';
+import { statelessExports, statelessGlobals } from './statelessBuiltIns.ts';
 
 /**
  * What using one can do, apart from reading and changing its receiver and its arguments. `nothing` includes starting a timer, and using
- * files, which the scheduler sees itself. `anything` ends with its step.
+ * files, which the scheduler sees itself. `anything` ends with its step, and is the effect of whatever may have a state of its own.
  */
 export type Effect = 'nothing' | 'prints' | 'clearsTimer' | 'anything';
 
@@ -16,13 +17,12 @@ export type Platform = ReadonlyMap<unknown, Effect>;
 const obscureGlobals: ReadonlySet<string> = new Set(
   'eval Function globalThis console WebAssembly Proxy WeakMap WeakSet WeakRef FinalizationRegistry SharedArrayBuffer Atomics'.split(' '),
 );
-const quietModules = ['assert', 'events', 'path', 'timers/promises', 'util', 'fs/promises', 'fs'];
 /** Streams and watchers go on working by themselves, and so can the functions that these make. */
-const obscureExports = /^(?:create\w+Stream|watch\w*|\w*Stream|Utf8Stream|promisify|callbackify|deprecate|debuglog|debug|glob)$/;
+const obscureExports = /^(?:create\w+Stream|watch\w*|\w*Stream|Utf8Stream|callbackify|deprecate|debuglog|debug|glob)$/;
 
 const fresh = runInNewContext('({ names: Object.getOwnPropertyNames(globalThis), toString: Function.prototype.toString })') as {
   readonly names: readonly string[];
-  /** Unlike that of the program, it shows the probes. */
+  /** Unlike the program's `toString`, it shows the probes. */
   toString(this: unknown): string;
 };
 
@@ -32,6 +32,7 @@ export function describePlatform(): Platform {
   const add = (value: unknown, effect: Effect): void => {
     if (Object(value) !== value || effects.has(value) || value === Function) return;
     effects.set(value, effect);
+    for (const accessor of statefulAccessorsOf(value as object)) effects.set(accessor, 'anything');
     add(Object.getPrototypeOf(value), effect);
     for (const member of membersOf(value as object)) add(member, effect);
   };
@@ -39,19 +40,41 @@ export function describePlatform(): Platform {
     for (const each of [owner, ...membersOf(owner).filter((member) => typeof member === 'function')])
       effects.set(each, effects.get(each) ?? effect);
   };
+  const modules = Object.keys(statelessExports).map((name) => process.getBuiltinModule(name) as object);
+  const globalsOf = (names: readonly string[]): readonly unknown[] => names.map((name) => Reflect.get(globalThis, name));
 
-  const globals = fresh.names.filter((name) => !obscureGlobals.has(name)).map((name) => Reflect.get(globalThis, name));
-  const kindsOfFunctions = [async () => {}, function* () {}, async function* () {}];
-  const iterators = [[].values(), new Map().values(), new Set().values(), ''[Symbol.iterator]()];
-  const hidden = [...kindsOfFunctions, ...iterators].map((each) => Object.getPrototypeOf(each));
-  const starters = [setTimeout, setInterval, setImmediate, queueMicrotask, process.nextTick, structuredClone];
-  for (const each of [...globals, ...hidden, ...starters, Buffer]) add(each, 'nothing');
   for (const each of [clearTimeout, clearInterval, clearImmediate]) effects.set(each, 'clearsTimer');
-  for (const name of quietModules) add(process.getBuiltinModule(name), 'nothing');
+  for (const each of [...globalsOf(statelessGlobals), ...listHiddenPrototypes(), process.nextTick]) add(each, 'nothing');
+  // Without a target, it sets the default of all emitters.
+  add(process.getBuiltinModule('events').setMaxListeners, 'anything');
+  for (const each of listStatelessExports()) add(each, 'nothing');
+  for (const each of modules) effects.set(each, 'nothing');
+  for (const each of modules.flatMap(membersOf)) add(each, 'anything');
+  for (const each of globalsOf(fresh.names.filter((name) => !obscureGlobals.has(name)))) add(each, 'anything');
   addMethods(process.getBuiltinModule('timers'), 'nothing');
   addMethods(console, 'prints');
   addMethods(process, 'anything');
   return effects;
+}
+
+/** The accessors of a class or a module that keep a state, as `RegExp.$1` does. Those of a prototype belong to their receiver. */
+export function statefulAccessorsOf(owner: object): readonly unknown[] {
+  if (typeof owner !== 'function' && Object.hasOwn(owner, 'constructor')) return [];
+  const properties = Reflect.ownKeys(owner).map((key) => Reflect.getOwnPropertyDescriptor(owner, key)!);
+  return properties.flatMap(({ get, set }) => (set === undefined ? [] : [get, set]));
+}
+
+function listHiddenPrototypes(): readonly unknown[] {
+  const kindsOfFunctions = [async () => {}, function* () {}, async function* () {}];
+  const iterators = [[].values(), new Map().values(), new Set().values(), ''[Symbol.iterator]()];
+  return [...kindsOfFunctions, ...iterators].map((each) => Object.getPrototypeOf(each));
+}
+
+function listStatelessExports(): readonly unknown[] {
+  return Object.entries(statelessExports).flatMap(([name, keys]) => {
+    const module = process.getBuiltinModule(name) as object;
+    return keys === 'all' ? [module] : keys.map((key) => Reflect.get(module, key));
+  });
 }
 
 function membersOf(owner: object): readonly unknown[] {

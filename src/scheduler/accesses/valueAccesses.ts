@@ -161,11 +161,14 @@ export class ValueAccesses implements ValueListener {
       case 'callee':
         return this.#startCall(value, frame.startCall(consumer.call));
       case 'argument':
+        this.#heap.expose(value);
         return this.#passArgument(value, consumer.position, frame.callOf(consumer.call));
       case 'loop':
         frame.iterated.add(value);
+        this.#heap.expose(value);
         return this.#handOver(value, frame);
       case 'unknown':
+        this.#heap.expose(value);
         return this.#handOver(value, frame);
     }
   }

@@ -29,8 +29,11 @@ export class SentCopy {
   readonly started: Promise<void>;
   #answer: IncomingMessage | undefined;
   readonly #chunks: Buffer[] = [];
+  readonly #original: IncomingMessage;
 
-  constructor({ method, url, rawHeaders, headers }: IncomingMessage, socket: Socket) {
+  constructor(original: IncomingMessage, socket: Socket) {
+    const { method, url, rawHeaders, headers } = original;
+    this.#original = original;
     const isChunked = headers['transfer-encoding'] !== undefined;
     const framing = isChunked ? ['Transfer-Encoding', 'chunked'] : [];
     // Only HTTP/1.0 allows a request without a host.
@@ -51,6 +54,12 @@ export class SentCopy {
     return this.#answer?.statusCode ?? Number.POSITIVE_INFINITY;
   }
 
+  /** Sends the rest of the body, and the trailers. Call it when the original request has ended. */
+  end(body?: Buffer): void {
+    this.request.addTrailers(trailersOf(this.#original));
+    this.request.end(body);
+  }
+
   /** Call this once it has `started`. A connection that the server has cut is cut for the client too. */
   relayTo(response: ServerResponse): void {
     const answer = this.#answer;
@@ -58,7 +67,12 @@ export class SentCopy {
     answer.removeAllListeners('data');
     response.writeHead(answer.statusCode!, answer.statusMessage, withoutConnectionHeaders(answer.rawHeaders));
     const kept = Buffer.concat(this.#chunks);
-    if (answer.readableEnded) return void response.end(kept);
+    const addTrailers = (): void => response.addTrailers(trailersOf(answer));
+    if (answer.readableEnded) {
+      addTrailers();
+      return void response.end(kept);
+    }
+    answer.once('end', addTrailers);
     response.flushHeaders();
     response.write(kept);
     pipeline(answer, response, () => {});
@@ -85,6 +99,10 @@ export class SentCopy {
       });
     });
   }
+}
+
+function trailersOf({ rawTrailers }: IncomingMessage): [string, string][] {
+  return rawTrailers.flatMap((name, at): [string, string][] => (at % 2 === 0 ? [[name, rawTrailers[at + 1]!]] : []));
 }
 
 /** Both lists have a name and its value in turn. */

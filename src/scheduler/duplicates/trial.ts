@@ -89,9 +89,12 @@ export class Trial {
   }
 
   async #passUploadOn(): Promise<'upload'> {
-    const [{ request }] = (await this.#open(['first'])) as [SentCopy];
-    request.write(Buffer.concat(this.#body));
-    this.#exchange.request.pipe(request);
+    const [copy] = (await this.#open(['first'])) as [SentCopy];
+    copy.request.write(Buffer.concat(this.#body));
+    const { request } = this.#exchange;
+    request.pipe(copy.request, { end: false });
+    if (request.readableEnded) copy.end();
+    else request.once('end', () => copy.end());
     return 'upload';
   }
 
@@ -114,7 +117,7 @@ export class Trial {
 
   async #send(copies: readonly SentCopy[]): Promise<Ending> {
     const body = Buffer.concat(this.#body);
-    for (const { request } of copies) request.end(body);
+    for (const copy of copies) copy.end(body);
 
     const ending = await new Promise<Ending>((resolve) => {
       this.#stopWaiting = resolve;

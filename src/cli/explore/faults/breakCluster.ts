@@ -1,5 +1,7 @@
 // Searches for faults that make a cluster fail, and saves the failure with its timelines.
 
+import { existsSync } from 'node:fs';
+import { HostError } from '../../../host/errors.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { formatAddress } from '../../../explore/cluster/addresses.ts';
@@ -12,7 +14,7 @@ import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { hasReportOfTests, shownOutput } from '../../../explore/run.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
-import { passingPathOf, prepareOutputPath, restoreFolderOf } from '../../../host/explore/savedFailure.ts';
+import { passingPathOf, prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
 import type { FaultKind } from '../../../model/kinds/faultKinds.ts';
 import type { RunRules } from '../../../model/schedule/faults.ts';
@@ -27,6 +29,7 @@ import { standalonePage } from '../../output/htmlExport.ts';
 import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
 import { unlessCanceled } from '../cancelation.ts';
+import { Saving } from '../saving.ts';
 import { reportSeenOutcomes } from '../reportOutcomes.ts';
 import { requireTests } from '../requireTests.ts';
 import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
@@ -47,6 +50,7 @@ const keptOutput = 8000;
 export async function breakCluster(request: BreakRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
   const path = prepareOutputPath('schedule', request.cwd, request.out, 'cluster');
+  const saving = new Saving();
   const { preload, scheduler } = installation;
   const session = await Session.following({ ...request, preload, scheduler, limitMs: request.limitMs ?? defaultLimitMs }, request.rules);
   try {
@@ -60,13 +64,13 @@ export async function breakCluster(request: BreakRequest, installation: Installa
     await unlessCanceled(search.search(), request.signal);
     const { baseline, failing, unconfirmed, runs, orders } = search;
     const passingPath = failing === undefined && baseline?.failure === null && request.out !== undefined ? passingPathOf(path) : null;
-    if (passingPath !== null) session.save(passingPath, baseline!, search.rules, []);
+    if (passingPath !== null) saving.save(passingPath, () => session.save(passingPath, baseline!, search.rules, []));
     const outcome: ExplorationVerdict =
       failing === undefined
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
-        : { kind: 'failure', failure: await keepFailure(search, session, path, request, installation) };
+        : { kind: 'failure', failure: await keepFailure(search, session, { path, saving }, request, installation) };
     const tried = describeSearch(search, session);
-    const save = (run: ClusterRun, _: string, file: string): void => session.save(file, run, search.rules, session.tell(run));
+    const save = (run: ClusterRun, _: string, file: string): boolean => saving.save(file, () => session.save(file, run, search.rules, session.tell(run)));
     return {
       version: 1,
       ...outcome,
@@ -74,7 +78,8 @@ export async function breakCluster(request: BreakRequest, installation: Installa
       tried,
       doubts: tried.doubts,
       realFiles: tried.sharedFiles,
-      file: failing === undefined ? passingPath : path,
+      file: saving.pathIfSaved(failing === undefined ? passingPath : path),
+      unsaved: saving.problem,
       runs,
       orders: orders.size,
       durationMs: performance.now() - startMs,
@@ -131,7 +136,7 @@ async function requireTestsIn({ plan }: ClusterRun, session: Session, rules: Run
 async function keepFailure(
   search: FaultSearch,
   session: Session,
-  path: string,
+  { path, saving }: { readonly path: string; readonly saving: Saving },
   request: BreakRequest,
   installation: Installation,
 ): Promise<FoundFailure> {
@@ -139,27 +144,31 @@ async function keepFailure(
   const { signal, recordsTimelines, onProgress } = request;
   const failing = search.failing!;
   const stem = path.endsWith(scheduleExtension) ? path.slice(0, -scheduleExtension.length) : path;
-  const trace = recordsTimelines ? `${stem}-failing.ctrace` : undefined;
-  restoreFolderOf(path);
-  if (recordsTimelines) onProgress({ phase: 'recording', runs: 0, maxRuns: null });
-  const again = await unlessCanceled(session.run(failing.plan, rules, { trace, isExplained: true }), signal);
+  // The first save shows whether the folder has room for a trace.
+  const isSaved = saving.save(path, () => session.save(path, failing, rules, session.tell(failing)));
+  const trace = recordsTimelines && isSaved ? `${stem}-failing.ctrace` : undefined;
+  if (trace !== undefined) onProgress({ phase: 'recording', runs: 0, maxRuns: null });
+  const explained = session.run(failing.plan, rules, { trace, isExplained: true }).catch((error: unknown) => saving.note(error));
+  const again = await unlessCanceled(explained, signal);
   const isSame = again !== null && signatureOf(again) === signatureOf(failing);
   // A trace with another outcome would show what did not happen.
   if (!isSame && trace !== undefined) removeOwn(trace);
   const run = isSame ? again : failing;
   const sentences = session.tell(run, isSame ? trace : undefined);
-  session.save(path, run, rules, sentences);
-  let timelines: FoundFailure['timelines'] = null;
-  if (isSame && trace !== undefined) {
-    const [html, passing] = [`${stem}-failing.html`, `${stem}-passing.ctrace`];
-    await writeOutput(html, standalonePage(installation.timelinePage, exploredRunToShare(readRecordedRun(trace))), 0o600);
+  if (isSaved) saving.save(path, () => session.save(path, run, rules, sentences));
+  const addTimelines = async (failingTrace: string): Promise<FoundFailure['timelines']> => {
+    if (!existsSync(failingTrace)) throw new HostError('OUTPUT_UNWRITABLE', `${failingTrace}: cannot be written`);
+    const html = `${stem}-failing.html`;
+    const passing = `${stem}-passing.ctrace`;
+    await writeOutput(html, standalonePage(installation.timelinePage, exploredRunToShare(readRecordedRun(failingTrace))), 0o600);
     const calm = { seed: run.plan.seed, faults: [] };
     const untilMs = run.failure!.kind === 'hang' ? rules.durationMs : run.endMs;
     const other =
       run.applied.length === 0 ? null : await unlessCanceled(session.run(calm, { ...rules, untilMs }, { trace: passing }), signal);
     if (other?.failure) removeOwn(passing);
-    timelines = { failing: trace, passing: other?.failure === null ? passing : null, html };
-  }
+    return { failing: failingTrace, passing: other?.failure === null ? passing : null, html };
+  };
+  const timelines = isSame && trace !== undefined ? await addTimelines(trace).catch((error: unknown) => saving.note(error)) : null;
   const output = [...run.outputs].map(([node, text]) => text.replaceAll(/^(?=.)/gm, `${session.nameOf(node)} | `)).join('');
   return {
     error: headlineOf(run.failure!),

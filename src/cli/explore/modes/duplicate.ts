@@ -15,6 +15,7 @@ import type { Subcommand } from '../../subcommand.ts';
 import { printableJson } from '../../terminal/printable.ts';
 import { showPath, styleFor } from '../../terminal/style.ts';
 import { printNotice } from '../../terminal/warnings.ts';
+import { unsavedLine } from '../../../report/reportLines.ts';
 import { watchCancelation } from '../cancelation.ts';
 import { readAllowed, readConsent } from '../consentOptions.ts';
 import { readMs, readReset } from '../optionValues.ts';
@@ -108,7 +109,8 @@ function asMarkdown(result: DuplicationResult): string {
   return linesAsMarkdown([[duplicationHeadline(result, findings.length)], findings, ...duplicationDetails(result), nextSteps(result)]);
 }
 
-function nextSteps({ trace, findings }: DuplicationResult): Paragraph {
+function nextSteps({ trace, findings, unsaved }: DuplicationResult): Paragraph {
+  if (unsaved !== undefined) return [unsavedLine(unsaved)];
   const path = quoteForShell(showPath(trace));
   if (findings.length === 0) return [{ text: 'Trace:', code: path }];
   return [{ text: 'See the order of the statements:', code: `trace-concurrency steps ${path} --finding 1` }];
