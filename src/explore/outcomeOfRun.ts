@@ -17,8 +17,9 @@ export function outcomeOfRun(run: Run): RunOutcome {
   };
 }
 
-function endingOf({ ended, deadlock, failure, isLeftWaiting }: Run): Ending {
+function endingOf({ ended, deadlock, failure, isLeftWaiting, livelockAt }: Run): Ending {
   if (deadlock !== undefined) return 'deadlock';
+  if (livelockAt !== undefined) return 'livelock';
   if (ended === 'timeLimit') return 'timeout';
   if (failure !== null) return 'failed';
   return isLeftWaiting ? 'waiting' : 'passed';

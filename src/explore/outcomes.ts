@@ -12,6 +12,8 @@ export interface RunOutcome {
   readonly signature: string | null;
   /** Set if errors with one signature are different outcomes when this text differs. */
   readonly message?: string | undefined;
+  /** Only in a search of all orders: the choices of the run. */
+  readonly order?: readonly string[];
   /** Whether the output has the report of a test runner, with its durations. */
   readonly hasTestReport: boolean;
 }
@@ -25,7 +27,7 @@ export interface SeenOutcome<AnyRun> extends RunOutcome {
 }
 
 /** Failures come first. */
-const endings: readonly Ending[] = ['deadlock', 'failed', 'timeout', 'waiting', 'passed'];
+const endings: readonly Ending[] = ['deadlock', 'livelock', 'failed', 'timeout', 'waiting', 'passed'];
 const maxComparedOrders = 10_000;
 /** If this share of at least so many runs have outcomes of their own, a list of them says nothing about orders. */
 const varying = { share: 0.9, runs: 10 };

@@ -59,12 +59,17 @@ export function findUsualErrors(output: string): readonly string[] {
 /** A deadlock decides the signature only if nothing else has failed, because the search does not look for one in other runs. */
 export function classifyRun(run: ScheduledRun, usualErrors: readonly string[]): Run {
   const failure = run.ended === 0 ? null : readFailure(run, usualErrors);
+  if (run.livelockAt !== undefined) return { ...run, failure: { ...failure!, error: describeLivelock(run.livelockAt) } };
   if (run.deadlock === undefined) return { ...run, failure };
 
   const { message, place } = run.deadlock;
   const located = place === null ? message : `${message.replace(/\.$/, '')} (${place}).`;
   if (failure === null) return { ...run, failure: { error: located, signature: withoutDetails(message) } };
   return { ...run, failure: { ...failure, error: `${located} ${failure.error}` } };
+}
+
+function describeLivelock(lines: string): string {
+  return `Livelock: a loop keeps polling at ${lines}, but nothing can change what it reads any more.`;
 }
 
 function readFailure(run: ScheduledRun, usualErrors: readonly string[]): Failure {

@@ -14,6 +14,7 @@ const endingTexts: Readonly<Record<Ending, () => string>> = {
   passed: () => t('passes'),
   failed: () => t('fails'),
   deadlock: () => t('deadlocks'),
+  livelock: () => t('polls forever'),
   waiting: () => t('ends with calls waiting'),
   timeout: () => t('does not end'),
 };
@@ -43,7 +44,11 @@ function describeOutcome({ ending, error, isErrorVarying, schedule }: Outcome, o
   const printed = shown === '' ? t('prints nothing') : t('prints {0}', shown);
   const end = ending === 'failed' && error !== null ? `${endingTexts.failed()}: ${error}` : endingTexts[ending]();
   const varies = isErrorVarying ? ` ${t('(the message varies between runs with the same order)')}` : '';
-  return { text: `${at + 1}. ${t('{0}, and {1}', printed, end)}${varies}`, kind: 'outcome', ...(schedule !== null && { outcomeIndex: at }) };
+  return {
+    text: `${at + 1}. ${t('{0}, and {1}', printed, end)}${varies}`,
+    kind: 'outcome',
+    ...(schedule !== null && { outcomeIndex: at }),
+  };
 }
 
 /** Each output as one text. If some are too long, the lines with which all of them start and end are left out. */

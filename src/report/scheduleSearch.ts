@@ -13,7 +13,8 @@ const maxWaitingPlaces = 8;
 export function scheduleSearchReport(report: ExplorationReport): readonly Paragraph[] {
   const verdict = report.isComplete === undefined ? verdictOfDelays(report) : verdictOfAllOrders(report);
   const outcomes = outcomeLines(report);
-  return outcomes.length === 0 ? verdict : [...verdict, outcomes];
+  const slowness = report.freshProcesses === undefined ? [] : [{ text: translateText(report.freshProcesses) }];
+  return [...verdict, ...[outcomes, slowness].filter((lines) => lines.length > 0)];
 }
 
 function verdictOfAllOrders(report: ExplorationReport): readonly Paragraph[] {

@@ -11,7 +11,8 @@ import type { ThreadLog } from './threadLog.ts';
 /** Each promise costs a short stack: a hook of Node.js, `Promise.resolve`, `Promise.all` and its caller. */
 const max = { promises: 20_000, frames: 4 };
 
-export function logAwaitingLines(resources: Resources, sites: Sites, log: ThreadLog): void {
+/** Returns the function to call before the next run of a warm process. */
+export function logAwaitingLines(resources: Resources, sites: Sites, log: ThreadLog): () => void {
   /** Of promises, and of the ticks that their jobs have scheduled. */
   const lines = new WeakMap<object, SourceLocation | null>();
   let job: object | undefined;
@@ -28,4 +29,8 @@ export function logAwaitingLines(resources: Resources, sites: Sites, log: Thread
     const userCode = currentLine();
     if (userCode && !site.isBackground && (site.userCode === null || site.isIndirect)) log.write(['origin', id, { userCode }]);
   });
+  return () => {
+    count = 0;
+    job = undefined;
+  };
 }

@@ -48,9 +48,9 @@ export class Clocks {
 
   /** @param fixed - the uptime and the date at virtual time 0, if they must be the same in every run */
   start(time: VirtualTime, wallClock: WallClock, random: Random, fixed?: { readonly uptimeMs: number; readonly epochMs: number }): void {
+    const isFirstRun = this.#started === undefined;
     this.#started = { time, random, wallClock, uptimeMs: fixed?.uptimeMs ?? Math.ceil(this.#realUptimeMs()) };
-    const { uptimeMs } = this.#started;
-    Object.defineProperty(performance, virtualUptimeKey, { value: () => uptimeMs + time.nowMs });
+    if (isFirstRun) Object.defineProperty(performance, virtualUptimeKey, { value: () => this.#started!.uptimeMs + time.nowMs });
     if (fixed === undefined) return;
     this.#originNs = BigInt(Math.round((fixedHrtimeMs - fixed.uptimeMs) * 1e6));
     Object.defineProperty(performance, 'timeOrigin', { configurable: true, value: fixed.epochMs - fixed.uptimeMs });

@@ -21,8 +21,8 @@ export function workMsOf({ api }: Site): number {
 }
 
 export class DelayPlan implements Latencies {
-  readonly #plan: Plan;
-  readonly #given: Delays;
+  #plan: Plan;
+  #given: Delays;
   readonly #log: ThreadLog;
   #sumMs = 0;
 
@@ -30,6 +30,13 @@ export class DelayPlan implements Latencies {
     this.#plan = plan;
     this.#given = plan.delays[log.name] ?? {};
     this.#log = log;
+  }
+
+  /** For the next run of a warm process. */
+  restart(plan: Plan): void {
+    this.#plan = plan;
+    this.#given = plan.delays[this.#log.name] ?? {};
+    this.#sumMs = 0;
   }
 
   latencyOf({ id, lineage, site }: Operation, index: number, { kind }: Arrival): number {

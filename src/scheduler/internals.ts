@@ -60,6 +60,8 @@ export interface Internals {
   >;
   readonly symbols: { readonly handle_onclose: symbol; readonly owner_symbol: symbol };
   readonly errors: { readonly overrideStackTrace: WeakMap<object, (error: object, frames: NodeJS.CallSite[]) => unknown> };
+  /** Reads the state of a promise without waiting for it. */
+  readonly stateOf: (promise: object) => 'pending' | 'fulfilled' | 'rejected';
   /** Runs the pending ticks and microtasks. */
   readonly runTicks: () => void;
 }
@@ -68,6 +70,8 @@ interface TaskQueues {
   /** Registers the same callbacks of Node.js at each call. */
   setupTaskQueue(): { runNextTicks(): void };
 }
+
+const promiseStates = ['pending', 'fulfilled', 'rejected'] as const;
 
 type Loaders = Pick<Internals, 'binding' | 'module'>;
 
@@ -96,6 +100,7 @@ export function loadInternals(): Internals {
     streams: binding('stream_wrap'),
     symbols: binding('symbols'),
     errors: module('internal/errors'),
+    stateOf: (promise: object) => promiseStates[(binding('util').getPromiseDetails as (promise: object) => [number])(promise)[0]],
     // `process._tickCallback` is the same function, but warns or throws under `--pending-deprecation`.
     runTicks: (module('internal/process/task_queues') as unknown as TaskQueues).setupTaskQueue().runNextTicks,
   } as unknown as Internals;

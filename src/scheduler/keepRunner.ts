@@ -7,18 +7,19 @@
 //
 // If a run may have left something behind, the process does not pause, and exits as it always does. The search then starts another one.
 
-import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { contentKey } from '../model/contentKey.ts';
 import { startedByUserVariable } from '../model/schedule/contract.ts';
-import { type Pause, pauseFileName, pauseMark, resumeSignal, runnerScript } from '../model/schedule/keptRunner.ts';
+import { runnerScript } from '../model/schedule/keptRunner.ts';
 import { intercept } from '../tracer/base/patch.ts';
 import { beforeSpawn } from './children/passOn.ts';
 import type { Internals } from './internals.ts';
-import { forgetLogged, openSharedLog } from './sharedLog.ts';
+import { openSharedLog } from './sharedLog.ts';
+import { pause, rememberProcess } from './warm/pause.ts';
 
 /** The id of a process that has run user code, or the fact that such a process has started another one, which could outlive the run. */
 type Use = number | 'child';
@@ -46,7 +47,6 @@ export function keepRunner(folder: string): void {
   let runs = 1;
   const runAgain = (): void => {
     restore();
-    forgetLogged();
     process.once('beforeExit', onIdle);
     void import(`${pathToFileURL(commandLine)}?run=${++runs}`);
   };
@@ -56,7 +56,7 @@ export function keepRunner(folder: string): void {
     if (!isOver || hasServer() || !isUntouched(folder)) return;
     // They would never have fired. With one of them, Vitest ends a process that outlives its run.
     clearTimers();
-    pause(folder, code, runAgain);
+    pauseRunner(folder, code, runAgain);
   };
   process.once('beforeExit', onIdle);
 }
@@ -76,18 +76,6 @@ function isUntouched(folder: string): boolean {
   const uses = readFileSync(path, 'utf8').split('\n');
   const harmful: readonly Use[] = [process.pid, 'child'];
   return !harmful.some((use) => uses.includes(JSON.stringify(use)));
-}
-
-/** Returns the function that undoes what a run changes in the process. */
-function rememberProcess(): () => void {
-  const cwd = process.cwd();
-  const variables = { ...process.env };
-  return () => {
-    process.exitCode = undefined;
-    process.chdir(cwd);
-    for (const name of Object.keys(process.env)) if (!(name in variables)) delete process.env[name];
-    Object.assign(process.env, variables);
-  };
 }
 
 /** Returns whether a server of the configuration still listens, whose port the next run would need. */
@@ -115,13 +103,11 @@ function trackTimers(): () => void {
   };
 }
 
-function pause(folder: string, code: number, resume: () => void): void {
+function pauseRunner(folder: string, code: number, resume: () => void): void {
   const keepAlive = setInterval(() => undefined, 2 ** 30);
-  process.once(resumeSignal, () => {
+  const surroundings = contentKey(JSON.stringify([process.cwd(), Object.entries(process.env).sort()]));
+  pause(folder, { code, surroundings }, () => {
     clearInterval(keepAlive);
     resume();
   });
-  const surroundings = contentKey(JSON.stringify([process.cwd(), Object.entries(process.env).sort()]));
-  writeFileSync(join(folder, pauseFileName), JSON.stringify({ pid: process.pid, code, surroundings } satisfies Pause));
-  for (const stream of [process.stdout, process.stderr]) stream.write(pauseMark);
 }

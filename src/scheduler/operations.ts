@@ -11,6 +11,8 @@ export interface Operation {
   readonly id: string;
   readonly site: Site;
   readonly lineage: string;
+  /** How many operations the thread had created before. */
+  readonly serial: number;
   /** The cause of its next step. */
   cause: StepId | undefined;
   stepCount: number;
@@ -27,6 +29,8 @@ export interface Operation {
   onBytes?: (bytes: Uint8Array) => void;
   /** Of a file operation that is called with a path. */
   path?: string;
+  /** Of a file operation: its native function, with its path or descriptor. */
+  fileCall?: { readonly name: string; readonly file: unknown };
   /** Of a socket: the id of the server that has accepted it, or the address that it has dialed. */
   server?: string;
   /** Of an accepted socket: its other end, or null if that is not in this thread. */
@@ -89,6 +93,8 @@ export class Operations {
   readonly #wallClock: WallClock;
   readonly #delays: Latencies;
   readonly #onArrival: () => void;
+  /** The number of operations so far. */
+  count = 0;
   readonly #waiting = new Map<string, Operation>();
   /** Operations that are running in the thread pool. No step runs before they have arrived, so that their speed has no effect. */
   readonly inPool: Set<Operation> = new Set();
@@ -107,7 +113,7 @@ export class Operations {
     // What starts background steps varies from run to run.
     const isOwn = cause !== undefined && !cause.site.isBackground && !site.isBackground;
     const lineage = hashText(isOwn ? `${cause.lineage} ${++cause.operationCount} ${site.key}` : id).toString(36);
-    return { id, site, lineage, cause: cause?.id, stepCount: 0, held: [] };
+    return { id, site, lineage, serial: this.count++, cause: cause?.id, stepCount: 0, held: [] };
   }
 
   /** Another process or thread causes the callbacks of this operation, in real time. */
@@ -140,6 +146,11 @@ export class Operations {
   /** The operations for which {@link peek} has a callback. */
   ready(): readonly Operation[] {
     return [...this.#waiting.values()].filter((operation) => this.peek(operation) !== undefined);
+  }
+
+  /** Forgets all callbacks that are held, because their run is over. */
+  dropAll(): void {
+    this.#waiting.clear();
   }
 
   find(id: string): Operation | undefined {

@@ -42,7 +42,7 @@ export function reportSecrets(internals: Internals, folder: string): void {
 }
 
 /** For the standard output and error, and for the pipes and ports through which a test reports to its runner. */
-function beforeWrite({ binding }: Internals, listener: () => void): void {
+export function beforeWrite({ binding }: Internals, listener: () => void): void {
   const pipe = (binding('pipe_wrap').Pipe as Methods).prototype as object;
   for (const name of ['writeBuffer', 'writeUtf8String', 'writev']) beforeCall(findOwner(pipe, name)!, name, listener);
   for (const name of ['writeBuffer', 'writeString']) beforeCall(binding('fs'), name, (fd) => (fd === 1 || fd === 2) && listener());

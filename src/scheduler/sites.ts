@@ -59,6 +59,11 @@ export class Sites {
     this.#ownFolder = dirname(this.#captureFrames()[0]!.getFileName()!);
   }
 
+  /** For the next run of a warm process, whose log has no sites yet. */
+  restart(): void {
+    this.#sites.clear();
+  }
+
   /** @param running - the site of the running step, which applies if the stack has only frames of Node.js */
   current(type: string, running: Site | undefined): Site {
     const { api, call, userCode, isBackground } = this.#findCaller();
@@ -111,6 +116,12 @@ export class Sites {
   findDirectUserCode(): SourceLocation | null {
     const { api, call, userCode } = this.#findCaller();
     return api === undefined && call === userCode ? this.#locate(userCode) : null;
+  }
+
+  /** Whether the map of Yarn's Plug'n'Play has made the running call for itself. */
+  isCalledByResolver(): boolean {
+    const { call } = this.#findCaller();
+    return call !== undefined && basename(this.#scriptOf(call)!.path) === '.pnp.cjs';
   }
 
   hasUserCodeOnStack(): boolean {

@@ -4,16 +4,18 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { join } from 'node:path';
 import { isMainThread, parentPort } from 'node:worker_threads';
-import { endlessFileName, replayFileName } from '../model/schedule/contract.ts';
+import { contractFileName, endlessFileName, type Plan, replayFileName, type SchedulerContract } from '../model/schedule/contract.ts';
 import { createRandom } from '../model/schedule/random.ts';
 import type { ThreadSchedule } from '../model/schedule/schedule.ts';
 import { Accesses } from './accesses/watchAccesses.ts';
 import { logAwaitingLines } from './awaitingLines.ts';
 import type { Clocks } from './clocks.ts';
 import { DelayPlan } from './delays.ts';
+import { FileLookup } from './files/fileLookup.ts';
 import { waitForDebugger } from './inspect.ts';
 import type { Internals } from './internals.ts';
 import { openLimitLog } from './limitLog.ts';
+import type { Decision } from './loop/decision.ts';
 import { Replay } from './loop/followSchedule.ts';
 import { NativeLoop } from './loop/nativeLoop.ts';
 import { type LoopParts, Phases } from './loop/phases.ts';
@@ -39,10 +41,12 @@ import { ThreadPool } from './sources/threadPool.ts';
 import { holdUserBuffers } from './sources/userBuffers.ts';
 import { startChoosing } from './startChoosing.ts';
 import { Steps } from './steps.ts';
-import type { ThreadLog } from './threadLog.ts';
+import type { OwnThreadLog, ThreadLog } from './threadLog.ts';
 import { VirtualTime } from './virtualTime.ts';
 import { watchWaitingLines } from './waitingLines.ts';
 import { WallClock, waitUntilBeforeSecond } from './wallClock.ts';
+import { keepLineagesOnFirstPrint, keepWarm } from './warm/keepWarm.ts';
+import type { WarmProcess } from './warm/warmProcess.ts';
 import { type WatchedThread, watchFilesAndChildren } from './watchProgram.ts';
 
 export interface Thread extends WatchedThread {
@@ -51,9 +55,10 @@ export interface Thread extends WatchedThread {
 }
 
 const ownArrayBuffer = ArrayBuffer;
+const kill = process.kill.bind(process);
 
 /** @param isInTool - whether a tool such as a test runner has loaded the user code */
-export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolean): void {
+export function startScheduling(thread: Thread, log: OwnThreadLog, isInTool: boolean): void {
   const { contract, internals, clocks, parent } = thread;
   if (contract.debuggedThread === log.name) waitForDebugger();
   const recorded = readRecorded(thread.folder, log.name);
@@ -61,13 +66,20 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const sites = new Sites(internals, thread.project, log, thread.scripts);
   const parts = createParts(thread, log, sites, recorded, () => loop.notify());
   const { time, wallClock, operations, steps, timers } = parts;
-  log.write(['start', wallClock.epochMs]);
+  const logLimit = openLimitLog(internals, thread.folder);
+  const startClocks = ({ seed }: Plan): void => {
+    log.write(['start', wallClock.epochMs]);
+    clocks.start(time, wallClock, createRandom(`${seed} ${log.name}`));
+    clocks.readDate = createDateReader({ ...parts, sites, log, logLimit });
+    if (recorded === undefined) clocks.onMonotonicReading = createMonotonicLogger(sites);
+  };
+  startClocks(contract.plan);
   // `node --test` starts each file as a program, with this variable.
   if (isInTool || process.env.NODE_TEST_CONTEXT !== undefined) log.write(['inTool']);
-  clocks.start(time, wallClock, createRandom(`${contract.plan.seed} ${log.name}`));
-  const logLimit = openLimitLog(internals, thread.folder);
-  clocks.readDate = createDateReader({ ...parts, sites, log, logLimit });
-  if (recorded === undefined) clocks.onMonotonicReading = createMonotonicLogger(sites);
+  const isOnlyThread = isMainThread && parent === undefined && !isInTool;
+  const onExit = (): void => accesses?.noteExit();
+  const warm = isOnlyThread ? keepWarm(thread, { ...parts, log, onExit, restart: () => restart() }) : undefined;
+  if (warm === undefined && isOnlyThread) keepLineagesOnFirstPrint(steps);
   if (contract.isPaced || parent !== undefined || !isMainThread || process.channel !== undefined) time.stopSkipping();
   const phases = new Phases(parts);
   const replay = recorded && new Replay(parts, recorded, contract.debuggedThread !== null, phases);
@@ -78,7 +90,7 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const connectionParts = withCommandOrder(thread, { ...parts, sites, log }, replay, recorded);
   if (recorded === undefined || recorded.turns !== undefined) scheduleCommands(writes, resources, connectionParts);
   if (replay === undefined) watchSocketUses(resources, steps);
-  if (replay === undefined && contract.usesSourceMaps) logAwaitingLines(resources, sites, log);
+  const restartAwaitingLines = replay === undefined && contract.usesSourceMaps ? logAwaitingLines(resources, sites, log) : undefined;
   holdUserBuffers(internals, resources, () => {
     // The schedules of earlier versions have no steps for such a socket.
     const mayHold = recorded === undefined || recorded.holdsUserBuffers === true;
@@ -89,12 +101,17 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const ports = new Ports(operations, resources);
   const actsForUser = (): boolean =>
     !sites.isLoadingModule() && ((isMainThread && !isInTool) || sites.hasUserCodeOnStack() || Boolean(steps.running?.site.userCode));
-  const choices = isMainThread && parent === undefined && !isInTool ? contract.plan.choices : undefined;
-  const accesses = choices && new Accesses(internals, { operations, sites, ownFolders: contract.folders?.own ?? [], log, logLimit });
-  watchFilesAndChildren(thread, actsForUser, () => accesses?.noteFileChange());
+  const choices = isOnlyThread ? contract.plan.choices : undefined;
+  const lookup = new FileLookup(internals);
+  watchFilesAndChildren(thread, actsForUser, (change) => {
+    warm?.noteFileChange(change.path);
+    accesses?.noteFileChange(change);
+  });
   watchSharedMemory(resources, sites, logLimit);
   replaceRequestTimeouts(internals, () => time.nowMs);
-  new FileTimes(internals, () => wallClock.now());
+  const fileTimes = new FileTimes(internals, () => wallClock.now());
+  const ownFolders = contract.folders?.own ?? [];
+  const accesses = choices && new Accesses(internals, { operations, sites, lookup, root: contract.root, ownFolders, log, logLimit });
   new ThreadPool(internals, parts, resources).install();
   informChildren(internals, resources, (id) => ({ origin: `${log.name} ${id}`, aheadMs: wallClock.share() }));
   countSynchronousWaits(internals, parts, () => replay?.returnMs);
@@ -109,29 +126,48 @@ export function startScheduling(thread: Thread, log: ThreadLog, isInTool: boolea
   const bufferClass = recorded?.steps.every(({ data }) => !data) ? undefined : ownArrayBuffer;
   new Callbacks(internals, { ...parts, resources, sockets, ports, onOtherCallback, bufferClass }).install();
   const checkModules = watchNativeWork(wallClock);
-  const onEndless = (): void => endEndlessRun(thread);
+  const onEndless = (): void => endEndlessRun(thread, warm);
   const chosenOrder =
     accesses && startChoosing({ ...parts, accesses, clocks, sites, resources, log, logLimit, onEndless, afterwards: phases }, choices);
   syncBuiltinESMExports();
 
-  const logWaitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log) : undefined;
+  const waitingLines = contract.logsWaitingLines ? watchWaitingLines(sites, log) : undefined;
   const poolWait = new PoolWait(operations);
   const loopbackWait = new PoolWait(operations);
+  const decide = (hasWaited: boolean): Decision => {
+    checkModules();
+    waitingLines?.log();
+    // Only a skipped wait could overtake loopback. TLS, whose ends of streams are not seen here, always takes real time.
+    const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
+    if (wait !== undefined) return wait;
+    sockets.findExternal();
+    return poolWait.decide() ?? limitWait(writes, (replay ?? chosenOrder ?? phases).decide(hasWaited));
+  };
+  const restart = (): void => {
+    const { plan } = JSON.parse(readFileSync(join(thread.folder, contractFileName), 'utf8')) as SchedulerContract;
+    for (const part of [time, sites, steps, phases, fileTimes, waitingLines]) part?.restart();
+    restartAwaitingLines?.();
+    wallClock.restart(waitForStart(plan, log));
+    parts.delays.restart(plan);
+    startClocks(plan);
+    chosenOrder?.restart(plan.choices!);
+    loop.notify();
+  };
+  if (warm !== undefined) {
+    resources.admits = (type) => warm.noteResource(type);
+    warm.onEnd = () => waitingLines?.log();
+    warm.watch();
+    if (accesses === undefined) warm.remember();
+    // The tracer has some patches to make when the first file is loaded.
+    else accesses.onFirstCode.push(() => warm.remember());
+  }
   loop.start({
-    decide(hasWaited) {
-      checkModules();
-      logWaitingLines?.();
-      // Only a skipped wait could overtake loopback. TLS, whose ends of streams are not seen here, always takes real time.
-      const wait = time.isSkipping ? loopbackWait.decide(sockets.findAwaited()) : undefined;
-      if (wait !== undefined) return wait;
-      sockets.findExternal();
-      return poolWait.decide() ?? limitWait(writes, (replay ?? chosenOrder ?? phases).decide(hasWaited));
-    },
+    decide: warm === undefined ? decide : (hasWaited) => warm.decide(() => decide(hasWaited)),
     resumeImmediates: timers.runImmediates,
     afterStep() {
       steps.running = undefined;
       // A quick test runner kills the process before the next decision.
-      logWaitingLines?.();
+      waitingLines?.log();
     },
   });
 }
@@ -156,9 +192,8 @@ function createParts(
   notify: () => void,
 ): LoopParts & { readonly delays: DelayPlan } {
   const time = new VirtualTime();
-  const { newSecond } = contract.plan;
   // A parent would notice the wait.
-  const startMs = newSecond?.thread === log.name && parent === undefined ? waitUntilBeforeSecond(newSecond.atMs) : undefined;
+  const startMs = parent === undefined ? waitForStart(contract.plan, log) : undefined;
   const wallClock = new WallClock(time, parent?.aheadMs, recorded, startMs);
   const delays = new DelayPlan(contract.plan, log);
   const operations = new Operations(time, wallClock, delays, notify);
@@ -168,10 +203,15 @@ function createParts(
   return { time, wallClock, delays, operations, steps, timers: new Timers(internals, time, delays, steps, notify) };
 }
 
-function endEndlessRun({ folder, contract }: Pick<Thread, 'folder' | 'contract'>): void {
+/** Returns the date at which the run starts, if its plan needs a certain one. */
+function waitForStart({ newSecond }: Plan, log: ThreadLog): number | undefined {
+  return newSecond?.thread === log.name ? waitUntilBeforeSecond(newSecond.atMs) : undefined;
+}
+
+function endEndlessRun({ folder, contract }: Pick<Thread, 'folder' | 'contract'>, warm?: WarmProcess): void {
   if (contract.debuggedThread !== null) return;
   writeFileSync(join(folder, endlessFileName), '');
-  process.kill(process.pid, 'SIGKILL');
+  if (!warm?.abandon()) kill(process.pid, 'SIGKILL');
 }
 
 function readRecorded(folder: string, thread: string): ThreadSchedule | undefined {

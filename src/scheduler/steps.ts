@@ -37,6 +37,12 @@ export class Steps {
     this.#parts = parts;
   }
 
+  /** For the next run of a warm process. */
+  restart(): void {
+    this.running = undefined;
+    this.#count = 0;
+  }
+
   /** Creates an operation at the site of the current stack. */
   startOperation(type: string): Operation {
     const { sites, operations, time } = this.#parts;

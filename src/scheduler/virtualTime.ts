@@ -29,6 +29,12 @@ export class VirtualTime {
     this.isInLockstep = isInLockstep;
   }
 
+  /** For the next run of a warm process, in which waiting has always been skipped. */
+  restart(): void {
+    this.nowMs = 0;
+    this.#readings = 0;
+  }
+
   /** The time for the program's clocks. Each reading is later than the previous one. */
   read(): number {
     if (this.#readings < busyReadings) this.#readings++;
@@ -60,6 +66,11 @@ export class VirtualTime {
     if (this.#isReal || this.isInLockstep) return;
     this.#isReal = true;
     this.#waited = { untilMs: this.nowMs, atRealMs: realMs(), targetMs: this.nowMs };
+  }
+
+  /** Takes {@link stopSkipping} back, if only the loader of modules had to wait for another thread. */
+  resumeSkipping(): void {
+    this.#isReal = false;
   }
 
   get isSkipping(): boolean {

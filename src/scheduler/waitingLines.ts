@@ -36,8 +36,8 @@ class Waiter extends Given {
   }
 }
 
-/** Returns a function that logs the lines if they have changed. */
-export function watchWaitingLines(sites: Sites, log: ThreadLog): () => void {
+/** `log` writes the lines if they have changed, and `restart` forgets them for the next run of a warm process. */
+export function watchWaitingLines(sites: Sites, log: ThreadLog): { log(): void; restart(): void } {
   const lines = new Map<string, Line>();
   const createLine = (): Line => ({ pending: 0 });
   let stacks = 0;
@@ -50,10 +50,16 @@ export function watchWaitingLines(sites: Sites, log: ThreadLog): () => void {
   }
 
   process.getBuiltinModule('node:v8').promiseHooks.createHook({ init, settled: Waiter.settle });
-  return () => {
+  const restart = (): void => {
+    lines.clear();
+    stacks = 0;
+    logged = '';
+  };
+  const logChange = (): void => {
     for (const [name, { pending }] of lines) if (pending === 0) lines.delete(name);
     const waiting = Array.from(lines, ([name, { pending }]) => `${pending} at ${name}`).sort();
     if (waiting.join() !== logged) log.write(['waiting', waiting]);
     logged = waiting.join();
   };
+  return { log: logChange, restart };
 }

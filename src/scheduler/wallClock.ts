@@ -14,7 +14,7 @@ export function waitUntilBeforeSecond(ms: number): number {
 }
 
 export class WallClock {
-  readonly epochMs: number;
+  epochMs: number;
   readonly #time: VirtualTime;
   readonly #recorded: ReadonlyMap<StepId, number | undefined> | undefined;
   /** The date at virtual time 0. */
@@ -34,6 +34,12 @@ export class WallClock {
     this.#aheadMs = aheadMs;
     this.#recorded = recorded && new Map(recorded.steps.map(({ id, dateMs }) => [id, dateMs]));
     this.epochMs = this.#originMs = recorded?.epochMs ?? startMs + (aheadMs ?? 0);
+  }
+
+  /** For the next run of a warm process, which has no peers. */
+  restart(startMs: number = realDateNow()): void {
+    this.epochMs = this.#originMs = startMs;
+    this.#lastMs = 0;
   }
 
   now(): number {

@@ -1,6 +1,7 @@
 // Watches the files that user code writes and the programs that it starts, in scheduled and unscheduled runs.
 
 import type { SchedulerContract } from '../model/schedule/contract.ts';
+import type { FileChange } from '../model/schedule/lockstep.ts';
 import { isInPackage } from '../model/userCode.ts';
 import { beforeSpawn, type Inheritance, passToProcess, passToWorkers, type Spawned } from './children/passOn.ts';
 import { watchWrites } from './files/realWrites.ts';
@@ -25,9 +26,9 @@ export interface WatchedThread {
 export function watchFilesAndChildren(
   { internals, folder, contract, inheritance, programs }: WatchedThread,
   actsForUser: (spawned: Spawned) => boolean,
-  onScratchChange?: () => void,
+  onChange?: (change: FileChange) => void,
 ): void {
-  if (contract.folders) watchWrites(internals, contract.folders, openLimitLog(internals, folder), onScratchChange);
+  if (contract.folders) watchWrites(internals, contract.folders, openLimitLog(internals, folder), undefined, onChange);
   beforeSpawn(internals, (spawned) => {
     const isOfUser = actsForUser(spawned);
     passToProcess(spawned, inheritance, isOfUser);

@@ -58,14 +58,18 @@ function paragraphsOf(report: ExplorationReport): readonly Paragraph[] {
   return [...verdict, [{ text }, ...nextSteps({ file, timelines: null }, report), ...further]];
 }
 
-function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying }: ExplorationReport): Paragraph {
+function furtherSteps({ outcomes = [], fitsAllOrders, isOutputVarying, state }: ExplorationReport): Paragraph {
   const schedule = isOutputVarying ? null : outcomes[0]?.schedule;
   const replay = schedule && {
     text: 'Replay an outcome by its number:',
     code: `trace-concurrency replay ${quoteForShell(showPath(schedule))}`,
   };
   const all = fitsAllOrders && { text: 'This program is small. To try every order, add --all.' };
-  return [replay || [], all || []].flat().map((line) => ({ ...line, kind: 'item' }));
+  const next = state && {
+    text: 'To continue the search, add this option to the same command:',
+    code: `--continue ${quoteForShell(showPath(state))}`,
+  };
+  return [replay || [], all || [], next || []].flat().map((line) => ({ ...line, kind: 'item' }));
 }
 
 function nextSteps({ file, timelines }: Pick<FoundFailure, 'file' | 'timelines'>, { hasReset }: ExplorationReport): Paragraph {

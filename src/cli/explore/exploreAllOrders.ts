@@ -1,30 +1,44 @@
 // `explore --all`: runs a small program in every order, and saves a schedule for each outcome, and the timelines of the first failure.
 
-import { AllOrders, type ChoosingRunner } from '../../explore/orders/allOrders.ts';
+import { AllOrders, type OrdersState } from '../../explore/orders/allOrders.ts';
 import { explainOrder } from '../../explore/orders/explainOrder.ts';
-import { orderOf } from '../../explore/run.ts';
-import type { ChoicePlan } from '../../model/schedule/choices.ts';
+import { identifySearch, readSearchState, type SearchIdentity, saveSearch, statePathOf } from '../../host/explore/savedSearch.ts';
+import { describeObstacle } from '../../model/schedule/keptRunner.ts';
+import type { Limit } from '../../model/schedule/limits.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
-import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { OrderRunner, WarmRunDiffers } from './orderRunner.ts';
 import { reportOutcomes } from './reportOutcomes.ts';
-import { type ExploreRequest, jobsOf, keepFailure, openSession, outcomeFilesOf, runFirst, type Session, startClock } from './session.ts';
+import { type ExploreRequest, jobsOf, keepFailure, openSession, outcomeFilesOf, type Session, startClock } from './session.ts';
 import { withTimelines } from './timelines.ts';
 
+export interface AllOrdersRequest extends ExploreRequest {
+  /** The path of the state that an earlier search has saved. */
+  readonly continued?: string | undefined;
+}
+
+type SavedState = OrdersState & { readonly limits: readonly Limit[] };
+
+/** Starting another warm process takes as long as so many runs. */
+const runsBeforeFurtherJobs = 30;
+
 /** If it is canceled, returns what is known by then. @throws HostError */
-export async function exploreAllOrders(request: ExploreRequest, installation: Installation): Promise<ExplorationReport> {
+export async function exploreAllOrders(request: AllOrdersRequest, installation: Installation): Promise<ExplorationReport> {
   const startMs = performance.now();
+  const identify = (): SearchIdentity => identifySearch({ ...request, ...installation }, request.seed);
+  const saved = request.continued === undefined ? undefined : (readSearchState(request.continued, identify()) as SavedState);
   const session = openSession(request, installation);
-  const { command } = session;
-  const isTimeUp = startClock(request.searchMs ?? Number.POSITIVE_INFINITY);
-  const search = new AllOrders(createRunner(session), { ...request, jobs: () => jobsOf(request), isTimeUp });
+  const { command, saving } = session;
   try {
-    await unlessCanceled(search.explore(), request.signal);
+    command.limits.add(saved?.limits ?? []);
+    const runner = new OrderRunner(session);
+    const search = await searchOrders(runner, saved, request);
     const doubts = [...search.doubts, ...command.limits.doubts];
     const isOutputVarying = search.outcomes.hasTestReport;
     const seen = isOutputVarying ? search.outcomes.listEndings() : search.outcomes.list();
     const outcomes = reportOutcomes(seen, outcomeFilesOf(search.usualErrors, session));
+    const state = keepState(search, identify, session);
     const durationMs = performance.now() - startMs;
     const verdict = await judge(search, session, installation);
     return {
@@ -34,13 +48,15 @@ export async function exploreAllOrders(request: ExploreRequest, installation: In
       isOutputVarying,
       isComplete: doubts.length === 0,
       doubts,
+      state,
+      freshProcesses: runner.obstacle && search.runs > 1 ? describeObstacle(runner.obstacle) : undefined,
       realFiles: command.limits.realFiles,
       servers: command.servers.all,
       hasReset: request.reset !== undefined,
-      file: verdict.kind === 'failure' ? session.saving.pathIfSaved(session.path) : null,
-      unsaved: session.saving.problem,
-      runs: search.runs.length,
-      orders: new Set(search.runs.map(orderOf)).size,
+      file: verdict.kind === 'failure' ? saving.pathIfSaved(session.path) : null,
+      unsaved: saving.problem,
+      runs: search.runs,
+      orders: search.runs,
       durationMs,
       isCanceled: request.signal.aborted,
     };
@@ -49,32 +65,46 @@ export async function exploreAllOrders(request: ExploreRequest, installation: In
   }
 }
 
-function createRunner(session: Session): ChoosingRunner {
-  const { command, deadlocks, request } = session;
-  const choose = async (plan: ChoicePlan): Promise<ScheduledRun> => {
-    const trace = command.newTracePath();
-    const run = await command.choose(request.seed, plan, trace);
-    const { threads } = run.schedule;
-    if (threads.length > 0 && !threads.some(({ sleepsAnyTime }) => sleepsAnyTime)) command.limits.add([['unordered', 'a test runner']]);
-    else if (threads.length > 1 && !command.limits.has('unordered')) command.limits.add([['unordered', 'another process']]);
-    return deadlocks.judgeTraced(run, trace);
+/** If the warm process turns out to be unreliable, it starts again with new processes, and does not trust the saved state either. */
+async function searchOrders(runner: OrderRunner, saved: SavedState | undefined, request: ExploreRequest): Promise<AllOrders> {
+  let isTimeUp = (): boolean => false;
+  const jobs = (): number => (runner.isWarm && search.runs < runsBeforeFurtherJobs ? 1 : jobsOf(request));
+  const search: AllOrders = new AllOrders(runner, { ...request, jobs, isTimeUp: () => isTimeUp() });
+  const explore = async (): Promise<void> => {
+    if (saved !== undefined) await search.restore(saved);
+    isTimeUp = startClock(request.searchMs ?? Number.POSITIVE_INFINITY);
+    await search.explore();
+    await runner.checkFirstOrder();
   };
-  return {
-    choose: (plan) => (plan.prefix.length === 0 ? runFirst(() => choose(plan), session) : choose(plan)),
-    isOutOfScope: () => command.limits.has('unordered'),
-  };
+  try {
+    await unlessCanceled(explore(), request.signal);
+    return search;
+  } catch (error) {
+    if (!(error instanceof WarmRunDiffers)) throw error;
+    return searchOrders(runner, undefined, request);
+  }
+}
+
+/** Returns the path of the saved state, if there is one. */
+function keepState({ state }: AllOrders, identify: () => SearchIdentity, { path, command, saving }: Session): string | undefined {
+  if (state === undefined) return undefined;
+  const statePath = statePathOf(path);
+  const isSaved = saving.save(statePath, () =>
+    saveSearch(statePath, identify(), { ...state, limits: command.limits.all } satisfies SavedState),
+  );
+  return isSaved ? statePath : undefined;
 }
 
 async function judge(
-  { outcomes, runs, usualErrors }: AllOrders,
+  { outcomes, passing, usualErrors }: AllOrders,
   session: Session,
   installation: Installation,
 ): Promise<ExplorationVerdict> {
-  const failing = outcomes.list().find(({ error }) => error !== null)?.run;
+  const failing = outcomes.list().find(({ error, run }) => error !== null && run !== null)?.run;
   if (!failing) return { kind: 'noFailure', unconfirmed: 0, error: null };
 
   const { request } = session;
-  const found = { seed: request.seed, failing, ...explainOrder(failing, runs) };
+  const found = { seed: request.seed, failing, ...explainOrder(failing, passing) };
   const recordsTimelines = request.recordsTimelines && !request.signal.aborted && failing.ended !== 'timeLimit';
   const failure = recordsTimelines
     ? await withTimelines(found, usualErrors, session, installation)

@@ -4,6 +4,7 @@ import { type ExplainedFailure, Exploration } from '../../explore/exploration.ts
 import { fitsAllOrders } from '../../explore/orders/allOrders.ts';
 import { classifyRun, type Run, type Runner, shownOutput } from '../../explore/run.ts';
 import { passingPathOf, rememberFile } from '../../host/explore/savedFailure.ts';
+import { describeObstacle } from '../../model/schedule/keptRunner.ts';
 import type { ExplorationReport, ExplorationVerdict } from '../../model/schedule/report.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
@@ -53,6 +54,7 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
     ...verdict,
     ...(isFinal && describeOutcomes(exploration, session)),
     doubts: [...exploration.doubts, ...(verdict.kind === 'noFailure' ? keptRuns.doubts : []), ...command.limits.doubts],
+    freshProcesses: isFinal && keptRuns.obstacle ? describeObstacle(keptRuns.obstacle) : undefined,
     realFiles: command.limits.realFiles,
     servers: command.servers.all,
     hasReset: request.reset !== undefined,
@@ -72,7 +74,10 @@ export async function exploreCommand(request: ExploreRequest, installation: Inst
       const baseline =
         exploration.baseline && !hasPassed ? await withDeadlock(exploration.baseline, usualErrors, session) : exploration.baseline;
       const file = keepBaseline({ baseline, hasPassed, usualErrors }, session);
-      return { ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)), file: saving.pathIfSaved(file) };
+      return {
+        ...reportOf(await describeWithoutFailure({ baseline, hasPassed, unconfirmed, waitingLines }, session)),
+        file: saving.pathIfSaved(file),
+      };
     }
     const found = { ...exploration.failure, failing: await withDeadlock(exploration.failure.failing, usualErrors, session) };
     const failure = keepFailure(found, usualErrors, session);

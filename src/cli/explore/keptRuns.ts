@@ -1,11 +1,13 @@
-// Runs schedules with a kept test runner, and lets a failure count only once it has replayed in a fresh one.
+// Runs schedules with a kept test runner or a warm process, and lets a failure count only once it has replayed in a fresh one.
 
 import { classifyRun } from '../../explore/run.ts';
 import type { CommandRun, ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { entryOf } from '../../model/entryOf.ts';
 import type { Plan } from '../../model/schedule/contract.ts';
+import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
+import { WarmRuns } from './warmRuns.ts';
 
 type Command = Pick<ScheduledCommand, 'run' | 'runKeepingRunner' | 'replay'>;
 
@@ -15,6 +17,7 @@ export class KeptRuns {
   /** By the signature of a failure: whether a fresh runner has repeated it. */
   readonly #confirmations = new Map<string, Promise<boolean>>();
   readonly #replayed = new WeakSet<Schedule>();
+  readonly #warm = new WarmRuns();
   #mayKeep = true;
   #hasDroppedFailure = false;
 
@@ -27,6 +30,11 @@ export class KeptRuns {
   get doubts(): readonly TranslatableText[] {
     if (!this.#hasDroppedFailure) return [];
     return [translatableText('A run failed in a reused Vitest process, but not in a new one, so that failure was not counted.')];
+  }
+
+  /** Why the program's process was not kept. */
+  get obstacle(): Obstacle | undefined {
+    return this.#warm.obstacle;
   }
 
   run(plan: Plan, usesSourceMaps: boolean): Promise<ScheduledRun> {
@@ -43,7 +51,9 @@ export class KeptRuns {
 
   /** A run that does not count is repeated, and from then on each run gets a fresh runner. */
   async #preferKept(start: (keepsRunner: boolean) => Promise<CommandRun>): Promise<ScheduledRun> {
-    const run = await start(this.#mayKeep);
+    const run = await start(this.#mayKeep && this.obstacle === undefined);
+    if (run.isWarm || run.obstacle) this.#warm.note(run);
+    if (run.isWarm && run.ended !== 0) return (await this.#warm.confirm(run, () => this.#command.replay(run.schedule))) ?? start(false);
     if (!run.hasKeptRunner) return run;
     if (!run.isUnlikeFresh) {
       if (await this.#counts(run)) return run;

@@ -1,5 +1,6 @@
 // Runs a command once with copies of its requests, and judges the trace.
 
+import { existsSync } from 'node:fs';
 import type { Finding } from '../../analysis/findings/finding.ts';
 import { collectFindings } from '../../analysis/rules/collectFindings.ts';
 import { judgeRoutes } from '../../analysis/trials/routeVerdicts.ts';
@@ -10,14 +11,13 @@ import { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import type { CommandRequest } from '../../host/explore/slots.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
-import { existsSync } from 'node:fs';
-import { Saving } from './saving.ts';
-import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { DuplicationReport } from '../../model/schedule/duplicationReport.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import { endOfRun, maxLoadedRecords } from '../../model/trace/excerpt.ts';
 import { createCheckReport, type ReportedFinding } from '../check/checkReport.ts';
 import type { Installation } from '../installation.ts';
 import { unlessCanceled } from './cancelation.ts';
+import { Saving } from './saving.ts';
 
 export interface DuplicationRequest extends Omit<CommandRequest, 'preload' | 'scheduler'> {
   readonly out: string | undefined;

@@ -1,9 +1,9 @@
 // Records the failing and the passing run of an exploration, with marks at the two events whose order decides.
 
 import { existsSync } from 'node:fs';
-import { HostError } from '../../host/errors.ts';
 import type { ExplainedFailure } from '../../explore/exploration.ts';
 import { classifyRun, haveSameOutcome, type Run } from '../../explore/run.ts';
+import { HostError } from '../../host/errors.ts';
 import type { ScheduledCommand } from '../../host/explore/scheduledCommand.ts';
 import { replayRun } from '../../host/traces/loadTrace.ts';
 import { readRecordedRun } from '../../host/traces/readRecordedRun.ts';
@@ -55,7 +55,9 @@ export async function withTimelines(
   const { command, request, path } = session;
   request.onProgress({ phase: 'recording', runs: 0, maxRuns: null });
   const record = (story: FailureExplanation): Promise<FoundFailure['timelines']> =>
-    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation).catch((error: unknown) => session.saving.note(error));
+    recordTimelines({ command, usualErrors, signal: request.signal }, { ...found, story }, path, installation).catch((error: unknown) =>
+      session.saving.note(error),
+    );
   const recorded = await record(found.story);
   const named = needsNamesOfCalls(found) ? nameCalls(found.story, recorded) : undefined;
   // The marks of the timelines have the words of the events.

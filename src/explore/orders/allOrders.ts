@@ -1,14 +1,15 @@
 // Runs a program in every order of its callbacks that can give another result.
 
-import type { ChoicePlan } from '../../model/schedule/choices.ts';
+import { type ChoiceName, type ChoicePlan, planOfChoices } from '../../model/schedule/choices.ts';
 import { type ScheduledRun, userSteps } from '../../model/schedule/schedule.ts';
 import { canBeChosen, isFileEffect } from '../../model/schedule/stepKinds.ts';
 import { type TranslatableText, translatableText } from '../../model/texts/translatableText.ts';
 import type { SearchOptions } from '../exploration.ts';
 import { outcomeOfRun } from '../outcomeOfRun.ts';
 import { Outcomes } from '../outcomes.ts';
-import { classifyRun, findUsualErrors, type Run } from '../run.ts';
-import { type Attempt, OrderTree } from './orderTree.ts';
+import { classifyRun, errorLine, findUsualErrors, type Run, withoutDetails } from '../run.ts';
+import { explainOrder } from './explainOrder.ts';
+import { type Attempt, OrderTree, type TreeState } from './orderTree.ts';
 
 export interface ChoosingRunner {
   /** Adds its deadlock to the run. Several calls may be pending. Rejects if the search is canceled. */
@@ -28,19 +29,39 @@ export function fitsAllOrders({ schedule: { threads } }: ScheduledRun): boolean 
   return kinds.every(canBeChosen) && callbacks > 1 && callbacks <= maxCallbacksOfSmallProgram;
 }
 
-/** Its results are valid at all times, also after the runner has rejected a call. */
+type Options = Pick<SearchOptions, 'maxRuns' | 'jobs' | 'isTimeUp' | 'onProgress'>;
+
+/** What a search needs in order to continue. It has nothing that the program has printed, because each outcome is run again. */
+export interface OrdersState {
+  readonly tree: TreeState;
+  readonly outcomes: readonly { readonly order: readonly ChoiceName[]; readonly runs: number }[];
+}
+
+/** Only so many outcomes get a schedule, and only so many passing runs are compared with a failure. */
+const maxKeptRuns = 1000;
+
+/** Its results are valid at all times, also after the runner has rejected a call. Its memory grows only with the outcomes. */
 export class AllOrders {
-  readonly runs: Run[] = [];
-  readonly outcomes: Outcomes<Run> = new Outcomes(outcomeOfRun);
+  /** With those of the search that this one continues. */
+  runs = 0;
+  readonly outcomes: Outcomes<Run> = new Outcomes(
+    (run) => ({ ...outcomeOfRun(run), order: planOfChoices(run.choices).prefix }),
+    maxKeptRuns,
+  );
+  /** The first passing runs, and after a failure the one that is nearest to it. */
+  passing: Run[] = [];
   usualErrors: readonly string[] = [];
-  readonly #tree = new OrderTree();
+  #tree = new OrderTree();
   readonly #runner: ChoosingRunner;
-  readonly #options: Pick<SearchOptions, 'maxRuns' | 'jobs' | 'isTimeUp' | 'onProgress'>;
+  readonly #options: Options;
   readonly #pending = new Set<Promise<void>>();
-  #isExhausted = false;
+  /** The errors whose order has been repeated, and the signatures whose messages vary. */
+  readonly #compared = new Set<string>();
+  #earlierRuns = 0;
+  #notUnderstoodAt: string | undefined;
   #hasEndlessRun = false;
 
-  constructor(runner: ChoosingRunner, options: Pick<SearchOptions, 'maxRuns' | 'jobs' | 'isTimeUp' | 'onProgress'>) {
+  constructor(runner: ChoosingRunner, options: Options) {
     this.#runner = runner;
     this.#options = options;
   }
@@ -50,7 +71,26 @@ export class AllOrders {
     if (this.#runner.isOutOfScope()) return [];
     if (this.#hasEndlessRun) return [endless];
     const diverged = this.#tree.hasDiverged ? [divergence] : [];
-    return this.#isExhausted ? diverged : [...diverged, ...this.#describeRest()];
+    return this.runs > 0 && this.#tree.isExhausted ? diverged : [...diverged, ...this.#describeRest()];
+  }
+
+  /** Undefined unless further runs could complete the search. */
+  get state(): OrdersState | undefined {
+    if (this.runs === 0 || this.#tree.isExhausted || this.#hasEndlessRun || this.#runner.isOutOfScope()) return undefined;
+    return { tree: this.#tree.state, outcomes: this.outcomes.list().map(({ order, runs }) => ({ order: order!, runs })) };
+  }
+
+  /** Call it before {@link explore}, with the state of a search of the same program. */
+  async restore({ tree, outcomes }: OrdersState): Promise<void> {
+    const restored = new OrderTree(tree);
+    for (const { order, runs } of outcomes) {
+      const run = await this.#run({ prefix: order, avoided: [] });
+      restored.hasDiverged ||= planOfChoices(run.choices).prefix.join() !== order.join();
+      await this.#compareMessage(run);
+      this.#count(run, runs);
+      this.#earlierRuns += runs;
+    }
+    this.#tree = restored;
   }
 
   async explore(): Promise<void> {
@@ -67,42 +107,67 @@ export class AllOrders {
       else break;
     }
     if (errors.length > 0) throw errors[0];
-    this.#isExhausted = this.runs.length > 0 && this.#tree.openBranches === 0;
   }
 
   #mayStart(): boolean {
-    const started = this.runs.length + this.#pending.size;
+    const started = this.runs - this.#earlierRuns + this.#pending.size;
     const isStopped = this.#hasEndlessRun || this.#runner.isOutOfScope() || (started > 0 && this.#options.isTimeUp());
     return !isStopped && started < (this.#options.maxRuns ?? Infinity);
   }
 
   async #try(attempt: Attempt): Promise<void> {
-    const scheduled = await this.#runner.choose(attempt.plan);
-    if (this.runs.length === 0 && scheduled.ended === 0) this.usualErrors = findUsualErrors(scheduled.output);
-    const run = classifyRun(scheduled, this.usualErrors);
-    this.runs.push(run);
-    this.outcomes.add(run);
+    const run = await this.#run(attempt.plan);
+    this.#count(run, 1);
     // What would have followed is unknown.
-    if (run.ended === 'timeLimit') this.#hasEndlessRun = true;
+    if (run.ended === 'timeLimit' && run.livelockAt === undefined) this.#hasEndlessRun = true;
     else this.#tree.add(attempt, run.choices ?? []);
+    await this.#compareMessage(run);
     this.#options.onProgress({
       phase: 'exploring',
-      runs: this.runs.length,
+      runs: this.runs,
       maxRuns: this.#options.maxRuns,
       outcomes: this.outcomes.size,
       openOrders: this.#tree.openBranches + this.#pending.size - 1,
     });
   }
 
+  async #run(plan: ChoicePlan): Promise<Run> {
+    const scheduled = await this.#runner.choose(plan);
+    if (this.runs === 0 && scheduled.ended === 0) this.usualErrors = findUsualErrors(scheduled.output);
+    return classifyRun(scheduled, this.usualErrors);
+  }
+
+  #count(run: Run, runs: number): void {
+    this.runs += runs;
+    this.outcomes.add(run, runs);
+    this.#notUnderstoodAt ??= run.notUnderstoodAt;
+    if (run.failure !== null) return;
+    this.passing.push(run);
+    if (this.passing.length < maxKeptRuns) return;
+    const failing = this.outcomes.list().find(({ error }) => error !== null)?.run;
+    this.passing = [(failing && explainOrder(failing, this.passing).passing) || run];
+  }
+
+  /** Repeats the order of a new error with a number or a quotation, to see whether that belongs to the order. */
+  async #compareMessage(run: Run): Promise<void> {
+    const { message, signature } = outcomeOfRun(run);
+    if (message === undefined || !errorLine.test(message) || message === withoutDetails(message) || this.#runner.isOutOfScope()) return;
+    if (this.#compared.has(message) || this.#compared.has(signature!)) return;
+    this.#compared.add(message);
+    const again = outcomeOfRun(await this.#run(planOfChoices(run.choices)));
+    if (again.signature !== signature || again.message === message) return;
+    this.#compared.add(signature!);
+    this.outcomes.markVarying(signature);
+  }
+
   #describeRest(): readonly TranslatableText[] {
     const open = { count: Math.max(1, this.#tree.openBranches) };
     const rest = [translatableText('The search stopped early. Orders that were known but not tried: {0}.', open)];
-    const line = this.runs.find(({ notUnderstoodAt }) => notUnderstoodAt !== undefined)?.notUnderstoodAt;
-    if (line !== undefined)
+    if (this.#notUnderstoodAt !== undefined)
       rest.push(
         translatableText(
           'It is unknown which data the code at {0} reads and writes, so every order of the later callbacks must be tried.',
-          line,
+          this.#notUnderstoodAt,
         ),
       );
     return rest;

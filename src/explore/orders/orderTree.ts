@@ -8,61 +8,118 @@
 //
 // In the branch b, the callback a is asleep: the first branch covers every order in which it could have run first. It wakes when a step
 // runs that it conflicts with. Branches can be tried in any order, and several at a time. The shortest comes first, so that a program
-// with endless orders still shows different outcomes.
+// with endless orders still shows different outcomes. While many are open, the longest comes first, which keeps their number small.
+//
+// A node knows only its parent. So it is freed when no branch below it is open or running.
 
 import type { Choice, ChoiceName, ChoicePlan } from '../../model/schedule/choices.ts';
 import { areInConflict } from './conflicts.ts';
 import { findReversals, type Sleeper } from './races.ts';
 
 interface Node {
-  readonly path: readonly ChoiceName[];
+  readonly parent: Node | undefined;
+  /** The choice that leads here from the parent. */
+  readonly choice: ChoiceName;
+  readonly depth: number;
   readonly pending: readonly ChoiceName[];
   readonly owners: number;
   readonly sleepers: readonly Sleeper[];
   /** Also those that are still to be tried. */
-  readonly branches: Set<ChoiceName>;
+  readonly branches: ChoiceName[];
   /** The branches that have run. */
   readonly tried: Sleeper[];
-  readonly children: Map<ChoiceName, Node>;
 }
 
-/** A branch that is being tried. */
+interface Branch {
+  readonly node: Node;
+  readonly name: ChoiceName;
+}
+
+/** A branch that is being tried. The first one has no node yet. */
 export interface Attempt {
   readonly plan: ChoicePlan;
   readonly sleepers: readonly Sleeper[];
+  readonly branch: Branch | undefined;
 }
+
+/** The open branches with the nodes above them, for JSON. A number is an index in `nodes`, where a parent precedes its children. */
+export interface TreeState {
+  readonly hasDiverged: boolean;
+  readonly nodes: readonly (Omit<Node, 'parent'> & { readonly parent: number | undefined })[];
+  readonly open: readonly { readonly node: number; readonly name: ChoiceName }[];
+}
+
+const maxOpenForShortestFirst = 500;
 
 export class OrderTree {
   /** Set if the same choices have led to other callbacks in two runs. Orders can then be missing. */
   hasDiverged = false;
-  #root: Node | undefined;
   #isStarted = false;
-  readonly #open: { readonly node: Node; readonly name: ChoiceName }[] = [];
+  readonly #open: Branch[] = [];
+  readonly #running = new Set<Attempt>();
+
+  constructor(state?: TreeState) {
+    if (state === undefined) return;
+    const nodes: Node[] = [];
+    for (const node of state.nodes) nodes.push({ ...node, parent: nodes[node.parent ?? -1] });
+    this.#open = state.open.map(({ node, name }) => ({ node: nodes[node]!, name }));
+    this.#isStarted = true;
+    this.hasDiverged = state.hasDiverged;
+  }
 
   /** The number of branches that are known, and not yet being tried. Each of them can open more. */
   get openBranches(): number {
     return this.#open.length;
   }
 
+  get isExhausted(): boolean {
+    return this.#isStarted && this.#open.length + this.#running.size === 0;
+  }
+
+  /** A branch whose run has not been added counts as open. */
+  get state(): TreeState {
+    const indexes = new Map<Node, number>();
+    const nodes: TreeState['nodes'][number][] = [];
+    const indexOf = (node: Node): number => {
+      if (!indexes.has(node)) indexes.set(node, nodes.push({ ...node, parent: node.parent && indexOf(node.parent) }) - 1);
+      return indexes.get(node)!;
+    };
+    const unfinished = [...this.#open, ...[...this.#running].flatMap(({ branch }) => branch ?? [])];
+    const open = unfinished.map(({ node, name }) => ({ node: indexOf(node), name }));
+    return { hasDiverged: this.hasDiverged, nodes, open };
+  }
+
   /** Undefined if none is open. The runs that have not ended can still open one. */
   next(): Attempt | undefined {
-    if (!this.#isStarted) {
-      this.#isStarted = true;
-      return { plan: { prefix: [], avoided: [] }, sleepers: [] };
-    }
+    const attempt = this.#isStarted ? this.#takeBranch() : { plan: { prefix: [], avoided: [] }, sleepers: [], branch: undefined };
+    this.#isStarted = true;
+    if (attempt !== undefined) this.#running.add(attempt);
+    return attempt;
+  }
+
+  #takeBranch(): Attempt | undefined {
     if (this.#open.length === 0) return undefined;
-    const shortest = this.#open.reduce((best, each) => (each.node.path.length < best.node.path.length ? each : best));
-    this.#open.splice(this.#open.indexOf(shortest), 1);
-    const { node, name } = shortest;
+    const sign = this.#open.length > maxOpenForShortestFirst ? -1 : 1;
+    const branch = this.#open.reduce((best, each) => (sign * each.node.depth < sign * best.node.depth ? each : best));
+    this.#open.splice(this.#open.indexOf(branch), 1);
+    const { node, name } = branch;
     const sleepers = [...node.sleepers, ...node.tried];
-    return { plan: { prefix: [...node.path, name], avoided: sleepers.map((each) => each.name) }, sleepers };
+    const earlier = pathTo(node)
+      .slice(1)
+      .map(({ choice }) => choice);
+    return { plan: { prefix: [...earlier, name], avoided: sleepers.map((each) => each.name) }, sleepers, branch };
   }
 
   /** Adds the choices of the run that has followed the plan of an attempt. */
-  add({ plan, sleepers }: Attempt, choices: readonly Choice[]): void {
+  add(attempt: Attempt, choices: readonly Choice[]): void {
+    const { plan, sleepers, branch } = attempt;
+    this.#running.delete(attempt);
     const start = Math.max(0, plan.prefix.length - 1);
-    const path = this.#follow(plan.prefix, choices);
-    if (path === undefined) {
+    const path = pathTo(branch?.node);
+    const isFollowed = path.every(
+      ({ pending }, at) => choices[at]?.chosen === plan.prefix[at] && choices[at]!.pending.join() === pending.join(),
+    );
+    if (!isFollowed) {
       this.hasDiverged = true;
       return;
     }
@@ -76,56 +133,53 @@ export class OrderTree {
     for (const { position, starts } of findReversals(steps, asleep)) this.#openOne(path[position]!, starts);
   }
 
-  /** The nodes at which the choices of the prefix were made. Undefined if the run has had other callbacks there. */
-  #follow(prefix: readonly ChoiceName[], choices: readonly Choice[]): Node[] | undefined {
-    const path: Node[] = [];
-    for (const [at, name] of prefix.entries()) {
-      const node = at === 0 ? this.#root! : path[at - 1]!.children.get(prefix[at - 1]!)!;
-      if (choices[at]?.chosen !== name || choices[at].pending.join() !== node.pending.join()) return undefined;
-      path.push(node);
-    }
-    return path;
-  }
-
   /** Adds the further nodes of a run to the tree and to `path`. Returns the number of steps until one that was asleep. */
   #extend(path: Node[], steps: readonly Choice[], start: number, firstSleepers: readonly Sleeper[]): number {
     let sleepers = firstSleepers;
     for (let at = start; at < steps.length; at++) {
       const { chosen, pending, owners, footprint } = steps[at]!;
-      path[at] ??= this.#addNode(path[at - 1], steps[at - 1]?.chosen, { pending, owners, sleepers });
+      path[at] ??= {
+        parent: path[at - 1],
+        choice: steps[at - 1]?.chosen ?? '',
+        depth: at,
+        pending,
+        owners,
+        sleepers,
+        branches: [],
+        tried: [],
+      };
       const node = path[at]!;
       if (sleepers.some(({ name }) => name === chosen)) {
         const awake = pending.find((name) => !isAsleep(node, name));
         if (awake !== undefined) this.#openOne(node, [awake]);
         return at;
       }
-      node.branches.add(chosen);
+      if (!node.branches.includes(chosen)) node.branches.push(chosen);
       node.tried.push({ name: chosen, footprint, owners });
       sleepers = sleepers.filter((each) => !areInConflict(each.footprint, footprint, each.owners));
     }
     return steps.length;
   }
 
-  #addNode(parent: Node | undefined, choice: ChoiceName | undefined, state: Pick<Node, 'pending' | 'owners' | 'sleepers'>): Node {
-    const path = parent === undefined ? [] : [...parent.path, choice!];
-    const node: Node = { ...state, path, branches: new Set(), tried: [], children: new Map() };
-    parent?.children.set(choice!, node);
-    this.#root ??= node;
-    return node;
-  }
-
   /** Makes sure that one of these is a branch of the node, or is asleep there. */
   #openOne(node: Node, names: readonly ChoiceName[]): void {
     const possible = names.filter((name) => node.pending.includes(name));
-    if (possible.some((name) => node.branches.has(name) || isAsleep(node, name))) return;
+    if (possible.some((name) => node.branches.includes(name) || isAsleep(node, name))) return;
     // If none is pending, any other step may be the one that leads to them.
     const opened =
-      possible.length > 0 ? possible.slice(0, 1) : node.pending.filter((name) => !node.branches.has(name) && !isAsleep(node, name));
+      possible.length > 0 ? possible.slice(0, 1) : node.pending.filter((name) => !node.branches.includes(name) && !isAsleep(node, name));
     for (const name of opened) {
-      node.branches.add(name);
+      node.branches.push(name);
       this.#open.push({ node, name });
     }
   }
+}
+
+/** From the root on. */
+function pathTo(last: Node | undefined): Node[] {
+  const path: Node[] = [];
+  for (let node = last; node !== undefined; node = node.parent) path.push(node);
+  return path.reverse();
 }
 
 function withoutFootprint(sleeper: Sleeper): Sleeper {
@@ -145,5 +199,5 @@ function findDisabled({ pending, chosen }: Choice, next: Choice | undefined): re
 function withDisabling(choice: Choice, next: Choice | undefined): Choice {
   const { footprint } = choice;
   if (footprint === undefined || findDisabled(choice, next).length === 0) return choice;
-  return { ...choice, footprint: { ...footprint, extent: 'unknown' } };
+  return { ...choice, footprint: { reads: footprint.reads, writes: footprint.writes, extent: 'unknown' } };
 }

@@ -9,8 +9,11 @@
 //
 // A step can use other locations once it has moved: `if (y === 0) x++` writes x only before the step that sets y. If it is asleep at the
 // earlier position, what it uses there is known. The other steps that this conflicts with must then be tried before it too.
+//
+// The continuation of a join follows all its arrivals, so it races with none of them. A later step that conflicts with it races with each
+// of them, because delaying any one arrival delays the continuation.
 
-import type { Choice, ChoiceName, Footprint } from '../../model/schedule/choices.ts';
+import type { Choice, ChoiceName, Footprint, Uses } from '../../model/schedule/choices.ts';
 import { areInConflict } from './conflicts.ts';
 
 /** A callback that another run has tried first, with what it has used there. */
@@ -59,17 +62,47 @@ export function findReversals(steps: readonly Choice[], sleepers: readonly (read
 function orderSteps(steps: readonly Choice[]): { readonly earlierSteps: readonly Positions[]; readonly races: readonly Race[] } {
   const earlierSteps: Positions[] = [];
   const races: Race[] = [];
-  for (const [later, { chosen, footprint }] of steps.entries()) {
-    const enabler = steps.findLastIndex(({ pending }, at) => at < later && !pending.includes(chosen));
-    let earlier: Positions = 0n;
+  /** By join: the steps that have arrived so far with those that happen before them, and the continuation once it has run. */
+  const arrived = new Map<number | undefined, Positions>();
+  const continuations = new Map<number | undefined, Uses>();
+  const conflictsWith = (at: number, uses: Uses | undefined): boolean => {
+    const { footprint } = steps[at]!;
+    const continuation = continuations.get(footprint?.arrival?.join);
+    return areInConflict(ownUsesOf(footprint), uses) || (continuation !== undefined && areInConflict(continuation, uses));
+  };
+  /** Returns `known` with the further steps that happen before `later`. */
+  const addRivals = (later: number, uses: Uses | undefined, known: Positions, enabler = -1): Positions => {
+    let earlier = known;
     for (let at = later - 1; at >= 0; at--) {
-      if (has(earlier, at) || (at !== enabler && !areInConflict(steps[at]!.footprint, footprint))) continue;
+      if (has(earlier, at) || (at !== enabler && !conflictsWith(at, uses))) continue;
       earlier |= earlierSteps[at]! | bitOf(at);
       if (at !== enabler) races.push({ rival: at, later });
+    }
+    return earlier;
+  };
+
+  for (const [later, { chosen, footprint }] of steps.entries()) {
+    const enabler = steps.findLastIndex(({ pending }, at) => at < later && !pending.includes(chosen));
+    const ofEnabler = steps[enabler]?.footprint?.arrival;
+    const awaited = ofEnabler?.parts?.started.includes(chosen) ? arrived.get(ofEnabler.join)! : 0n;
+    let earlier = addRivals(later, ownUsesOf(footprint), awaited, enabler);
+    if (footprint?.arrival !== undefined) {
+      const { join, parts } = footprint.arrival;
+      const beforeContinuation = (arrived.get(join) ?? 0n) | earlier;
+      const rivals = parts === undefined ? 0n : addRivals(later, parts.continuation, beforeContinuation) & ~beforeContinuation;
+      earlier |= rivals;
+      arrived.set(join, beforeContinuation | rivals | bitOf(later));
+      if (parts !== undefined) continuations.set(join, parts.continuation);
     }
     earlierSteps.push(earlier);
   }
   return { earlierSteps, races };
+}
+
+function ownUsesOf(footprint: Footprint | undefined): Uses | undefined {
+  if (footprint?.arrival === undefined) return footprint;
+  const { reads, writes, extent } = footprint.arrival.parts?.own ?? footprint;
+  return { reads, writes, extent };
 }
 
 /** Of `last`, and the steps between `rival` and it that `mayMove` and don't need `rival`: those that need none of the others. */

@@ -1,7 +1,8 @@
-// The search's side of a main process of Vitest that pauses between runs. `scheduler/keepRunner.ts` is the other side.
+// The search's side of a process that pauses between runs: the main process of Vitest, or a warm one. `scheduler/warm/pause.ts` is the other side.
 
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { clusterOf } from '../../model/contract/cluster.ts';
 import { type Pause, pauseFileName, pauseMark, resumeSignal, runnerScript } from '../../model/schedule/keptRunner.ts';
 import type { ScheduledRun } from '../../model/schedule/schedule.ts';
 import type { OutputListener } from '../launch/captureOutput.ts';
@@ -13,16 +14,22 @@ import type { CommandRequest } from './slots.ts';
 
 type Ending = ScheduledRun['ended'];
 
-/** Each run leaves some memory behind. */
-const maxRuns = 50;
+/** Each run leaves some memory behind in Vitest. A warm process of the program ends by itself. */
+const maxRunsOfVitest = 50;
 
-/** The command must be Vitest alone. A script, as of `npm test`, can do more before and after it. */
-export function canKeepRunner({ kind, command, reset }: Pick<CommandRequest, 'kind' | 'command' | 'reset'>): boolean {
-  // Without groups, nothing would end a paused runner if the search is killed.
-  if (!hasProcessGroups || reset !== undefined) return false;
+/** The command must be Vitest or Node.js alone. A script, as of `npm test`, can do more before and after it. */
+export function findKeptKind({
+  kind,
+  command,
+  reset,
+}: Pick<CommandRequest, 'kind' | 'command' | 'reset'>): 'vitest' | 'program' | undefined {
+  // Without groups, nothing would end a paused process if the search is killed.
+  if (!hasProcessGroups || reset !== undefined) return undefined;
   const isLauncher = kind === 'command' && ['node', 'npx'].includes(basename(command[0]));
   const program = basename(command[isLauncher ? 1 : 0] ?? '');
-  return program === 'vitest' || program === runnerScript;
+  if (program === 'vitest' || program === runnerScript) return 'vitest';
+  const isNode = kind === 'program' || basename(command[0]) === 'node';
+  return isNode && !program.startsWith('-') && clusterOf(command) === null ? 'program' : undefined;
 }
 
 /** Serves one run at a time, and further ones only while it {@link isPaused}. */
@@ -32,7 +39,7 @@ export class KeptRunner {
   #exit: Promise<Ending> | undefined;
   #pause: Pause | undefined;
   #onOutput: OutputListener | undefined;
-  /** For each run, the surroundings in which it has paused. Undefined if it has ended in another way. */
+  /** For each run of Vitest, the surroundings in which it has paused. Undefined if it has ended in another way. */
   readonly #surroundings: (string | undefined)[] = [];
 
   constructor(logs: string) {
@@ -61,7 +68,8 @@ export class KeptRunner {
     try {
       const ended = await Promise.race([this.#exit, paused, timeLimit.promise]);
       this.#surroundings.push(this.#pause?.surroundings);
-      if (ended === 'timeLimit' || this.#surroundings.length === maxRuns) await this.end();
+      const isWornOut = this.#pause?.surroundings !== undefined && this.#surroundings.length === maxRunsOfVitest;
+      if (ended === 'timeLimit' || isWornOut) await this.end();
       return ended;
     } finally {
       clearTimeout(timer);

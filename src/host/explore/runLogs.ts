@@ -13,6 +13,7 @@ import {
   type SchedulerContract,
   schedulerFailureFileName,
 } from '../../model/schedule/contract.ts';
+import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { OperationSite, Origin, ScheduleStep, ThreadSchedule, Touch, Turn, WaitingLines } from '../../model/schedule/schedule.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';
 import { HostError, reportAsUnwritable } from '../errors.ts';
@@ -28,6 +29,9 @@ interface RunFacts {
   readonly choices: Choice[];
   readonly notUnderstood: string[];
   isInTool?: true;
+  livelockAt?: string;
+  isWarm?: true;
+  obstacle?: Obstacle;
 }
 
 /** Replaces the folder. `recorded`: the threads to replay. @throws the Node.js system error */
@@ -90,6 +94,9 @@ function parseLog(name: string, text: string, facts: RunFacts, recordsNames: boo
     else if (line[0] === 'delay') thread.delays[line[1]] = line[2];
     else if (line[0] === 'userBuffer') holdsUserBuffers = true;
     else if (line[0] === 'inTool') facts.isInTool = true;
+    else if (line[0] === 'livelock') facts.livelockAt = line[1];
+    else if (line[0] === 'warm') facts.isWarm = true;
+    else if (line[0] === 'obstacle') facts.obstacle = line[1];
     else if (line[0] === 'uncontrolled') uncontrolled.add(line[1]);
     else if (line[0] === 'waiting') waitingLines.set(name, line[1]);
     else if (line[0] === 'choosing') sleepsAnyTime = true;

@@ -52,7 +52,7 @@ export function prepareOutputPath(kind: keyof typeof extensions, cwd: string, ou
 }
 
 /** The folder may have been deleted during the search. @throws HostError OUTPUT_UNWRITABLE */
-function restoreFolderOf(path: string): void {
+export function restoreFolderOf(path: string): void {
   const folder = dirname(path);
   if (!existsSync(folder))
     reportAsUnwritable(path, () => (basename(folder) === tracesFolderName ? makeTracesFolder(folder) : createFolders(folder)));
@@ -89,7 +89,7 @@ export function outcomesFolderOf(path: string): string {
   return `${stemOf(path)}-outcomes`;
 }
 
-function stemOf(path: string): string {
+export function stemOf(path: string): string {
   return path.replace(/(?:\.schedule)?\.json$/, '');
 }
 

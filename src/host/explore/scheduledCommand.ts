@@ -1,4 +1,4 @@
-// Runs one command under the scheduler as often as needed, several times at once, each time in a copy of its folder.
+// Runs one command under the scheduler as often as needed, each time in a copy of its folder. Long because each kind of run needs the same slots, logs and consent.
 
 import { realpathSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,19 +7,24 @@ import { entryOf } from '../../model/entryOf.ts';
 import type { ChoicePlan } from '../../model/schedule/choices.ts';
 import type { Refusal } from '../../model/schedule/consent.ts';
 import { type Plan, type SchedulerContract, schedulerVariable } from '../../model/schedule/contract.ts';
+import type { Obstacle } from '../../model/schedule/keptRunner.ts';
 import type { Schedule, ScheduledRun } from '../../model/schedule/schedule.ts';
+import { removeOwn } from '../../ownFiles/ownFiles.ts';
+import { reportAsUnwritable } from '../errors.ts';
 import { openCacheFolder } from '../files/cacheFolder.ts';
+import { createFolders } from '../files/createFolders.ts';
 import type { OutputListener } from '../launch/captureOutput.ts';
 import { lifelineOf, withTimeLimit } from '../launch/lifeline.ts';
+import { prepareRun, programEnvironment } from '../launch/prepareRun.ts';
 import { type RunRequest, runTraced } from '../launch/runTraced.ts';
-import { commandLine } from '../launch/startProgram.ts';
+import { type CommandLine, commandLine } from '../launch/startProgram.ts';
 import { readVariable, withVariables } from '../system/environment.ts';
 import { learnSecretsOfOutput } from '../traces/programSecrets.ts';
 import { runFolderOf } from '../traces/traceOnDisk.ts';
 import { isBelow } from './allowList.ts';
 import type { Attempt } from './consent.ts';
 import { unseenProgramsIn } from './findProgram.ts';
-import { canKeepRunner, KeptRunner } from './keptRunner.ts';
+import { findKeptKind, KeptRunner } from './keptRunner.ts';
 import { killLeftovers } from './leftovers.ts';
 import { readRefusals } from './realActions.ts';
 import { followSecrets } from './reportedSecrets.ts';
@@ -45,12 +50,17 @@ export interface CommandRun extends ScheduledRun {
   readonly hasKeptRunner?: true;
   /** Whether that may have changed how the run was set up, so that its result means nothing. */
   readonly isUnlikeFresh?: true;
+  /** Whether the program's process has served an earlier run, or has only imitated its end. */
+  readonly isWarm?: true;
+  /** Set if the program's process could not serve another run. */
+  readonly obstacle?: Obstacle;
 }
 
 /** A traced run is slower, and takes real time for its timers. */
 const tracingMs = 30_000;
 const maxTimerMs = 2 ** 31 - 1;
 const keptCharacters = 1 << 20;
+const trackingAccesses = { tracksAccesses: true, isDeep: true } as const;
 
 export class ScheduledCommand {
   /** For each run; null for no limit. */
@@ -63,8 +73,9 @@ export class ScheduledCommand {
   readonly #request: CommandRequest;
   readonly #slots: Slots;
   /** The real paths of the folders to which the tracer writes. */
-  readonly #tracerFolders: string[] = [];
-  readonly #keptSlots = new Map<Slot, Slot>();
+  readonly #tracerFolders = new Set<string>();
+  /** By the folder of their logs. */
+  readonly #keptSlots = new Map<string, Slot>();
   /** By a kept slot. */
   readonly #runners = new Map<Slot, KeptRunner>();
   #hasRun = false;
@@ -84,7 +95,7 @@ export class ScheduledCommand {
     return this.#start(plan, [], { usesSourceMaps });
   }
 
-  /** As {@link run}, but the main process of Vitest stays for the next such call, where that is safe. */
+  /** As {@link run}, but the process of Vitest or of the program stays for the next such call, where that is safe. */
   runKeepingRunner(plan: Plan, usesSourceMaps: boolean): Promise<CommandRun> {
     return this.#start(plan, [], { usesSourceMaps, keepsRunner: true });
   }
@@ -95,8 +106,17 @@ export class ScheduledCommand {
       trace,
       variablesIn: [],
       isPaced: false,
-      recording: () => ({ tracksAccesses: true, isDeep: true }),
+      recording: () => trackingAccesses,
     });
+  }
+
+  /** As {@link choose}, in a process that stays for the next such call, where that is safe. It has waiting lines instead of a trace. */
+  chooseKeepingProcess(seed: number, choices: ChoicePlan): Promise<CommandRun> {
+    return this.#start({ seed, delays: {}, choices }, [], { keepsRunner: true });
+  }
+
+  get keptKind(): ReturnType<typeof findKeptKind> {
+    return findKeptKind(this.#request);
   }
 
   replay({ seed, threads }: Schedule, options: RunOptions = {}): Promise<CommandRun> {
@@ -141,12 +161,13 @@ export class ScheduledCommand {
 
   async #start(plan: Plan, recorded: Schedule['threads'], options: RunOptions): Promise<CommandRun> {
     const { reset, signal, consent } = this.#request;
-    const keepsRunner = options.keepsRunner === true && canKeepRunner(this.#request);
+    const keepsRunner =
+      options.keepsRunner === true && this.keptKind !== undefined && (this.keptKind === 'vitest' || recorded.length === 0);
     const runIn = async (slot: Slot, attempt: Attempt): Promise<CommandRun> => {
       signal.throwIfAborted();
       this.#checkPrograms(this.#slots.requestIn(slot), attempt);
       if (reset !== undefined) await runReset(reset, this.#slots.requestIn(slot));
-      return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot) : slot, plan, recorded, { ...options, keepsRunner }, attempt);
+      return this.#runInSlot(keepsRunner ? this.#keptSlotIn(slot, options) : slot, plan, recorded, { ...options, keepsRunner }, attempt);
     };
     const run = await consent.run((attempt) => this.#slots.use((slot) => runIn(slot, attempt)), signal);
     this.#hasRun = true;
@@ -174,14 +195,17 @@ export class ScheduledCommand {
     const scratch = slot.copy ? [this.#slots.folder] : [this.#slots.folder, root];
     // A traced run after another run only repeats one that was watched.
     const isChosen = plan.choices !== undefined;
-    const own = trace === undefined ? [slot.logs] : [slot.logs, runFolderOf(trace)];
+    const keepsProgram = options.keepsRunner === true && this.keptKind === 'program';
+    const tracerFolder = trace === undefined ? `${slot.logs}-tracer` : runFolderOf(trace);
+    const own = [slot.logs, tracerFolder];
     const watched = (trace === undefined || !this.#hasRun || isChosen) && { folders: { scratch, own } };
     let hasFailedEarly = false;
     const debuggedRoot = debuggedThread === null ? undefined : this.#slots.cwd;
     // The tracer has a cache of its own.
-    const sharesCode = trace === undefined && debuggedThread === null;
+    const sharesCode = trace === undefined && !isChosen && debuggedThread === null;
     const compileCache = sharesCode ? join(this.#slots.folder, 'compiled') : undefined;
-    const hasKeptRunner = this.#runners.get(slot)?.isPaused;
+    const isResumed = this.#runners.get(slot)?.isPaused;
+    const hasKeptRunner = isResumed && !keepsProgram;
     const withOwnPaths = (text: string): string => (slot.copy ? text.replaceAll(slot.copy.target, slot.copy.source) : text);
     let output = '';
     const streams = { stdout: '', stderr: '' };
@@ -198,7 +222,8 @@ export class ScheduledCommand {
           root,
           scheduler: this.#request.scheduler,
           compileCache,
-          keepsRunner: options.keepsRunner === true,
+          keepsRunner: options.keepsRunner === true && !keepsProgram,
+          keepsProgram,
           plan,
           usesSourceMaps,
           isPaced: options.isPaced ?? trace !== undefined,
@@ -214,21 +239,23 @@ export class ScheduledCommand {
       );
       const request = { ...this.#requestIn(slot, compileCache), onOutput, variablesIn };
       const runner = options.keepsRunner ? this.#runnerIn(slot) : { run: runLimited };
+      const startsTracer = isChosen && trace === undefined && !isResumed;
+      const line = startsTracer ? this.#tracedLine(request, tracerFolder) : commandLine(request);
       const ended = await (trace === undefined
-        ? runner.run({ ...request, line: commandLine(request), limitMs: this.limitMs })
+        ? runner.run({ ...request, line, limitMs: this.limitMs })
         : this.#record(request, trace, options.recording?.()));
-      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool } = readLogs(
-        slot.logs,
-        this.#request.recordsNames,
-      );
+      const { threads, touches, uncontrolled, waitingLines, choices, notUnderstood, isEndless, isInTool, livelockAt, isWarm, obstacle } =
+        readLogs(slot.logs, this.#request.recordsNames);
       hasFailedEarly = mode === 'schedule' && ended !== 0 && threads.length === 0;
       if (ended !== 0 && !this.#hasRun && mode !== 'duplicate') this.#slots.checkCopy(slot, output);
       return {
         ended: isEndless ? 'timeLimit' : ended,
         output: withOwnPaths(output),
         streams: { stdout: withOwnPaths(streams.stdout), stderr: withOwnPaths(streams.stderr) },
-        ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0] }),
+        ...(isChosen && { choices, notUnderstoodAt: notUnderstood[0], livelockAt }),
         ...(isInTool && { isInTool }),
+        ...(isWarm && { isWarm }),
+        ...(obstacle && { obstacle }),
         ...(hasKeptRunner && { hasKeptRunner }),
         ...(hasKeptRunner && this.#runners.get(slot)!.isUnlikeFirstRun && { isUnlikeFresh: true }),
         schedule: { seed: plan.seed, threads },
@@ -245,7 +272,7 @@ export class ScheduledCommand {
   }
 
   async #review(logs: string, mode: SchedulerContract['mode'], attempt: Attempt, hasFailedEarly: boolean): Promise<void> {
-    const limits = readLimits(logs).filter(([, name]) => !this.#tracerFolders.some((own) => isBelow(name, own)));
+    const limits = readLimits(logs).filter(([, name]) => ![...this.#tracerFolders].some((own) => isBelow(name, own)));
     this.limits.add(limits);
     this.servers.addRun(logs);
     // Duplicated requests are repeated within their only run, whose report lists what was refused.
@@ -254,8 +281,10 @@ export class ScheduledCommand {
   }
 
   /** The same copy with other logs, so that a paused runner is no leftover of the fresh runs in that copy. */
-  #keptSlotIn(slot: Slot): Slot {
-    return entryOf(this.#keptSlots, slot, () => ({ ...slot, logs: `${slot.logs}-kept` }));
+  #keptSlotIn(slot: Slot, { usesSourceMaps = true }: RunOptions): Slot {
+    // A process reads source maps from its start, or never.
+    const logs = `${slot.logs}-${usesSourceMaps && this.keptKind === 'program' ? 'mapped' : 'kept'}`;
+    return entryOf(this.#keptSlots, logs, () => ({ ...slot, logs }));
   }
 
   #runnerIn(slot: Slot): KeptRunner {
@@ -270,6 +299,20 @@ export class ScheduledCommand {
     return { ...request, environment: withVariables(environment, { ...variables, ...cacheFromStart(request, compileCache) }) };
   }
 
+  /** Starts the tracer only for its probes, so its records are never read. */
+  #tracedLine(request: CommandRequest, folder: string): CommandLine {
+    const [file, args, environment] = commandLine(request);
+    const { command, cwd } = this.#request;
+    const options = { ...request, ...trackingAccesses, level: 'full', variablesIn: [], original: { command, cwd } } as const;
+    const { contract } = reportAsUnwritable(folder, () => {
+      removeOwn(folder);
+      createFolders(folder);
+      return prepareRun(folder, options, readVariable(environment, 'NODE_OPTIONS'));
+    });
+    this.#tracerFolders.add(folder).add(realpathSync(contract.cache));
+    return [file, args, programEnvironment(environment, contract)];
+  }
+
   async #record(
     request: CommandRequest & Pick<RunRequest, 'onOutput'>,
     out: string,
@@ -280,7 +323,7 @@ export class ScheduledCommand {
     // The schedule is that of a run in which Node.js alone has loaded the files.
     const recording = { level: 'full', replacesTool: false, original: { command, cwd } } as const;
     const onStart: RunRequest['onStart'] = (paths) => {
-      this.#tracerFolders.push(realpathSync(paths.folder), realpathSync(openCacheFolder(request.environment) ?? paths.folder));
+      this.#tracerFolders.add(realpathSync(paths.folder)).add(realpathSync(openCacheFolder(request.environment) ?? paths.folder));
       changes.onStart?.(paths);
     };
     const { ended } = await runTraced({ ...request, ...recording, lifeline, ...changes, onStart, out, isShielded: true });

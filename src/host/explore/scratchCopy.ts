@@ -1,6 +1,18 @@
 // A copy of the project for one run at a time, so that runs neither disturb each other nor change the user's files.
 
-import { constants, copyFileSync, existsSync, lstatSync, readdirSync, readFileSync, writeFileSync, readlinkSync, realpathSync, type Stats, utimesSync } from 'node:fs';
+import {
+  constants,
+  copyFileSync,
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  type Stats,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { tracesFolderName } from '../../model/contract/launch.ts';
 import { removeOwn } from '../../ownFiles/ownFiles.ts';

@@ -18,6 +18,10 @@ export class SeenLimits {
     return [...this.#names].map(([kind, names]) => describeLimit(kind, [...names].sort()));
   }
 
+  get all(): readonly Limit[] {
+    return [...this.#names].flatMap(([kind, names]) => Array.from(names, (name): Limit => [kind, name]));
+  }
+
   has(kind: LimitKind): boolean {
     return this.#names.has(kind);
   }

@@ -48,6 +48,8 @@ export interface ProbedFunction {
 
 /** `id` and `scope` are those of the probes: see tracer/features/values/valueProbes.ts. */
 export interface ValueListener {
+  /** Counts the runs of a process that loads the program several times. */
+  readonly run: number;
   /** For the start or the end of a call, and the start of a statement or a pass. */
   step(within: ProbedFunction, spot: number, id: number, scope: number): void;
   value(within: ProbedFunction, spot: number, id: number, value: unknown, scope: number): void;

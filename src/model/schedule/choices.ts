@@ -15,13 +15,13 @@ export interface ChoicePlan {
  *
  * `owner` is an object or a call. Owners are numbered from 1 in the order in which the run meets them, so two runs have the same numbers
  * until they part. The number is negative if the owner may be older than that meeting, and 0 for the world.
- * `key` is the hash of a name, or {@link wholeOwner}.
+ * A string stands for a folder, whose keys are its entries. `key` is the hash of a name, or {@link wholeOwner}.
  */
-export type Location = readonly [owner: number, key: number];
+export type Location = readonly [owner: number | string, key: number];
 
 export const wholeOwner = 0;
 
-export interface Footprint {
+export interface Uses {
   readonly reads: readonly Location[];
   readonly writes: readonly Location[];
   /**
@@ -29,6 +29,36 @@ export interface Footprint {
    * the program, and has used no object.
    */
   readonly extent: 'listed' | 'unknown' | 'files';
+}
+
+/**
+ * A **join** is a call of `Promise.all` or `allSettled`, and a step **arrives** there if it settles one of the inputs. The last arrival
+ * also runs the **continuation**: all that follows from the result of the join. A step has an `Arrival` only if it runs nothing else
+ * afterwards, so that the continuation is the same whichever arrival is last.
+ */
+export interface Arrival {
+  /** The owner that is the promise of the join. */
+  readonly join: number;
+  /** Only for the last arrival. `started`: the callbacks that the continuation has made pending. */
+  readonly parts?: { readonly own: Uses; readonly continuation: Uses; readonly started: readonly ChoiceName[] };
+}
+
+/** All that a step has used. */
+export interface Footprint extends Uses {
+  readonly arrival?: Arrival;
+}
+
+/** @param sharedOwners - if the locations are from two runs, the number of owners that these had met when they parted */
+export function haveOverlap(some: readonly Location[], others: readonly Location[], sharedOwners: number = Infinity): boolean {
+  return some.some((one) => others.some((other) => mayBeSame(one, other, sharedOwners)));
+}
+
+function mayBeSame([owner, key]: Location, [otherOwner, otherKey]: Location, sharedOwners: number): boolean {
+  if (key !== otherKey && key !== wholeOwner && otherKey !== wholeOwner) return false;
+  if (typeof owner === 'string' || typeof otherOwner === 'string') return owner === otherOwner;
+  if (Math.abs(owner) <= sharedOwners || Math.abs(otherOwner) <= sharedOwners) return owner === otherOwner;
+  // Each run has numbered these by itself. They can be one object only if it is older than the parting.
+  return owner < 0 && otherOwner < 0;
 }
 
 export interface Choice {
@@ -43,3 +73,11 @@ export interface Choice {
 
 /** A run with more choices is taken to be endless. */
 export const maxChoices = 2000;
+
+/** After so many passes in a row, a loop that polls and counts lets the other callbacks go first. */
+export const maxCountedPasses = 3;
+
+/** The plan that repeats a run. */
+export function planOfChoices(choices: readonly Choice[] = []): ChoicePlan {
+  return { prefix: choices.map(({ chosen }) => chosen), avoided: [] };
+}

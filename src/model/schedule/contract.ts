@@ -2,6 +2,7 @@
 
 import type { Choice, ChoicePlan, Footprint } from './choices.ts';
 import type { GuardContract } from './consent.ts';
+import type { Obstacle } from './keptRunner.ts';
 import type { WritableFolders } from './lockstep.ts';
 import type { CommandFacts, Delays, OperationSite, Origin, ScheduleStep, Touch, Turn, WaitingLines } from './schedule.ts';
 
@@ -55,6 +56,8 @@ export interface SchedulerContract {
   readonly compileCache?: string | undefined;
   /** Whether the main process of Vitest may pause after the run, instead of exiting. */
   readonly keepsRunner?: boolean;
+  /** Whether the program's own process may do so. */
+  readonly keepsProgram?: boolean;
   readonly plan: Plan;
   /** `duplicate`: nothing is scheduled, and servers get copies of their requests. `watch`: the program is only guarded and watched. */
   readonly mode: 'schedule' | 'duplicate' | 'watch';
@@ -107,4 +110,7 @@ export type LogLine =
   | readonly ['choice', choice: Choice]
   | readonly ['footprint', footprint: Footprint]
   | readonly ['notUnderstood', line: string]
+  | readonly ['livelock', lines: string]
+  | readonly ['warm']
+  | readonly ['obstacle', obstacle: Obstacle]
   | readonly ['step', step: ScheduleStep];

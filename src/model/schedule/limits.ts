@@ -1,6 +1,7 @@
 // What a run has done beyond the reach of its copy or its simulation, and the doubts that say so.
 
 import { type TranslatableText, translatableText } from '../texts/translatableText.ts';
+import { maxCountedPasses } from './choices.ts';
 
 /**
  * - `realFile`: the program has written to this absolute path, which is not in a scratch folder.
@@ -18,6 +19,8 @@ import { type TranslatableText, translatableText } from '../texts/translatableTe
  * - `overlappingFiles`: with `--all`, this line has used files synchronously during a file operation, and one of the two is a change.
  * - `sharedBuffer`: with `--all`, the thread pool has got a buffer that the program has too, at or after this line.
  * - `unreferenced`: with `--all`, a callback of this API was pending that does not keep the process running.
+ * - `lastMatch`: with `--all`, this line has read `RegExp.$1` or the like, which the scheduler's own code changes.
+ * - `countingLoop`: with `--all`, the loop at this line polls and counts, and had to let other callbacks go first.
  * - `chance`, `clock`: with `--all`, this line has used a random number for more than a sleep, or has read a clock.
  */
 export type LimitKind =
@@ -38,6 +41,8 @@ export type LimitKind =
   | 'unreferenced'
   | 'chance'
   | 'clock'
+  | 'lastMatch'
+  | 'countingLoop'
   | UnheldKind;
 /** Why faults can't hit the messages with this name between instances, or only in part, or only under a presumption. */
 export type UnheldKind =
@@ -151,6 +156,17 @@ const sentences: Readonly<Record<LimitKind, (names: string) => TranslatableText>
   chance: (names) =>
     translatableText('The program uses random numbers for more than the length of a sleep, and other numbers were not tried: {0}.', names),
   clock: (names) => translatableText('The program or a function that it calls reads a clock, and other times were not tried: {0}.', names),
+  lastMatch: (names) =>
+    translatableText(
+      'The program reads RegExp.$1 or a similar property, which the search itself changes: {0}. Use the result of the match instead.',
+      names,
+    ),
+  countingLoop: (names) =>
+    translatableText(
+      'A loop that polls and counts its passes was tried with at most {0} passes in a row while other callbacks waited: {1}.',
+      { count: maxCountedPasses },
+      names,
+    ),
   realClock: (names) => translatableText('The program reads clocks that do not follow virtual time: {0}.', names),
 };
 

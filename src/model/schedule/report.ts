@@ -114,8 +114,8 @@ export interface LeftWaiting {
   readonly places: readonly string[];
 }
 
-/** `waiting`: it has ended while calls still waited, but not for each other. */
-export type Ending = 'passed' | 'failed' | 'deadlock' | 'waiting' | 'timeout';
+/** `waiting`: it has ended while calls still waited, but not for each other. `livelock`: only with `--all`, a loop would poll forever. */
+export type Ending = 'passed' | 'failed' | 'deadlock' | 'livelock' | 'waiting' | 'timeout';
 
 /** What some runs have printed, and how they have ended. */
 export interface Outcome {
@@ -169,6 +169,8 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly file: string | null;
   /** Set if a file of the search could not be written: the first such file, and the reason. `file` is null if it is missing too. */
   readonly unsaved?: string | undefined;
+  /** Set if the runs could not share a process: a sentence with the reason. */
+  readonly freshProcesses?: TranslatableText | undefined;
   /** Failures come first. Missing with `--faults`. */
   readonly outcomes?: readonly Outcome[];
   /** Set if nearly every run has printed something else. `outcomes` then has one entry for each ending, without output. */
@@ -177,6 +179,8 @@ export type ExplorationReport = ExplorationVerdict & {
   readonly fitsAllOrders?: boolean;
   /** Only with `--all`: whether all orders were tried. If not, `doubts` says why. */
   readonly isComplete?: boolean;
+  /** Only with `--all`, if it has stopped early: the absolute path of the file for `--continue`. */
+  readonly state?: string | undefined;
   /** Only with `--faults`. */
   readonly tried?: TriedFaults;
 };

@@ -161,6 +161,8 @@ export interface ScheduledRun {
   readonly deadlock?: Deadlock | undefined;
   /** Set if it has ended while calls of the user were waiting, but not in a deadlock. */
   readonly isLeftWaiting?: boolean;
+  /** Only with `Plan.choices`: the line of a loop that polls for something that nothing can change any more. The run was ended there. */
+  readonly livelockAt?: string | undefined;
   /** Only with `Plan.choices`. */
   readonly choices?: readonly Choice[];
   /** Such as `bank.js:12`: from the step that has run this line, the footprints of the choices are unknown. */

@@ -57,8 +57,11 @@ export class Chance {
     if (this.#hasDrawn) this.#onDependence();
   }
 
-  noteValue(row: RandomRow): void {
-    if (this.#hasDrawn && isRandom(row) && !this.#passOn(row)) this.#onDependence();
+  /** Returns whether the value is a random number. */
+  noteValue(row: RandomRow): boolean {
+    if (!this.#hasDrawn || !isRandom(row)) return false;
+    if (!this.#passOn(row)) this.#onDependence();
+    return true;
   }
 
   /** Returns false if the number goes where it is not followed. */

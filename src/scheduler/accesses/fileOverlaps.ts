@@ -1,4 +1,4 @@
-// Tells when a synchronous use of files overlaps a file operation that is under way, and one of the two changes a file.
+// Tells when a synchronous use of files overlaps an operation on the same file that is under way, and one of the two changes it.
 //
 //     fs.writeFile('a', 'new', done);
 //     fs.readFileSync('a');              the thread pool may have emptied the file by now
@@ -8,18 +8,21 @@
 
 import { isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Operation, Operations } from '../operations.ts';
+import { type FileAccesses, type FileName, mayBeRelated } from './fileAccesses.ts';
 
 export class FileOverlaps {
   /** Whether the running step is a file operation that takes place. In any other, a call of files is synchronous. */
   isPoolActing = false;
   readonly #operations: Operations;
+  readonly #files: FileAccesses;
   readonly #onOverlap: (line: string) => void;
   /** By operation that has yet to take place: the line that has read files meanwhile. */
   readonly #readMeanwhile = new Map<Operation, string>();
   /** That line for the operation that is taking place. */
   #lineOfRunning: string | undefined;
 
-  constructor(operations: Operations, onOverlap: (line: string) => void) {
+  constructor(operations: Operations, files: FileAccesses, onOverlap: (line: string) => void) {
+    this.#files = files;
     this.#operations = operations;
     this.#onOverlap = onOverlap;
   }
@@ -30,13 +33,13 @@ export class FileOverlaps {
     this.#readMeanwhile.delete(operation);
   }
 
-  noteCall(line: string): void {
-    if (!this.isPoolActing) for (const operation of this.#listUnderWay()) this.#readMeanwhile.set(operation, line);
+  noteCall(line: string, file: FileName): void {
+    if (!this.isPoolActing) for (const operation of this.#listUnderWay(file)) this.#readMeanwhile.set(operation, line);
   }
 
-  noteChange(line: string): void {
+  noteChange(line: string, file: FileName): void {
     if (this.#lineOfRunning !== undefined) this.#onOverlap(this.#lineOfRunning);
-    else if (!this.isPoolActing && this.#listUnderWay().length > 0) this.#onOverlap(line);
+    else if (!this.isPoolActing && this.#listUnderWay(file).length > 0) this.#onOverlap(line);
   }
 
   /** It will never show what the remaining operations do. */
@@ -44,7 +47,8 @@ export class FileOverlaps {
     for (const line of this.#readMeanwhile.values()) this.#onOverlap(line);
   }
 
-  #listUnderWay(): readonly Operation[] {
-    return this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
+  #listUnderWay(file: FileName): readonly Operation[] {
+    const effects = this.#operations.ready().filter(({ site, held }) => !site.isBackground && isFileEffect(held[0]!.kind));
+    return effects.filter(({ fileCall }) => mayBeRelated(file, fileCall && this.#files.nameOf(fileCall.name, fileCall.file)));
   }
 }

@@ -1,10 +1,27 @@
 // Collects the locations that the running step reads and writes. See model/schedule/choices.ts.
 
-import { type Footprint, type Location, wholeOwner } from '../../model/schedule/choices.ts';
+import { type Footprint, type Location, type Uses, wholeOwner } from '../../model/schedule/choices.ts';
 import { hashText } from '../../model/schedule/random.ts';
 
 /** The parts of the world that steps share. `resolvers` stands for all functions that settle a promise that is not known. */
-export type WorldPart = 'output' | 'files' | 'timers' | 'resolvers' | `descriptor ${number}`;
+export type WorldPart = 'output' | 'files' | 'folders' | 'timers' | 'resolvers' | `descriptor ${number}` | `waking ${string}`;
+
+/** A write that may have left another value. `bornAt`: the step that has created its owner, or 0. */
+export interface Change {
+  readonly location: Location;
+  readonly bornAt: number;
+}
+
+class UseList {
+  /** By the text of a location. */
+  readonly reads = new Map<string, Location>();
+  readonly writes = new Map<string, Location>();
+  isComplete = true;
+
+  add(location: Location, isWrite: boolean): void {
+    (isWrite ? this.writes : this.reads).set(location.join(), location);
+  }
+}
 
 export class Footprints {
   /** The number of owners so far. */
@@ -14,19 +31,31 @@ export class Footprints {
   /** Once code has run that is not understood, it can act in any later step without being seen. */
   isUnderstood = true;
   readonly #numbers = new WeakMap<object, number>();
-  /** By the text of a location. */
-  readonly #reads = new Map<string, Location>();
-  readonly #writes = new Map<string, Location>();
+  readonly #births = new WeakMap<object, number>();
   readonly #onNotUnderstood: () => void;
-  #isComplete = true;
+  #own = new UseList();
+  /** Set while the continuation of a join runs. */
+  #continuation: UseList | undefined;
+  #changes = new Map<string, Change>();
 
   constructor(onNotUnderstood: () => void) {
     this.#onNotUnderstood = onNotUnderstood;
   }
 
+  get changes(): readonly Change[] {
+    return [...this.#changes.values()];
+  }
+
   /** For an owner that has just been created. */
   addOwner(owner: object): void {
-    if (!this.#numbers.has(owner)) this.#numbers.set(owner, ++this.owners);
+    if (this.#numbers.has(owner)) return;
+    this.#numbers.set(owner, ++this.owners);
+    this.#births.set(owner, this.step);
+  }
+
+  /** For an object that is probably new if it has not been met, such as a result. That is only used to compare the passes of a loop. */
+  noteBirth(owner: object): void {
+    if (!this.#numbers.has(owner)) this.#births.set(owner, this.step);
   }
 
   numberOf(owner: object): number {
@@ -34,40 +63,88 @@ export class Footprints {
     return this.#numbers.get(owner)!;
   }
 
-  /** Without a key, it concerns the whole owner. */
-  access(owner: object, key: PropertyKey | undefined, isWrite: boolean): void {
-    if (this.step > 0) this.#add([this.numberOf(owner), key === undefined ? wholeOwner : hashOf(key)], isWrite);
+  birthOf(owner: object): number {
+    return this.#births.get(owner) ?? 0;
+  }
+
+  /** Without a key, it concerns the whole owner. `isChange`: false for a write that is known to leave the value as it is. */
+  access(owner: object, key: PropertyKey | undefined, isWrite: boolean, isChange: boolean = isWrite): void {
+    if (this.step === 0) return;
+    const location: Location = [this.numberOf(owner), key === undefined ? wholeOwner : hashOf(key)];
+    this.#current.add(location, isWrite);
+    if (isChange) this.#changes.set(location.join(), { location, bornAt: this.birthOf(owner) });
+  }
+
+  /** For a field whose write was noted before its new value was known. */
+  noteChange(owner: object, key: PropertyKey | undefined): void {
+    const location: Location = [this.numberOf(owner), key === undefined ? wholeOwner : hashOf(key)];
+    this.#changes.set(location.join(), { location, bornAt: this.birthOf(owner) });
   }
 
   accessWorld(part: WorldPart, isWrite: boolean): void {
-    if (this.step > 0) this.#add([0, hashOf(part)], isWrite);
+    this.#accessNamed([0, hashOf(part)], isWrite);
+  }
+
+  /** Without an entry, it concerns all entries of the folder. */
+  accessFolder(folder: string, entry: string | undefined, isWrite: boolean): void {
+    this.#accessNamed([hashOf(folder).toString(36), entry === undefined ? wholeOwner : hashOf(entry)], isWrite);
+  }
+
+  /** Adds to the step's own uses after its end. This is no change. */
+  addOwnUses(reads: readonly Location[], writes: readonly WorldPart[]): void {
+    for (const location of reads) this.#own.add(location, false);
+    for (const part of writes) this.#own.add([0, hashOf(part)], true);
   }
 
   /** The running step may use anything, but leaves nothing behind that could. */
   accessAll(): void {
-    this.#isComplete = false;
+    this.#current.isComplete = false;
   }
 
   giveUp(): void {
     if (this.isUnderstood) this.#onNotUnderstood();
     this.isUnderstood = false;
+    this.accessAll();
   }
 
   startStep(): void {
     this.step++;
-    this.#reads.clear();
-    this.#writes.clear();
-    this.#isComplete = true;
+    this.#own = new UseList();
+    this.#own.isComplete = this.isUnderstood;
+    this.#continuation = undefined;
+    this.#changes = new Map();
+  }
+
+  startContinuation(): void {
+    this.#continuation ??= new UseList();
+  }
+
+  /** The step's own uses, and those of the continuation if it has run one. */
+  parts(): { readonly own: Uses; readonly continuation: Uses | undefined } {
+    return { own: usesOf([this.#own]), continuation: this.#continuation && usesOf([this.#continuation]) };
   }
 
   current(): Footprint {
-    const extent = this.#isComplete && this.isUnderstood ? 'listed' : 'unknown';
-    return { reads: [...this.#reads.values()], writes: [...this.#writes.values()], extent };
+    return usesOf(this.#continuation === undefined ? [this.#own] : [this.#own, this.#continuation]);
   }
 
-  #add(location: Location, isWrite: boolean): void {
-    (isWrite ? this.#writes : this.#reads).set(`${location[0]} ${location[1]}`, location);
+  get #current(): UseList {
+    return this.#continuation ?? this.#own;
   }
+
+  #accessNamed(location: Location, isWrite: boolean): void {
+    if (this.step === 0) return;
+    this.#current.add(location, isWrite);
+    if (isWrite) this.#changes.set(location.join(), { location, bornAt: 0 });
+  }
+}
+
+function usesOf(lists: readonly UseList[]): Uses {
+  return {
+    reads: lists.flatMap(({ reads }) => [...reads.values()]),
+    writes: lists.flatMap(({ writes }) => [...writes.values()]),
+    extent: lists.every(({ isComplete }) => isComplete) ? 'listed' : 'unknown',
+  };
 }
 
 /** A key can be data of the program, which is not to be logged. Two keys with one hash only conflict more often. */

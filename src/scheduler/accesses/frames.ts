@@ -22,6 +22,8 @@ export interface Scope {
   readonly isModule: boolean;
   /** The keys of those that have a random number. */
   readonly randomKeys: Set<string>;
+  /** By key: the last value that was seen. */
+  readonly values: Map<string, unknown>;
 }
 
 export class Frame {

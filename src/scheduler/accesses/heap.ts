@@ -26,6 +26,7 @@ export class Heap {
   readonly #states = new Map<object, readonly unknown[] | undefined>();
   /** The same for the built-ins that it has passed as data. */
   readonly #builtInStates = new Map<object, readonly unknown[]>();
+  readonly #writtenFields: { readonly holder: object; readonly key: PropertyKey; readonly before: unknown }[] = [];
   #parts = 0;
 
   constructor(footprints: Footprints, platform: Platform) {
@@ -77,7 +78,8 @@ export class Heap {
     // Other built-ins read such a field without a probe, as `new Error` reads `Error.stackTraceLimit`.
     if (this.#platform.has(holder)) this.#footprints.accessAll();
     const changesShape = key === 'length' || !Object.hasOwn(holder, key);
-    this.#footprints.access(holder, changesShape ? undefined : key, true);
+    this.#footprints.access(holder, changesShape ? undefined : key, true, changesShape);
+    if (!changesShape && this.#footprints.step > 0) this.#writtenFields.push({ holder, key, before: fieldOf(holder, key) });
   }
 
   handOver(value: unknown): void {
@@ -97,8 +99,10 @@ export class Heap {
     this.#builtInStates.set(builtIn, stateOf(builtIn));
   }
 
-  /** Adds the writes of the code without probes. */
-  endStep(): void {
+  /** Adds the writes of the code without probes. Call it at the end of a step, and before the continuation of a join. */
+  flush(): void {
+    for (const { holder, key, before } of this.#writtenFields.splice(0))
+      if (!Object.is(before, fieldOf(holder, key))) this.#footprints.noteChange(holder, key);
     for (const [object, before] of this.#states)
       if (before !== undefined && !areEqual(before, stateOf(object))) this.#footprints.access(object, undefined, true);
     for (const [builtIn, before] of this.#builtInStates) if (!areEqual(before, stateOf(builtIn))) this.#footprints.accessAll();
@@ -192,6 +196,12 @@ function stateOf(object: object): readonly unknown[] {
   if (types.isDate(object)) state.push(Date.prototype.getTime.call(object));
   if (types.isAnyArrayBuffer(object) && object.byteLength > 0) state.push(Buffer.from(object).toString('latin1'));
   return state;
+}
+
+/** An accessor has no value that could stay the same. */
+function fieldOf(holder: object, key: PropertyKey): unknown {
+  const property = Reflect.getOwnPropertyDescriptor(holder, key);
+  return property !== undefined && 'value' in property ? property.value : Symbol();
 }
 
 function areEqual(before: readonly unknown[], after: readonly unknown[]): boolean {

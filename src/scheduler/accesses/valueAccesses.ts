@@ -13,14 +13,17 @@ import type { Footprints } from './footprints.ts';
 import { type Call, Frame, type Scope } from './frames.ts';
 import type { Heap } from './heap.ts';
 import { kindOfFunction, type Platform, takesArgumentsApart } from './platform.ts';
+import { StepTrace } from './stepTrace.ts';
 
 const variableRoles: ReadonlySet<string> = new Set(['variable', 'parameter', 'declaration', 'item', 'caught', 'setVariable']);
+const resultRoles: ReadonlySet<string> = new Set(['call', 'await', 'caught', 'parameter', 'computed', 'this']);
 
-export class ValueAccesses implements ValueListener {
+export class ValueAccesses implements Omit<ValueListener, 'run'> {
   /** What the code without probes that may run now is working with. A callback or a promise that it creates can use that later. */
   handed: readonly unknown[] = [];
   /** The promise that was created last, until the parameters of its executor have been seen. */
   newPromise: object | null = null;
+  trace: StepTrace = new StepTrace();
   readonly #footprints: Footprints;
   readonly #heap: Heap;
   readonly #chance: Chance;
@@ -32,6 +35,8 @@ export class ValueAccesses implements ValueListener {
   readonly #buffers = new WeakSet<object>();
   /** The call whose callee or argument was the last value. */
   #lastCall: Call | undefined;
+  /** The same, until the next job starts. */
+  #runningCall: Call | undefined;
   #last: { readonly file: string; readonly line: number } | undefined;
 
   constructor(footprints: Footprints, heap: Heap, chance: Chance, platform: Platform) {
@@ -46,6 +51,17 @@ export class ValueAccesses implements ValueListener {
     return this.#last;
   }
 
+  /** The call of a function without probes that may be running. */
+  get runningCall(): Call | undefined {
+    return this.#runningCall === this.#lastCall ? this.#lastCall : undefined;
+  }
+
+  /** A job of a promise or a callback starts, whose code without probes works with these values. */
+  startJob(handed: readonly unknown[]): void {
+    this.handed = handed;
+    this.#runningCall = undefined;
+  }
+
   hasSeenBytesOf(value: unknown): boolean {
     return ArrayBuffer.isView(value) && this.#buffers.has(value.buffer);
   }
@@ -55,9 +71,10 @@ export class ValueAccesses implements ValueListener {
     if (role === 'enter') this.#enter(within, id);
     else this.newPromise = null;
     const frame = this.#resume(within, index, id);
+    if (frame !== undefined && this.#footprints.step > 0) this.trace.add(within, index, frame, undefined);
     if (frame === undefined || role === 'enter') return;
 
-    if (role === 'pass') this.#addScope(scope, { frame, isModule: false, randomKeys: new Set() });
+    if (role === 'pass') this.#addScope(scope, { frame, isModule: false, randomKeys: new Set(), values: new Map() });
     if (role === 'statement') frame.startStatement();
     const returnsToCaller = role === 'exit' && !within.spots[0]!.isAsync;
     if (returnsToCaller) this.handed = [...frame.handedToCaller, ...this.handed];
@@ -72,7 +89,7 @@ export class ValueAccesses implements ValueListener {
     if (spot.role !== 'parameter') this.newPromise = null;
     if (Object(value) === value) this.#meet(value as object, spot, frame);
 
-    const variable = variableRoles.has(spot.role) ? this.#accessVariable(spot, scope || id) : undefined;
+    const variable = variableRoles.has(spot.role) ? this.#accessVariable(spot, scope || id, value) : undefined;
     if (spot.role === 'import' && !this.#platform.has(value)) this.#readModules(within.file);
     this.#accessOpenField(frame, index, value);
     this.#lastCall = undefined;
@@ -80,7 +97,9 @@ export class ValueAccesses implements ValueListener {
     if (spot.consumer !== undefined) this.#consume(value, spot.consumer, frame, within);
     // An iterator that yields promises gives them to a combinator, whose callbacks count together.
     if (spot.use === 'yielded') this.handed = [value, frame.iterated];
-    this.#chance.noteValue({ spot, frame, value, variable });
+    const isRandom = this.#chance.noteValue({ spot, frame, value, variable });
+    if (this.#footprints.step > 0) this.trace.add(within, index, frame, isRandom ? undefined : value);
+    if (spot.role === 'item') this.trace.noteProgress(this.#footprints.birthOf(this.#scopes.get(id)!));
   }
 
   missed({ file, spots }: ProbedFunction, index: number): void {
@@ -90,7 +109,7 @@ export class ValueAccesses implements ValueListener {
   #enter({ file, spots }: ProbedFunction, id: number): void {
     const startedBy = this.#lastCall?.isProbed ? this.#lastCall : undefined;
     const frame = new Frame(this.#footprints.step, startedBy, this.handed);
-    const scope = { frame, isModule: spots[0]!.name === topLevelName, randomKeys: new Set<string>() };
+    const scope = { frame, isModule: spots[0]!.name === topLevelName, randomKeys: new Set<string>(), values: new Map() };
     this.#addScope(id, scope);
     if (scope.isModule) this.#modules.set(scope, file);
     this.#lastCall = undefined;
@@ -125,6 +144,7 @@ export class ValueAccesses implements ValueListener {
   }
 
   #meet(object: object, { role }: ConsumedSpot, frame: Frame): void {
+    if (resultRoles.has(role)) this.#footprints.noteBirth(object);
     if (role === 'literal') this.#footprints.addOwner(object);
     else this.#footprints.numberOf(object);
     if (ArrayBuffer.isView(object)) this.#buffers.add(object.buffer);
@@ -136,13 +156,20 @@ export class ValueAccesses implements ValueListener {
   }
 
   /** The head of a loop has no scope of its own, and uses the variables of the last pass. */
-  #accessVariable({ role, key = '', block = 0 }: ConsumedSpot, id: number): { readonly scope: Scope; readonly key: string } | undefined {
+  #accessVariable(
+    { role, key = '', block = 0 }: ConsumedSpot,
+    id: number,
+    value: unknown,
+  ): { readonly scope: Scope; readonly key: string } | undefined {
     const isWrite = role !== 'variable';
     if (id === globalScope) return void this.#footprints.access(globalThis, key, isWrite);
     const scope = this.#scopes.get(id);
     if (scope === undefined) return void this.#footprints.giveUp();
-    this.#footprints.access(scope, `${block} ${key}`, isWrite);
-    return { scope, key: `${block} ${key}` };
+    const name = `${block} ${key}`;
+    const isKept = scope.values.has(name) && Object.is(scope.values.get(name), value);
+    scope.values.set(name, value);
+    this.#footprints.access(scope, name, isWrite, isWrite && !isKept);
+    return { scope, key: name };
   }
 
   /** An import can be any variable of another file. */
@@ -214,6 +241,7 @@ export class ValueAccesses implements ValueListener {
       this.#handOver(value, call.caller);
     }
     this.#lastCall = call;
+    this.#runningCall = call;
     this.handed = call.handed;
   }
 

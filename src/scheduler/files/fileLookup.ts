@@ -9,6 +9,8 @@ export interface Inode {
   /** The numbers of the device and the inode, as in `64:1234`. */
   readonly id: string;
   readonly type: 'file' | 'folder' | 'other';
+  /** Whether it is a file with several hard links. */
+  readonly hasOtherNames: boolean;
 }
 
 export interface OpenFile {
@@ -19,7 +21,7 @@ export interface OpenFile {
 }
 
 /** Positions in the array that the native `stat` returns. */
-const fields = { device: 0, mode: 1, inode: 7 } as const;
+const fields = { device: 0, mode: 1, links: 2, inode: 7 } as const;
 /** Linux gives up after as many. */
 const maxLinks = 40;
 
@@ -42,6 +44,7 @@ export class FileLookup {
     return {
       id: `${stats[fields.device]}:${stats[fields.inode]}`,
       type: type === constants.S_IFREG ? 'file' : type === constants.S_IFDIR ? 'folder' : 'other',
+      hasOtherNames: type === constants.S_IFREG && stats[fields.links]! > 1n,
     };
   }
 

@@ -17,12 +17,14 @@ export function watchWrites(
   folders: WritableFolders,
   logLimit: LogLimit,
   onScratchChange?: (change: FileChange) => void,
+  onChange?: (change: FileChange) => void,
 ): FileLookup {
   const lookup = new FileLookup(internals);
   const own = folders.own.map((folder) => lookup.realPathOf(folder));
   const scratch = folders.scratch.map((folder) => lookup.realPathOf(folder));
   new FileCalls(internals, lookup, (change) => {
     if (isInside(change.path, own)) return;
+    onChange?.(change);
     if (isInside(change.path, scratch)) onScratchChange?.(change);
     else if (!toolCaches.test(change.path.replaceAll(sep, '/')))
       logLimit('realFile', change.path, findOutermostMissing(change.path, lookup));

@@ -6,7 +6,7 @@
 //     queued in a timer                other timers that were pending then, then any completions, then the immediates
 //     queued in a file's callback      the completions of operations that were pending then, then the immediates
 
-import { type ChoiceName, type ChoicePlan, maxChoices } from '../../model/schedule/choices.ts';
+import { type ChoiceName, type ChoicePlan, type Footprint, maxChoices } from '../../model/schedule/choices.ts';
 import { canBeChosen, isFileEffect, type StepKind } from '../../model/schedule/stepKinds.ts';
 import type { Accesses } from '../accesses/watchAccesses.ts';
 import type { LogLimit } from '../limitLog.ts';
@@ -14,12 +14,15 @@ import { nextStepId, type Operation } from '../operations.ts';
 import type { ThreadLog } from '../threadLog.ts';
 import { type Decision, idle, type Order } from './decision.ts';
 import type { LoopParts } from './phases.ts';
+import { PollingLoops } from './pollingLoops.ts';
 
 interface Candidate {
   readonly name: ChoiceName;
   readonly operation: Operation;
   readonly kind: StepKind;
   readonly keepsRunning: boolean;
+  /** Its name, and for immediates also their number. */
+  readonly key: string;
 }
 
 export interface ChoosingParts extends LoopParts {
@@ -28,6 +31,8 @@ export interface ChoosingParts extends LoopParts {
   readonly logLimit: LogLimit;
   /** Decides once the program has used something whose order can't be chosen. */
   readonly afterwards: Order;
+  /** Their callbacks are no choice, like those of other work of Node.js itself. */
+  readonly ofLoader: ReadonlySet<Operation>;
   readonly onUnordered: (name: string) => void;
   readonly onEndless: () => void;
 }
@@ -40,39 +45,62 @@ export class ChosenOrder implements Order {
   /** By name: the number of the choice at which it was first pending. */
   readonly #pendingSince = new Map<ChoiceName, number>();
   #count = 0;
-  #running: Candidate | undefined;
+  readonly #loops: PollingLoops;
+  /** `isOrdered`: whether immediates were queued before it. `others`: the keys of all callbacks that were pending then. */
+  #running: { readonly chosen: Candidate; readonly isOrdered: boolean; readonly others: ReadonlySet<string> } | undefined;
+  /** The number of operations before the continuation of a join has started in the running step. */
+  #operationsBeforeContinuation = 0;
   /** The phase of the last callback, with the operations that were pending at its start. */
   #phase: { readonly kind: StepKind; readonly operations: ReadonlySet<Operation> } | undefined;
 
   constructor(parts: ChoosingParts, plan: ChoicePlan) {
     this.#parts = parts;
     this.#plan = plan;
+    this.#loops = new PollingLoops(parts.accesses.run.footprints);
+    parts.accesses.run.joins.onContinuation = () => {
+      this.#operationsBeforeContinuation = parts.operations.count;
+    };
     parts.timers.keepPending();
     parts.log.write(['choosing']);
   }
 
   decide(hasWaited: boolean): Decision {
     if (this.isGivenUp) return this.#parts.afterwards.decide(hasWaited);
+    const ofLoader = this.#parts.operations.ready().find((operation) => this.#parts.ofLoader.has(operation));
+    if (ofLoader !== undefined) return { kind: 'run', run: () => this.#parts.steps.deliver(ofLoader) };
     const all = this.#listCandidates();
     const background = this.#runBackground(all);
     if (background !== undefined) return background;
 
     const own = all.filter(({ operation }) => !operation.site.isBackground);
-    const hasImmediates = own.some(({ kind }) => kind === 'immediate');
-    this.#endStep(hasImmediates);
+    this.#endStep(own);
     for (const { operation, keepsRunning } of own) if (!keepsRunning) this.#parts.logLimit('unreferenced', operation.site.api);
     if (!own.some(({ keepsRunning }) => keepsRunning)) return idle;
-    if (this.#count === maxChoices) this.#parts.onEndless();
+    const awake = this.#withoutPolling(own);
+    if (awake.length === 0 || this.#count === maxChoices) return this.#endEndlessRun(awake.length === 0 ? own : []);
 
-    const chosen = this.#choose(hasImmediates ? own.filter((each) => this.#mayPrecedeImmediates(each)) : own);
+    const hasImmediates = awake.some(({ kind }) => kind === 'immediate');
+    const chosen = this.#choose(hasImmediates ? awake.filter((each) => this.#mayPrecedeImmediates(each)) : awake);
     if (!isFileEffect(chosen.kind) && (!hasImmediates || chosen.kind !== this.#phase?.kind))
       this.#phase = { kind: chosen.kind, operations: new Set(own.map(({ operation }) => operation)) };
-    this.#running = chosen;
-    const { footprints, fileOverlaps } = this.#parts.accesses;
-    footprints.startStep();
-    fileOverlaps.startStep(chosen.operation, chosen.kind);
-    if (hasImmediates) footprints.accessAll();
+    this.#running = { chosen, isOrdered: hasImmediates, others: new Set(own.map(({ key }) => key)) };
+    this.#parts.accesses.startStep(chosen.operation, chosen.kind);
     return this.#run(chosen);
+  }
+
+  #withoutPolling(own: readonly Candidate[]): readonly Candidate[] {
+    const { free = [], counting = [] } = Object.groupBy(own, ({ key }) => this.#loops.restraintOf(key) ?? 'free');
+    if (free.length === 0) return counting;
+    for (const { key } of counting) this.#parts.logLimit('countingLoop', this.#loops.lineOf(key));
+    return free;
+  }
+
+  /** `polling`: the callbacks of loops that nothing can wake any more. */
+  #endEndlessRun(polling: readonly Candidate[]): Decision {
+    const lines = new Set(polling.map(({ key }) => this.#loops.lineOf(key)));
+    if (lines.size > 0) this.#parts.log.write(['livelock', [...lines].sort().join(', ')]);
+    this.#parts.onEndless();
+    return idle;
   }
 
   /** The first immediate of the user stands for all that are queued, because they run together. */
@@ -83,7 +111,7 @@ export class ChosenOrder implements Order {
     const keepsRunning = immediates.some((each) => each.keepsRunning);
     return [
       ...operations.ready().map((operation) => candidateOf(operation, operation.held[0]!.kind, true)),
-      ...(first === undefined ? [] : [candidateOf(first.operation, 'immediate', keepsRunning)]),
+      ...(first === undefined ? [] : [candidateOf(first.operation, 'immediate', keepsRunning, immediates.length)]),
       ...timers.listTimeouts().map((each) => candidateOf(each.operation, 'timer', each.keepsRunning)),
     ];
   }
@@ -103,14 +131,33 @@ export class ChosenOrder implements Order {
     return this.#run(next);
   }
 
-  #endStep(hasImmediates: boolean): void {
+  #endStep(own: readonly Candidate[]): void {
     const { accesses, log } = this.#parts;
-    if (hasImmediates) accesses.footprints.accessAll();
-    const footprint = accesses.endStep();
-    if (this.#running === undefined) return;
-    const { kind } = this.#running;
+    const { footprints, joins, values } = accesses.run;
+    accesses.endStep();
+    const running = this.#running;
     this.#running = undefined;
+    if (running === undefined) return void joins.endStep(true);
+
+    const { key, kind, operation } = running.chosen;
+    const started = own.filter((each) => !running.others.has(each.key));
+    const next = started.length === 1 ? started[0]!.key : undefined;
+    this.#loops.addStep(key, `${kind} ${operation.site.key}`, values.trace, next, new Set(own.map((each) => each.key)));
+    // What may follow an immediate depends on the phase, and so on the order of all steps.
+    const queuesImmediates = own.some((each) => each.kind === 'immediate' && this.#loops.restraintOf(each.key) !== 'idle');
+    const isOrdered = running.isOrdered || queuesImmediates;
+    const join = joins.endStep(isOrdered);
+    if (isOrdered) footprints.accessAll();
+    const footprint = join === undefined ? footprints.current() : this.#withArrival(join, started);
     log.write(['footprint', isFileEffect(kind) ? { ...footprint, extent: 'files' } : footprint]);
+  }
+
+  #withArrival(join: number, started: readonly Candidate[]): Footprint {
+    const { footprints } = this.#parts.accesses.run;
+    const { own, continuation } = footprints.parts();
+    const ofContinuation = started.filter(({ operation }) => operation.serial >= this.#operationsBeforeContinuation);
+    const parts = continuation && { own, continuation, started: ofContinuation.map(({ name }) => name) };
+    return { ...footprints.current(), arrival: { join, ...(parts && { parts }) } };
   }
 
   #mayPrecedeImmediates({ kind, operation }: Candidate): boolean {
@@ -129,7 +176,7 @@ export class ChosenOrder implements Order {
     const chosen = planned ?? allowed.find(({ kind }) => isFileEffect(kind)) ?? allowed[0] ?? sorted[0]!;
     this.#count++;
     const pending = sorted.map(({ name }) => name);
-    this.#parts.log.write(['choice', { pending, chosen: chosen.name, owners: this.#parts.accesses.footprints.owners }]);
+    this.#parts.log.write(['choice', { pending, chosen: chosen.name, owners: this.#parts.accesses.run.footprints.owners }]);
     return chosen;
   }
 
@@ -142,8 +189,9 @@ export class ChosenOrder implements Order {
   }
 }
 
-function candidateOf(operation: Operation, kind: StepKind, keepsRunning: boolean): Candidate {
-  return { name: `${operation.lineage}#${operation.stepCount}`, operation, kind, keepsRunning };
+function candidateOf(operation: Operation, kind: StepKind, keepsRunning: boolean, count = 1): Candidate {
+  const name = `${operation.lineage}#${operation.stepCount}`;
+  return { name, operation, kind, keepsRunning, key: `${name} ${count}` };
 }
 
 /** The operations of one line come in the order in which they were started. */

@@ -48,6 +48,13 @@ export class Phases implements Order {
     this.#pace = pace;
   }
 
+  /** For the next run of a warm process. */
+  restart(): void {
+    this.#batch = [];
+    this.#timersMs = undefined;
+    this.#enter('timers');
+  }
+
   /** A callback has run that the scheduler doesn't control. Its immediates must come before the next timer. */
   onOtherCallback(): void {
     if (this.#phase !== 'waiting' && this.#phase !== 'timers') return;

@@ -21,6 +21,9 @@ export interface PendingTimer {
   readonly keepsRunning: boolean;
 }
 
+// Captured at startup, because the program may replace them.
+const { clearImmediate, clearTimeout } = globalThis;
+
 export function operationIdOf(step: StepId): string {
   return step.slice(0, step.indexOf('#'));
 }
@@ -150,6 +153,17 @@ export class Timers {
   /** Makes {@link dueMsOf}, {@link fire} and {@link listTimeouts} available. */
   keepPending(): void {
     this.#pending = new Map();
+  }
+
+  /** Clears those that {@link keepPending} has kept, because their run is over. */
+  clearAll(): void {
+    const kept = [...this.#pending!.values()];
+    for (const timer of kept) {
+      if (!('_idleTimeout' in timer)) clearImmediate(timer as unknown as NodeJS.Immediate);
+      // Node.js keeps the empty list of an unreferenced timer, with its old time.
+      else if (!timer._destroyed) clearTimeout((timer as unknown as NodeJS.Timeout).ref());
+    }
+    this.#pending!.clear();
   }
 
   /** When this step of a timer or immediate can run; undefined if it isn't pending. */

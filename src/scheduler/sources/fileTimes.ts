@@ -56,6 +56,12 @@ export class FileTimes {
     for (const name of ['stat', 'lstat', 'fstat']) intercept(files, name, (stat, self, args) => this.#callStat(stat, self, args));
   }
 
+  /** For the next run of a warm process. */
+  restart(): void {
+    this.#times.clear();
+    this.#lastWrite = undefined;
+  }
+
   #examineLastWrite(): void {
     if (this.#lastWrite === undefined) return;
     const { file, atMs, atRealMs } = this.#lastWrite;

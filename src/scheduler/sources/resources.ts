@@ -71,6 +71,8 @@ const nativeWork: readonly { readonly prefix: string; readonly name: string }[] 
 
 export class Resources {
   onTick: ((tick: object) => void) | undefined;
+  /** Gets the type of each new resource but promises, ticks and timers. If it returns false, the resource is not scheduled. */
+  admits: ((type: string) => boolean) | undefined;
   onNativeWork: ((name: string) => void) | undefined;
   readonly #parts: LoopParts;
   readonly #sites: Sites;
@@ -129,6 +131,7 @@ export class Resources {
     if (type === 'TickObject' || type === 'PROMISE') return;
     const { time, timers, operations } = this.#parts;
     if (type === 'Timeout' || type === 'Immediate') return timers.onCreate(type, resource);
+    if (this.admits?.(type) === false) return;
     const work = nativeWork.find(({ prefix }) => type.startsWith(prefix));
     if (work !== undefined) {
       time.stopSkipping();

@@ -73,6 +73,7 @@ export class ThreadPool {
 
   #holdEffect(operation: Operation, name: string, start: () => unknown, file?: unknown): undefined {
     if (typeof file === 'string' || ArrayBuffer.isView(file)) operation.path = String(file);
+    operation.fileCall = { name, file };
     const { context } = this.#internals;
     const { operations } = this.#parts;
     const saved = context.current();

@@ -72,7 +72,7 @@ export const schedulerBindings = {
   cares_wrap: `getaddrinfo() getnameinfo() ${inPrototype('ChannelWrap', 'queryA() queryAaaa() getServers()')}` as string,
   crypto: 'RandomBytesJob() randomFillSync?()',
   errors: 'setPrepareStackTraceCallback()',
-  fs: `open() openFileHandle() close() read() access() stat() lstat() fstat() readlink() realpath() readFileUtf8() writeFileUtf8()
+  fs: `open() openFileHandle() close() read() access() stat() lstat() fstat() readdir() readlink() realpath() readFileUtf8() writeFileUtf8()
     writeBuffer() writeBuffers() writeString() ftruncate() copyFile() fsync() fdatasync() chmod() chown() utimes() fchmod() fchown()
     futimes() lchown() lutimes() mkdir() mkdtemp() symlink() link() rename() cpSyncOverrideFile?()
     cpSyncCopyDir?() kUsePromises FileHandle.prototype.close() StatWatcher.prototype.start() ${removals} ${fileJobs}` as string,
@@ -97,6 +97,7 @@ export const schedulerBindings = {
     'UDP',
     'bind() bind6() connect() connect6() send() send6() recvStart() recvStop() getsockname() getpeername() close()',
   ) as string,
+  util: 'getPromiseDetails() privateSymbols.entry_point_promise_private_symbol',
   uv: 'UV_EOF UV_EACCES UV_ECONNREFUSED UV_EAI_NONAME',
 } as const;
 
@@ -104,6 +105,7 @@ export const schedulerBindings = {
 export const schedulerModules = {
   'internal/async_context_frame': 'current() exchange()',
   'internal/async_hooks': 'emitBefore() emitAfter() defaultTriggerAsyncIdScope() symbols.destroy_symbol',
+  'internal/bootstrap/realm': 'BuiltinModule.prototype.compileForPublicLoader()',
   'internal/child_process': 'kChannelHandle',
   'internal/dgram': 'kStateSymbol',
   'internal/errors': 'overrideStackTrace.set() prepareStackTraceCallback()',
@@ -121,7 +123,7 @@ export const schedulerModules = {
 /** The private members of public objects that the scheduler uses. It finds its loaders in the closure of `process._linkedBinding`. */
 export const schedulerObjects = {
   process: '_linkedBinding() _kill() _fatalException() moduleLoadList',
-  Module: '_cache prototype._compile()',
+  Module: '_cache _pathCache prototype._compile()',
   Socket: 'prototype._writeGeneric()',
   Timeout: timeoutFields as string,
   Worker: '[kHandle].stopThread() [kHandle].messagePort',

@@ -1,7 +1,6 @@
 // Searches for faults that make a cluster fail, and saves the failure with its timelines.
 
 import { existsSync } from 'node:fs';
-import { HostError } from '../../../host/errors.ts';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { formatAddress } from '../../../explore/cluster/addresses.ts';
@@ -13,6 +12,7 @@ import type { ClusterRun } from '../../../explore/cluster/simulation.ts';
 import { headlineOf } from '../../../explore/cluster/tellFailure.ts';
 import { canceledAfterFailure } from '../../../explore/exploration.ts';
 import { hasReportOfTests, shownOutput } from '../../../explore/run.ts';
+import { HostError } from '../../../host/errors.ts';
 import { isPortInUse } from '../../../host/explore/isPortInUse.ts';
 import { passingPathOf, prepareOutputPath } from '../../../host/explore/savedFailure.ts';
 import { readRecordedRun } from '../../../host/traces/readRecordedRun.ts';
@@ -29,9 +29,9 @@ import { standalonePage } from '../../output/htmlExport.ts';
 import { writeOutput } from '../../output/output.ts';
 import { exploredRunToShare } from '../../output/sharedValues.ts';
 import { unlessCanceled } from '../cancelation.ts';
-import { Saving } from '../saving.ts';
 import { reportSeenOutcomes } from '../reportOutcomes.ts';
 import { requireTests } from '../requireTests.ts';
+import { Saving } from '../saving.ts';
 import { type ExploreRequest, jobsOf, startClock } from '../session.ts';
 import type { Checks } from './options.ts';
 import { defaultLimitMs, Session } from './session.ts';
@@ -70,7 +70,8 @@ export async function breakCluster(request: BreakRequest, installation: Installa
         ? { kind: 'noFailure', unconfirmed: unconfirmed.length, error: unconfirmed[0] ? headlineOf(unconfirmed[0].failure!) : null }
         : { kind: 'failure', failure: await keepFailure(search, session, { path, saving }, request, installation) };
     const tried = describeSearch(search, session);
-    const save = (run: ClusterRun, _: string, file: string): boolean => saving.save(file, () => session.save(file, run, search.rules, session.tell(run)));
+    const save = (run: ClusterRun, _: string, file: string): boolean =>
+      saving.save(file, () => session.save(file, run, search.rules, session.tell(run)));
     return {
       version: 1,
       ...outcome,

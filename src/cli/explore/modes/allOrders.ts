@@ -16,6 +16,7 @@ Options (must come before the program)
   --for 30s        Start no further run after this time. Default: 60s, or no
                    limit with --runs
   --runs N         Try at most N orders
+  --continue FILE  Continue the search that has saved its state in FILE
   --fail-on doubt  Also exit with code 1 if not all orders were tried
 
 The other options and the exit codes are those in "explore --help".
@@ -23,9 +24,9 @@ The other options and the exit codes are those in "explore --help".
 
 export const allOrdersMode: Subcommand = {
   help,
-  options: { ...searchOptions, all: 'flag', reset: 'value' },
+  options: { ...searchOptions, all: 'flag', continue: 'value', reset: 'value' },
   async run(parsed, installation) {
-    const request = readSearch(parsed, defaultAllOrdersMs);
+    const request = { ...readSearch(parsed, defaultAllOrdersMs), continued: parsed.values.get('continue') };
     const failsOnDoubt = readFailsOnDoubt(parsed);
     const signal = await watchCancelation();
     await printSearch(parsed, failsOnDoubt, (listeners) => exploreAllOrders({ ...request, ...listeners, signal }, installation));

@@ -99,6 +99,16 @@ export class Account {
     return this.#forLoading;
   }
 
+  /** For a process that runs the program again. */
+  refill(): void {
+    this.refusedAt = -1;
+    this.missedAt.length = 1;
+    this.missedAt[0] = 0;
+    this.#forLoading = undefined;
+    this.#credit = maxCredit;
+    this.#spareCalls = spareAsyncCalls;
+  }
+
   /** @returns whether the next call or pass is recorded */
   pay(budget: ValueBudget, isSharer: boolean, isAsync: boolean, others: number): boolean {
     // A debt from a raised cost would outlast a burst, or the rise of the function to a sharer. So the usual cost replaces that cost.

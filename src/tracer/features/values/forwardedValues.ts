@@ -9,15 +9,21 @@ export class ForwardedValues implements ValueSink {
   readonly #files: VariableFiles;
   readonly #parse = ownRealm().JSON.parse;
   readonly #functions: ProbedFunction[] = [];
+  readonly #onNewRun: () => void;
   #listener: ValueListener | undefined;
+  #run = 1;
 
-  constructor(files: VariableFiles) {
+  constructor(files: VariableFiles, onNewRun: () => void) {
+    this.#onNewRun = onNewRun;
     this.#files = files;
   }
 
   step(site: number, spot: number, id: number, scope: number): void {
     // The scheduler is loaded after the tracer. A thread whose order is not chosen has no listener.
     this.#listener ??= takeListener();
+    const run = this.#listener?.run ?? this.#run;
+    if (run !== this.#run) this.#onNewRun();
+    this.#run = run;
     this.#listener?.step(this.#functionAt(site), spot, id, scope);
   }
 

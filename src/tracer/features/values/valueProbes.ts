@@ -33,7 +33,10 @@ function createValueProbes(tracer: Tracer, files: VariableFiles): object {
   files.onSites = (end) => {
     for (let at = accounts.length; at < end; at++) accounts[at] = new Account();
   };
-  const sink: ValueSink = contract.tracksAccesses ? new ForwardedValues(files) : values;
+  const refillAccounts = (): void => {
+    for (const account of accounts) account.refill();
+  };
+  const sink: ValueSink = contract.tracksAccesses ? new ForwardedValues(files, refillAccounts) : values;
   const writeStep = sink.step.bind(sink);
   const writeValue = sink.value.bind(sink);
   const writeOperand = (site: number, spot: number, id: number, operand: Operand, scope: number): void => {

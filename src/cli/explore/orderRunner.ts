@@ -1,0 +1,88 @@
+// Runs the orders of `explore --all`, in a warm process as long as nothing speaks against it.
+
+import type { ChoosingRunner } from '../../explore/orders/allOrders.ts';
+import { type ChoicePlan, planOfChoices } from '../../model/schedule/choices.ts';
+import type { Obstacle } from '../../model/schedule/keptRunner.ts';
+import type { ScheduledRun } from '../../model/schedule/schedule.ts';
+import { runFirst, type Session } from './session.ts';
+import { areAlike, WarmRuns } from './warmRuns.ts';
+
+/** A run in a warm process has differed from its repetition, so no earlier result of the search can be trusted. */
+export class WarmRunDiffers extends Error {}
+
+/** The first order is repeated after the first run, after each such number of runs, and at the end. */
+const runsBetweenChecks = 200;
+
+export class OrderRunner implements ChoosingRunner {
+  readonly #session: Session;
+  readonly #warm = new WarmRuns();
+  #first: ScheduledRun | undefined;
+  #hasRun = false;
+  #warmRuns = 0;
+  #checkedRuns = 0;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  get obstacle(): Obstacle | undefined {
+    return this.#warm.obstacle;
+  }
+
+  get isWarm(): boolean {
+    return this.#session.command.keptKind === 'program' && this.obstacle === undefined;
+  }
+
+  isOutOfScope(): boolean {
+    return this.#session.command.limits.has('unordered');
+  }
+
+  /** @throws WarmRunDiffers */
+  choose(plan: ChoicePlan): Promise<ScheduledRun> {
+    const start = (): Promise<ScheduledRun> => (this.isWarm ? this.#chooseWarm(plan) : this.#chooseFresh(plan));
+    if (this.#hasRun) return start();
+    this.#hasRun = true;
+    return runFirst(start, this.#session);
+  }
+
+  /** Repeats the first order, which shows a state that the warm process has kept without noticing. @throws WarmRunDiffers */
+  async checkFirstOrder(): Promise<void> {
+    const { command, request } = this.#session;
+    if (!this.isWarm || this.#first === undefined || this.#warmRuns === this.#checkedRuns) return;
+    this.#checkedRuns = this.#warmRuns;
+    const again = await command.chooseKeepingProcess(request.seed, planOfChoices(this.#first.choices));
+    if (areAlike(again, this.#first)) return;
+    this.#warm.obstacle = ['otherResult', ''];
+    throw new WarmRunDiffers();
+  }
+
+  async #chooseWarm(plan: ChoicePlan): Promise<ScheduledRun> {
+    const { command, request } = this.#session;
+    const run = this.#checkThreads(await command.chooseKeepingProcess(request.seed, plan));
+    this.#warm.note(run);
+    if (this.#first !== undefined) this.#warmRuns++;
+    this.#first ??= run;
+    if (this.#warmRuns % runsBetweenChecks === 1) await this.checkFirstOrder();
+
+    const mayHaveDeadlock = run.ended !== 'timeLimit' && run.waitingLines!.length > 0;
+    const repeat = (): Promise<ScheduledRun> => this.#chooseFresh(planOfChoices(run.choices));
+    if (!run.isWarm) return mayHaveDeadlock ? repeat() : run;
+    const confirmed = run.ended !== 0 || mayHaveDeadlock ? await this.#warm.confirm(run, repeat) : run;
+    if (confirmed === null) throw new WarmRunDiffers();
+    return confirmed;
+  }
+
+  async #chooseFresh(plan: ChoicePlan): Promise<ScheduledRun> {
+    const { command, deadlocks, request } = this.#session;
+    const trace = command.newTracePath();
+    return deadlocks.judgeTraced(this.#checkThreads(await command.choose(request.seed, plan, trace)), trace);
+  }
+
+  #checkThreads<Run extends ScheduledRun>(run: Run): Run {
+    const { limits } = this.#session.command;
+    const { threads } = run.schedule;
+    if (threads.length > 0 && !threads.some(({ sleepsAnyTime }) => sleepsAnyTime)) limits.add([['unordered', 'a test runner']]);
+    else if (threads.length > 1 && !limits.has('unordered')) limits.add([['unordered', 'another process']]);
+    return run;
+  }
+}

@@ -1,0 +1,85 @@
+// Writes and reads the state from which a search of all orders continues.
+
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { tracesFolderName } from '../../model/contract/launch.ts';
+import { describeSystemError, HostError, reportAsUnwritable } from '../errors.ts';
+import { writePrivateFile } from '../files/atomicFile.ts';
+import { commandLine } from '../launch/startProgram.ts';
+import { valueOrNull } from '../valueOrNull.ts';
+import { findMapFolder } from './plugAndPlay.ts';
+import { restoreFolderOf, stemOf } from './savedFailure.ts';
+import type { CommandRequest } from './slots.ts';
+
+/** Hashes of all that decides the orders of a program. "All" would be false if one of them changed in the middle of a search. */
+export type SearchIdentity = Readonly<Record<'command' | 'environment' | 'files' | 'version', string>>;
+
+const layoutVersion = 1;
+const changes: SearchIdentity = {
+  command: 'the command or the seed has changed',
+  environment: 'an environment variable has changed',
+  files: 'a file of the project has changed',
+  version: 'Node.js or Trace Concurrency has changed',
+};
+/** A shell changes these between two commands. */
+const shellVariables: ReadonlySet<string> = new Set(['_', 'OLDPWD', 'SHLVL']);
+/** What searches save, also with `--out`. */
+const resultNames = /\.(?:schedule|search)\.json$|-outcomes$|-(?:failing|passing)\.(?:ctrace|html)$/;
+
+export function statePathOf(schedulePath: string): string {
+  return `${stemOf(schedulePath)}.search.json`;
+}
+
+/** O(files of the project and its packages). */
+export function identifySearch(request: CommandRequest, seed: number): SearchIdentity {
+  const { command, cwd, environment, scheduler } = request;
+  const variables = Object.entries(environment).filter(([name]) => !shellVariables.has(name));
+  return {
+    command: hashOf([command, cwd, seed]),
+    environment: hashOf(variables.sort()),
+    files: hashOf(listVersions(findMapFolder(cwd) ?? cwd)),
+    version: hashOf([scheduler, commandLine(request)[0]].map(versionOf)),
+  };
+}
+
+/** @throws HostError OUTPUT_UNWRITABLE */
+export function saveSearch(path: string, identity: SearchIdentity, state: unknown): void {
+  const text = JSON.stringify(state);
+  restoreFolderOf(path);
+  const file = `{"version":${layoutVersion},"identity":${JSON.stringify(identity)},"checksum":"${hashOf(text)}","state":${text}}\n`;
+  reportAsUnwritable(path, () => writePrivateFile(path, [Buffer.from(file)]));
+}
+
+/** Returns the state that {@link saveSearch} has got. @throws HostError INPUT_MISSING */
+export function readSearchState(path: string, identity: SearchIdentity): unknown {
+  const refuse = (reason: string): HostError =>
+    new HostError('INPUT_MISSING', `${path}: the search can't continue, because ${reason}; leave out --continue to start again`);
+  let text: string;
+  try {
+    text = readFileSync(path, 'utf8');
+  } catch (error) {
+    throw refuse(`this file can't be read (${describeSystemError(error)})`);
+  }
+  const file = valueOrNull(() => JSON.parse(text) as { version?: number; identity?: SearchIdentity; checksum?: string; state?: unknown });
+  if (file?.version !== layoutVersion || file.checksum !== hashOf(JSON.stringify(file.state ?? null)))
+    throw refuse('this is not the saved state of a search of this version');
+  const changed = (Object.keys(changes) as (keyof SearchIdentity)[]).find((part) => file.identity?.[part] !== identity[part]);
+  if (changed !== undefined) throw refuse(changes[changed]);
+  return file.state;
+}
+
+function listVersions(folder: string): readonly string[] {
+  const entries = valueOrNull(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+  const inputs = entries.filter(({ name }) => name !== '.git' && name !== tracesFolderName && !resultNames.test(name));
+  return inputs.flatMap((entry) => (entry.isDirectory() ? listVersions(join(folder, entry.name)) : versionOf(join(folder, entry.name))));
+}
+
+function versionOf(path: string): string {
+  const stats = valueOrNull(() => statSync(path));
+  return `${path} ${stats?.size} ${stats?.mtimeMs}`;
+}
+
+function hashOf(value: unknown): string {
+  return createHash('sha256').update(JSON.stringify(value)).digest('base64url');
+}

@@ -1,0 +1,44 @@
+// What the probes have shown during one step, so that two passes of a loop can be compared.
+
+import { basename } from 'node:path';
+import type { ProbedFunction } from '../../model/facts/consumers.ts';
+import { isInPackage } from '../../model/userCode.ts';
+import type { Frame } from './frames.ts';
+
+export interface TraceEntry {
+  readonly within: ProbedFunction;
+  readonly spot: number;
+  readonly frame: Frame;
+  readonly value: unknown;
+  /** Whether the value is part of a condition, also within a function that the condition calls. */
+  isTested: boolean;
+}
+
+/** A step with more entries is no pass of a loop that polls. */
+const maxEntries = 2000;
+
+export class StepTrace {
+  readonly entries: TraceEntry[] = [];
+  /** For each loop over a collection that has moved on, and each promise that was settled: the step that has created it. */
+  readonly progressOn: number[] = [];
+
+  add(within: ProbedFunction, spot: number, frame: Frame, value: unknown): void {
+    if (this.entries.length === maxEntries) return this.noteProgress(0);
+    this.entries.push({ within, spot, frame, value, isTested: false });
+    const { use, first = spot } = within.spots[spot]!;
+    if (use !== 'tested') return;
+    const start = this.entries.findLastIndex((entry) => entry.frame === frame && (entry.spot < first || entry.spot > spot));
+    for (const entry of this.entries.slice(start + 1)) entry.isTested = true;
+  }
+
+  noteProgress(bornAt: number): void {
+    if (!this.progressOn.includes(bornAt)) this.progressOn.push(bornAt);
+  }
+}
+
+/** Such as `lock.js:4`: the user's last condition among the entries, or else the user's last line. */
+export function lineOfLoop(entries: readonly TraceEntry[]): string {
+  const ofUser = entries.filter(({ within }) => !isInPackage(within.file));
+  const { within, spot } = ofUser.findLast(({ isTested }) => isTested) ?? ofUser.at(-1) ?? entries.at(-1)!;
+  return `${basename(within.file)}:${within.spots[spot]!.line}`;
+}

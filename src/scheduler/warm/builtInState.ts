@@ -1,0 +1,93 @@
+// Remembers the state of everything that the globals and the built-in modules lead to, and finds what a run has changed in it.
+
+import { types } from 'node:util';
+import { runtimeGlobal } from '../../model/contract/launch.ts';
+
+interface Remembered {
+  /** How a program gets there, such as `Array.prototype`. */
+  readonly name: string;
+  readonly parts: readonly unknown[];
+}
+
+/** What each property adds to the parts of an object, after its prototype and its extensibility. */
+const partsOfProperty = 4;
+const { ownKeys, getOwnPropertyDescriptor, getPrototypeOf, isExtensible, deleteProperty } = Reflect;
+const { is } = Object;
+
+export class BuiltInState {
+  readonly #objects = new Map<object, Remembered>();
+  readonly #ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>;
+  readonly #globalKeys: ReadonlySet<PropertyKey>;
+
+  /** @param ignoredKeys - by object: the fields that change by themselves, or that the caller restores */
+  constructor(ignoredKeys: ReadonlyMap<object, readonly PropertyKey[]>) {
+    this.#ignoredKeys = ignoredKeys;
+    // A lazy global is loaded when it is looked at, and can add further ones.
+    this.#partsOf(globalThis);
+    this.#globalKeys = new Set(ownKeys(globalThis));
+    this.add(globalThis, 'globalThis');
+  }
+
+  /** Call it before the program gets the object. */
+  add(root: object, rootName: string): void {
+    const open = [{ object: root, name: rootName }];
+    for (const { object, name } of open) {
+      if (this.#objects.has(object) || (types.isProxy(object) && typeof object !== 'function')) continue;
+      // The first reading can replace a lazy accessor with its value.
+      this.#partsOf(object);
+      const parts = this.#partsOf(object);
+      this.#objects.set(object, { name, parts });
+      for (const [at, part] of parts.entries())
+        if (Object(part) === part && !this.#objects.has(part as object))
+          open.push({ object: part as object, name: nameAt(name, parts, at) });
+    }
+  }
+
+  /** Removes the globals that the run has added. Returns the name of something that is still different, if there is any. */
+  restore(): string | undefined {
+    for (const key of this.#keysOf(globalThis)) if (!this.#globalKeys.has(key)) deleteProperty(globalThis, key);
+    for (const [object, { name, parts }] of this.#objects) {
+      const now = this.#partsOf(object);
+      const length = now.length > parts.length ? now.length : parts.length;
+      for (let at = 0; at < length; at++) if (!is(now[at], parts[at])) return nameAt(name, now.length < parts.length ? parts : now, at);
+    }
+    return undefined;
+  }
+
+  #keysOf(object: object): readonly PropertyKey[] {
+    const ignored = this.#ignoredKeys.get(object);
+    if (object === globalThis) return ownKeys(object).filter((key) => !String(key).startsWith(runtimeGlobal));
+    return ignored === undefined ? ownKeys(object) : ownKeys(object).filter((key) => !ignored.includes(key));
+  }
+
+  #partsOf(object: object): readonly unknown[] {
+    const parts: unknown[] = [getPrototypeOf(object), isExtensible(object)];
+    if (ArrayBuffer.isView(object)) return parts;
+    for (const key of this.#keysOf(object)) {
+      const { value, get, set, writable, enumerable, configurable } = getOwnPropertyDescriptor(object, key)!;
+      const flags = (writable ? 1 : 0) + (enumerable ? 2 : 0) + (configurable ? 4 : 0);
+      parts.push(key, get && set ? readSetting(object, key) : value, get ?? set, flags);
+    }
+    if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => parts.push('…', value, key, 0));
+    if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => parts.push('…', value, undefined, 0));
+    return parts;
+  }
+}
+
+/** An accessor such as `EventEmitter.defaultMaxListeners` keeps its value in a closure. Reading the storages of the web would open them. */
+function readSetting(owner: object, key: PropertyKey): unknown {
+  const isPrototype = typeof owner !== 'function' && Object.hasOwn(owner, 'constructor');
+  if (isPrototype || owner === RegExp || key === 'localStorage' || key === 'sessionStorage') return undefined;
+  try {
+    return Reflect.get(owner, key);
+  } catch {
+    // It is meant for instances.
+    return undefined;
+  }
+}
+
+function nameAt(owner: string, parts: readonly unknown[], at: number): string {
+  if (at < 2) return at === 0 ? `the prototype of ${owner}` : owner;
+  const key = String(parts[at - ((at - 2) % partsOfProperty)]);
+  return owner === 'globalThis' ? key : `${owner}.${key}`;
+}

@@ -1,0 +1,175 @@
+// Finds what a run leaves behind in its process, and removes what can be removed. Anything else is an obstacle to the next run.
+
+import Module from 'node:module';
+import { basename } from 'node:path';
+import { PerformanceObserver, performance } from 'node:perf_hooks';
+import timers from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { withoutPreload } from '../../model/contract/nodeOptions.ts';
+import type { Obstacle } from '../../model/schedule/keptRunner.ts';
+import { intercept } from '../../tracer/base/patch.ts';
+import { beforeSpawn } from '../children/passOn.ts';
+import type { Internals } from '../internals.ts';
+import { BuiltInState } from './builtInState.ts';
+import { ProgramModules } from './programModules.ts';
+
+type Listener = (...args: unknown[]) => void;
+
+/** The state of these modules shows in their fields, apart from what {@link watchHiddenState} watches. Any other one is an obstacle. */
+const resettableModules: ReadonlySet<string> = new Set(
+  `assert assert/strict buffer console crypto events fs fs/promises module os path path/posix path/win32 perf_hooks process querystring stream
+  stream/promises string_decoder timers timers/promises url util util/types`.split(/\s+/),
+);
+/** The types of async resources of which nothing remains when they have completed. Signals end with their listeners. */
+const passingResources = /^(?:Microtask|FSREQ\w+|FILEHANDLE\w*|DIRHANDLE|SIGNALWRAP|[A-Z\d]+REQUEST)$/;
+/** These options run code before the program, or instead of it. */
+const loadingOption = /(?<=^|\s)(?:-[rep]|--(?:require|import|eval|print|test|watch|inspect|permission|(?:experimental-)?loader))\b/;
+
+export function findLoadingOption(scheduler: string): string | undefined {
+  const given = process.env.NODE_OPTIONS ?? '';
+  return loadingOption.exec(`${process.execArgv.join(' ')} ${withoutPreload(given, scheduler) ?? given}`)?.[0];
+}
+
+export class Leftovers {
+  readonly modules: ProgramModules;
+  readonly #onObstacle: (obstacle: Obstacle) => void;
+  readonly #listDescriptors: () => string;
+  readonly #listeners: ReadonlyMap<string | symbol, readonly unknown[]>;
+  /** The built-in modules that the program has got. */
+  readonly #builtIns = new Map<string, object>();
+  readonly #unnamedRoots = listUnnamedRoots();
+  #isWatching = false;
+  #remembered: { readonly state: BuiltInState; readonly descriptors: string } | undefined;
+
+  /** Create it before the functions for files are replaced. */
+  constructor(internals: Internals, onObstacle: (obstacle: Obstacle) => void) {
+    this.#onObstacle = onObstacle;
+    const files = internals.binding('fs');
+    const readFolder = (files.readdir as (path: string, encoding: string, withTypes: boolean) => string[]).bind(files);
+    this.#listDescriptors = () => readFolder('/dev/fd', 'utf8', false).join();
+    this.#listeners = new Map(process.eventNames().map((name) => [name, process.rawListeners(name)]));
+    this.modules = new ProgramModules(internals, (name, exports) => {
+      if (!resettableModules.has(name)) return this.#noteObstacle(['feature', `node:${name}`]);
+      this.#builtIns.set(name, exports);
+      this.#remembered?.state.add(exports, name);
+    });
+    watchHiddenState(internals, (obstacle) => this.#noteObstacle(obstacle));
+  }
+
+  /** To be called when the scheduler has started, so that whatever happens next is the program's doing. */
+  watch(): void {
+    this.#isWatching = true;
+  }
+
+  get isRemembered(): boolean {
+    return this.#remembered !== undefined;
+  }
+
+  /** To be called when all built-ins are patched. Only the first call counts. */
+  remember(): void {
+    if (this.isRemembered) return;
+    const streams = [process.stdout, process.stderr];
+    const ignoredKeys = new Map<object, readonly PropertyKey[]>([
+      [process, ['env', 'mainModule', 'moduleLoadList', 'exitCode', '_events', '_eventsCount']],
+      [Module, ['_cache', '_pathCache']],
+      [Module.prototype.require, ['main']],
+      // `promisify` marks what it returns.
+      ...[timers.setTimeout, timers.setImmediate].map((each) => [each, [promisify.custom]] as const),
+      ...streams.map((stream) => [stream, ['_writableState', '_readableState', '_handle']] as const),
+    ]);
+    // Looking at a lazy global loads its modules.
+    this.#isWatching = false;
+    const state = new BuiltInState(ignoredKeys);
+    for (const [name, root] of Object.entries({ Module, ...Object.fromEntries(this.#builtIns), ...this.#unnamedRoots }))
+      state.add(root, name);
+    this.#remembered = { state, descriptors: this.#listDescriptors() };
+    this.#isWatching = true;
+  }
+
+  noteResource(type: string): void {
+    if (!passingResources.test(type)) this.#noteObstacle(['feature', `a resource of the type ${type}`]);
+  }
+
+  /** The listeners of an event of `process` that the run has added. */
+  listenersOf(name: string | symbol): readonly Listener[] {
+    return (process.rawListeners(name) as Listener[]).filter((listener) => !this.#listeners.get(name)?.includes(listener));
+  }
+
+  removeListeners(): void {
+    for (const name of process.eventNames()) for (const listener of this.listenersOf(name)) process.removeListener(name, listener);
+  }
+
+  get hasOpenFile(): boolean {
+    return this.#listDescriptors() !== this.#remembered!.descriptors;
+  }
+
+  /** To be called when no code of the run is left to run. */
+  remove(): Obstacle | undefined {
+    const changed = this.#remembered!.state.restore() ?? this.modules.findChangedModule() ?? findChangedStream();
+    if (changed !== undefined) return ['change', changed];
+    this.removeListeners();
+    const removed = [...this.#listeners].find(([name, { length }]) => process.listenerCount(name) !== length);
+    if (removed !== undefined) return ['change', `process.listeners('${String(removed[0])}')`];
+    this.modules.forget();
+    return undefined;
+  }
+
+  #noteObstacle(obstacle: Obstacle): void {
+    if (this.#isWatching) this.#onObstacle(obstacle);
+  }
+}
+
+/** A program can get at these, although no field of a global leads there. */
+function listUnnamedRoots(): Readonly<Record<string, object>> {
+  const timeout = setTimeout(() => {});
+  const immediate = setImmediate(() => {});
+  clearTimeout(timeout);
+  clearImmediate(immediate);
+  const instances = {
+    Timeout: timeout,
+    Immediate: immediate,
+    AsyncFunction: async () => {},
+    GeneratorFunction: function* () {},
+    AsyncGeneratorFunction: async function* () {},
+    ArrayIterator: [].values(),
+    MapIterator: new Map().values(),
+    SetIterator: new Set().values(),
+    StringIterator: ''[Symbol.iterator](),
+  };
+  const prototypes = Object.entries(instances).map(([name, each]) => [`${name}.prototype`, Object.getPrototypeOf(each)]);
+  const { promises } = process.getBuiltinModule('node:fs');
+  return { 'process.stdout': process.stdout, 'process.stderr': process.stderr, 'fs.promises': promises, ...Object.fromEntries(prototypes) };
+}
+
+function findChangedStream(): string | undefined {
+  const name = (['stdout', 'stderr'] as const).find((each) => !process[each].writable || process[each].writableCorked > 0);
+  return name && `process.${name}`;
+}
+
+/** These functions change something that no field shows. */
+function watchHiddenState(internals: Internals, onObstacle: (obstacle: Obstacle) => void): void {
+  const setters = Object.keys(process).filter((name) => /^(?:set|add)[a-zA-Z]/.test(name));
+  const owners: readonly (readonly [owner: object, ownerName: string, names: readonly string[]])[] = [
+    [process, 'process', [...setters, 'umask', 'initgroups', 'kill', 'binding']],
+    [process.finalization, 'process.finalization', ['register', 'registerBeforeExit']],
+    [console, 'console', ['group', 'groupCollapsed']],
+    [Module, 'module', ['register', 'registerHooks', 'setSourceMapsSupport']],
+    [Object.getPrototypeOf(performance), 'performance', ['mark', 'measure']],
+    [PerformanceObserver.prototype, 'PerformanceObserver', ['observe']],
+    [FinalizationRegistry.prototype, 'FinalizationRegistry', ['register']],
+  ];
+  const watch = (owner: object, name: string, describe: (args: readonly unknown[]) => Obstacle): unknown =>
+    intercept(owner, name, (call, self, args) => {
+      onObstacle(describe(args));
+      return Reflect.apply(call, self, args);
+    });
+  for (const [owner, ownerName, names] of owners) for (const name of names) watch(owner, name, () => ['feature', `${ownerName}.${name}`]);
+  watch(process, 'dlopen', ([, path]) => ['addon', basename(String(path))]);
+  const input = Object.getOwnPropertyDescriptor(process, 'stdin')!;
+  watch(input, 'get', () => ['feature', 'process.stdin']);
+  Object.defineProperty(process, 'stdin', input);
+  beforeSpawn(internals, () => {
+    onObstacle(['feature', 'node:child_process']);
+    return true;
+  });
+}
